@@ -10,7 +10,7 @@ import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { PartTexts } from '../edited-challenge.js';
 import { findHarm } from '../feedback/harm.js';
 import { solutionTexts } from '../soundness.js';
-import { Conduct } from './conduct.js';
+import { Conduct, isSameAction } from './conduct.js';
 import { type FailingSchedule, runBranches } from './screening.js';
 
 interface Comparison {
@@ -99,9 +99,10 @@ const findIdleKey: Rule = ({ own, authors, toOwn }) => {
 
 /** Finds two actions that always have `authorsOrder` in the author's runs, and at least once another one that `isWrong`. */
 function findPair({ own, authors, toOwn }: Comparison, authorsOrder: string, isWrong: (order: string) => boolean) {
-  const pairs = authors.actions.flatMap((one) =>
-    authors.actions.flatMap((other) => (one === other ? [] : { one, other })),
-  );
+  // The student's first write is the one that a failure leaves behind.
+  const rank = (action: Action) => own.actions.findIndex((other) => isSameAction(toOwn(action), other));
+  const actions = authors.actions.toSorted((one, other) => rank(one) - rank(other));
+  const pairs = actions.flatMap((one) => actions.flatMap((other) => (one === other ? [] : { one, other })));
   const pair = pairs.find(
     ({ one, other }) =>
       [...authors.listOrders(one, other)].join() === authorsOrder &&

@@ -12,7 +12,9 @@ import { type LoadedScenario, loadFile, parseFile } from '../../load.js';
 import type { AttackResult } from '../attack-result.js';
 import { StudentCodeError } from '../code-errors.js';
 import { applyPartTexts, type PartTexts, toBlock } from '../edited-challenge.js';
+import { listCodeProcesses, tracePasses } from '../feedback/passes.js';
 import { findErrorStop } from '../undecided.js';
+import { toKey } from './words.js';
 
 export type Loss = AttackResult & { readonly kind: 'lost' };
 
@@ -75,19 +77,42 @@ export class FailingSchedule {
   }
 }
 
-/** Whether the solution cannot run, or fails a branch as it is written. */
-export async function failsBranch(loaded: LoadedScenario, texts: PartTexts, server: DatabaseServer): Promise<boolean> {
+/**
+ * Whether the solution cannot run, or fails a branch as it is written. An edit also fails if it makes a statement fail
+ * every time, because it then only disables a mistake. `deadStatements` are those that fail every time without it.
+ */
+export async function failsBranch(
+  loaded: LoadedScenario,
+  texts: PartTexts,
+  deadStatements: readonly string[],
+  server: DatabaseServer,
+): Promise<boolean> {
   try {
     const { scenario } = applyPartTexts(loaded, texts);
+    const runs: TrialRun[] = [];
     for (const branch of scenario.branches) {
       const run = await tryRun(scenario, branch, server);
       if (!run || hasFailed(run)) return true;
+      runs.push({ scenario, run });
     }
-    return false;
+    return listDeadStatements(runs).some((statement) => !deadStatements.includes(statement));
   } catch (error) {
     if (error instanceof StudentCodeError) return true;
     throw error;
   }
+}
+
+/** The words of the statements that have run, and never succeeded. */
+export function listDeadStatements(runs: readonly TrialRun[]): string[] {
+  const lines = runs
+    .flatMap(({ scenario, run }) => tracePasses(run.trace, listCodeProcesses(scenario)))
+    .flatMap((pass) => pass.lines);
+  const listStatements = (hasError: boolean) =>
+    lines.flatMap(({ instruction, operation }) =>
+      instruction.kind === 'sql' && Boolean(operation.error) === hasError ? toKey(instruction.text) : [],
+    );
+  const succeeded = new Set(listStatements(false));
+  return listStatements(true).filter((statement) => !succeeded.has(statement));
 }
 
 /** The runs of the branches as they are written, without those that cannot finish. */

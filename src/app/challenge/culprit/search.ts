@@ -20,7 +20,7 @@ import { normalizeTypography } from '../typography.js';
 import { type Candidate, listCandidates } from './candidates.js';
 import { linkToExplanation } from './link.js';
 import { findMissingPiece } from './missing-piece.js';
-import { FailingSchedule, failsBranch, type Loss } from './screening.js';
+import { FailingSchedule, failsBranch, type Loss, listDeadStatements, runBranches } from './screening.js';
 import { toKey } from './words.js';
 
 interface SearchOptions extends Pick<AttackOptions, 'signal' | 'openServer'> {
@@ -72,10 +72,11 @@ async function findWinningEdit(
 ): Promise<Candidate | null> {
   const { loaded, loss } = schedule;
   const schedules = [schedule];
+  const deadStatements = listDeadStatements(await runBranches(loaded, texts, server));
   const isRejected = async (edited: PartTexts) => {
     for (const failing of schedules)
       if (options.signal?.aborted || (await failing.rejects(edited, server))) return true;
-    return failsBranch(loaded, edited, server);
+    return failsBranch(loaded, edited, deadStatements, server);
   };
   const rounds = [
     { ...limits.culprit.namedLines, isWanted: (candidate: Candidate) => isNamed(candidate.toCulprit(), loss) },

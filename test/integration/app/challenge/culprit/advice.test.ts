@@ -76,6 +76,16 @@ test.for<[string, string, string]>([
       'send',
     ]),
   ],
+  [
+    'no edit that only makes a wrong statement fail',
+    'keep-every-order',
+    toFile([
+      'BEGIN',
+      'INSERT INTO orders VALUES (:event_id, :customer, :amount)',
+      'COMMIT',
+      'INSERT INTO outbox VALUES (:event_id, :customer, :amount, true)',
+    ]),
+  ],
   ['a table that is not in the file', 'two-billings', toFile(inbox)],
   [
     'an index that is not unique',
