@@ -16,12 +16,19 @@ export function scenarioHeading({ id, title }: Scenario, language: Language): st
 }
 
 /** The sentence above a step in the report. */
-export function stepHeading(step: StepEvents, wording: Wording, language: Language): string {
+export function actionHeading(step: StepEvents, wording: Wording, language: Language): string {
   const { actor, subject, action } = step.began;
   if (action === 'arrivals') return wording.step.arrivals;
   if (action === 'drain') return subject.count === 0 ? wording.step.nothingToDrain : wording.step.drain;
-  const text = (findSkipReason(step) ? describeSkip(step.began) : stepType(action).heading(subject, step))[language];
+  const text = stepType(action).heading(subject, step)[language];
   return actor === null ? text : `${sessionName(actor, subject.session ?? '')} ${text}`;
+}
+
+/** Like {@link actionHeading}, but it says if the step was skipped. A stored picture says that in the step's moment. */
+export function stepHeading(step: StepEvents, wording: Wording, language: Language): string {
+  const { actor, subject } = step.began;
+  if (actor === null || !findSkipReason(step)) return actionHeading(step, wording, language);
+  return `${sessionName(actor, subject.session ?? '')} ${describeSkip(step.began)[language]}`;
 }
 
 /** Returns the YAML key that made the step send nothing. */

@@ -10,7 +10,7 @@ import { groupBySteps, type StepEvents } from '../../../simulator/trace/steps.js
 import { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Moment, Picture } from '../../picture/picture.js';
 import { describeLineResult } from '../narration/code-position.js';
-import { stepHeading } from '../narration/heading.js';
+import { actionHeading } from '../narration/heading.js';
 import { isInlineProgram } from '../narration/inline-program.js';
 import { isIdleDrain, Narrator } from '../narration/narrator.js';
 import { collapsesRoutines, summarizeRoutineStep } from '../narration/routines.js';
@@ -42,7 +42,7 @@ export function buildPicture(report: Report, run: Run, sessions: SessionHistory)
   const narrator = new Narrator(report.scenario, report.options.variant, sessions, lookahead);
   const steps = groupBySteps(run.trace).map((events) => {
     const step = narrator.narrate(events, state.world);
-    const heading = localText(({ wording, language }) => stepHeading(step, wording, language));
+    const heading = localText(({ wording, language }) => actionHeading(step, wording, language));
     const momentsWithEvents = new StepMoments(step, heading, state).build();
     const stepMoments = momentsWithEvents.map(({ moment, event }) => withCodePosition(moment, event, run));
     const isIdle = isIdleDrain(step) && step.began.subject.count !== 0;
