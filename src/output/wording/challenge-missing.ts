@@ -36,6 +36,10 @@ export const missingTexts = {
     en: `In your solution, ${process} commits its writes to ${one} and ${other} separately. In the author's, they share a transaction.`,
     ru: `В вашем решении ${process} коммитит записи в ${one} и ${other} по отдельности. В авторском у них общая транзакция.`,
   }),
+  severalTransactions: (process: string, tables: readonly string[]): LocalText => ({
+    en: `In your solution, ${process} writes to ${tables.join(', ')} in several transactions. In the author's, all its writes share one.`,
+    ru: `В вашем решении ${process} пишет в ${tables.join(', ')} в нескольких транзакциях. В авторском у всех его записей одна транзакция.`,
+  }),
   wrongOrder: (process: string, early: Action, late: Action): LocalText => ({
     en: `In your solution, ${process} ${describeAction(early).en} before it ${describeAction(late).en}. In the author's, it never does.`,
     ru: `В вашем решении ${process} ${describeAction(early).ru} раньше, чем ${describeAction(late).ru}. В авторском так не бывает.`,

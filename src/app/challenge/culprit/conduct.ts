@@ -82,6 +82,13 @@ export class Conduct {
     return new Set(orders);
   }
 
+  /** The tables of the first pass that has committed its writes in several transactions; empty if there is none. */
+  listSplitTables(): string[] {
+    const commits = this.#timelines.map((moments) => moments.filter(([action]) => action?.kind === 'write'));
+    const split = commits.find(({ length }) => length > 1) ?? [];
+    return [...new Set(split.flat().map(({ name }) => name))];
+  }
+
   /** Whether a unique key has kept an INSERT from adding a row. */
   isRejectedBy(table: string): boolean {
     const isRejected = (line: ExecutedLine) =>

@@ -40,10 +40,10 @@ export async function findMissingPiece(
   const ownRuns = [...(await runBranches(loaded, texts, server)), ...(failing ? [failing] : [])];
   const authorsRuns = [...(await runBranches(loaded, authorsTexts, server)), ...(authorsRepeat ? [authorsRepeat] : [])];
   const isDuplicate = failing !== null && findHarm(failing.run, challenge.losses).kind === 'duplicated';
-  // A step that the code does too early loses work, while a missing table or key lets it repeat.
+  // A split transaction or an early step loses work, while a missing table or key lets it repeat.
   const rules = isDuplicate
     ? [findMissingAction, findIdleKey, findSplitTransaction, findEarlyAction]
-    : [findEarlyAction, findSplitTransaction, findMissingAction, findIdleKey];
+    : [findSplitTransaction, findEarlyAction, findMissingAction, findIdleKey];
   for (const process of listEditableProcesses(loaded.scenario, challenge)) {
     const own = new Conduct(process, ownRuns, loaded.scenario);
     const authors = new Conduct(process, authorsRuns, loaded.scenario);
@@ -113,7 +113,13 @@ function findPair({ own, authors, toOwn }: Comparison, authorsOrder: string, isW
 
 const findSplitTransaction: Rule = (comparison) => {
   const pair = findPair(comparison, 'together', (order) => order !== 'together');
-  return pair && missingTexts.splitTransaction(comparison.process, pair.one.name, pair.other.name);
+  if (!pair) return undefined;
+  const { process, own, authors } = comparison;
+  // The student may also write tables that the author's solution lacks.
+  const tables = authors.listSplitTables().length === 0 ? own.listSplitTables() : [];
+  return tables.length > 2
+    ? missingTexts.severalTransactions(process, tables)
+    : missingTexts.splitTransaction(process, pair.one.name, pair.other.name);
 };
 
 const findEarlyAction: Rule = (comparison) => {

@@ -2,7 +2,7 @@
 
 import { present } from '../../../common/base/assert.js';
 import { findDeclared, listDeclared } from '../../../common/model/instance-name.js';
-import { withBlocks } from '../../../common/yaml/rewrite.js';
+import { withBlocks, withKeys } from '../../../common/yaml/rewrite.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { type Run, runBranch } from '../../../simulator/engine/run.js';
 import { ScenarioFailed } from '../../../simulator/engine/scenario-failed.js';
@@ -26,18 +26,21 @@ export interface TrialRun {
 /** The run that a solution lost, which can be repeated with other code. */
 export class FailingSchedule {
   readonly #scenario: Scenario;
+  /** Without the expected final state, which may name tables that other texts lack. */
+  readonly #source: string;
 
   constructor(
     readonly loaded: LoadedScenario,
     readonly loss: Loss,
   ) {
     this.#scenario = loadFile({ ...loaded.file, text: loss.source }, 'en').scenario;
+    this.#source = withKeys(loss.source, { end: null });
   }
 
   /** Null if the schedule does not fit the texts, for example because it names an operation that they lack. */
   async repeat(texts: PartTexts, server: DatabaseServer): Promise<TrialRun | null> {
     const { loaded, loss } = this;
-    const parsed = parseFile({ ...loaded.file, text: withBlocks(loss.source, this.#listBlocks(texts)) });
+    const parsed = parseFile({ ...loaded.file, text: withBlocks(this.#source, this.#listBlocks(texts)) });
     if (parsed.kind !== 'scenario') return null;
     const { scenario } = parsed;
     const branch = present(

@@ -37,7 +37,18 @@ test("names one difference from the author's runs, with the student's names", { 
     'no table': withTables([pay, 'commit offset'], ''),
     'no key': withTables([...guarded('seen'), 'commit offset'], 'CREATE TABLE seen (id text);'),
     'no transaction': withTables([...guarded('seen'), 'commit offset'], 'CREATE TABLE seen (id text PRIMARY KEY);'),
-    'an early commit': withTables(['commit offset', ...guarded('seen')], 'CREATE TABLE seen (id text PRIMARY KEY);'),
+    'no transaction, and a third table': withTables(
+      [...guarded('seen').toSpliced(2, 0, mark('log')), 'commit offset'],
+      'CREATE TABLE seen (id text PRIMARY KEY); CREATE TABLE log (id text);',
+    ),
+    'an early commit': withTables(
+      ['commit offset', 'BEGIN', ...guarded('seen'), 'COMMIT'],
+      'CREATE TABLE seen (id text PRIMARY KEY);',
+    ),
+    'a key on the offset': withTables(
+      ['BEGIN', ...guarded('seen').with(0, mark('seen').replace(':event_id', ':offset')), 'COMMIT', 'commit offset'],
+      'CREATE TABLE seen (id text PRIMARY KEY);',
+    ),
     'no offset commit': withTables(['BEGIN', ...guarded('seen'), 'COMMIT'], 'CREATE TABLE seen (id text PRIMARY KEY);'),
     'only wrong values': withTables(
       [
