@@ -1,6 +1,6 @@
 // The schedules of `--quick`, with which a full run also starts.
 
-import { firstFaultPoint, type Schedule, type SideEffect } from '../model/schedule.js';
+import { firstFaultPoint, isOverlapFeed, type Schedule, type SideEffect } from '../model/schedule.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import { findEssentialErrors } from './essential-errors.js';
 import { findEssentialKills, isKillAt } from './essential-kills.js';
@@ -21,7 +21,10 @@ function coverageKey(schedule: Schedule): string | null {
   return effect && effect.kind === coveredEffects[schedule.kind] ? `${schedule.kind} ${sideEffectKey(effect)}` : null;
 }
 
-/** Returns the first schedule of each kind, and the essential kills, covered effects and SQL errors that they lack. */
+/**
+ * Returns the first schedule of each kind, and what they lack: the essential kills and SQL errors, the covered effects,
+ * and a hold with later inputs.
+ */
 export function selectQuickSchedules(prioritized: readonly Schedule[], planning: PlanningContext): Schedule[] {
   const selected = prioritized.filter(
     (schedule) => prioritized.find(({ kind }) => kind === schedule.kind) === schedule,
@@ -35,5 +38,8 @@ export function selectQuickSchedules(prioritized: readonly Schedule[], planning:
     const key = coverageKey(schedule);
     if (key !== null && !selected.some((other) => coverageKey(other) === key)) selected.push(schedule);
   }
+  // Without a later input, nothing can overtake the held one and acknowledge it.
+  const overtakableHold = inIdOrder.find(({ kind, feed }) => kind === 'hold' && isOverlapFeed(feed));
+  if (overtakableHold) selected.push(overtakableHold);
   return [...new Set([...selected, ...findEssentialErrors(inIdOrder, planning)])];
 }

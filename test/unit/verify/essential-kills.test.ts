@@ -91,6 +91,20 @@ test('a quick run adds the essential kills, and holds each commit of a handler',
   );
 });
 
+test('a quick run has a hold that a later record can overtake', () => {
+  const planning = createPlanning('fetch t, write a, ack g t', 1);
+  const [serial] = holdKind.plan(planning);
+  const withLaterRecord = (['backlog', 'spaced'] as const).map((way, index) => ({
+    ...serial!,
+    id: `hold-${index + 2}`,
+    feed: { way, inputs: [0, 1], copies: 1 as const, interleaves: false },
+  }));
+  expect(selectQuickSchedules([serial!, ...withLaterRecord], planning).map(({ id }) => id)).toEqual([
+    'hold-1',
+    'hold-2',
+  ]);
+});
+
 test.each([
   ['an outage', outageKind],
   ['a lost reply', lostReplyKind],
