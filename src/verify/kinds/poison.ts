@@ -2,7 +2,7 @@ import { pausedAfter } from '../model/checkpoint.js';
 import { tested } from '../model/evidence.js';
 import type { PoisonFault } from '../model/schedule.js';
 import { assignIds } from '../plan/planning.js';
-import { planPoisonRecords } from '../plan/poison-records.js';
+import { planPoisonRecords, rejectsDeadLetter } from '../plan/poison-records.js';
 import { RejectedWriteInjection } from '../run/faults/at-statement.js';
 import { MalformedRecordInjection } from '../run/faults/malformed-record.js';
 import type { KindDefinition } from './definition.js';
@@ -13,7 +13,9 @@ export const poisonKind: KindDefinition<PoisonFault> = {
   // A paused consumer would never read the record.
   plan: (planning) =>
     assignIds('poison', planPoisonRecords(planning)).filter(({ faults }) =>
-      faults.every(({ input }) => pausedAfter(planning.baseline, input).length === 0),
+      faults.every(
+        (fault) => pausedAfter(planning.baseline, fault.input).length === 0 && !rejectsDeadLetter(fault, planning),
+      ),
     ),
   inject: (fault, context) =>
     fault.kind === 'garbage'

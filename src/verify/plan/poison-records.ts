@@ -25,11 +25,23 @@ export function planPoisonRecords(planning: PlanningContext): ScheduleDraft<Pois
       const rejections = partitionInputs.slice(0, -1).flatMap((input) => planRejectedWrite(planning, input) ?? []);
       // Prefer the second record, so that the poison record has a neighbor on each side.
       const faults: PoisonFault[] = [{ kind: 'garbage', input: partitionInputs[1] ?? first }];
-      const rejection = rejections[1] ?? rejections[0];
+      const workRejections = rejections.filter((fault) => !rejectsDeadLetter(fault, planning));
+      // The rejection of a dead letter never runs. It is planned only to keep the ids of the later schedules.
+      const rejection = workRejections[1] ?? workRejections[0] ?? rejections[0];
       if (rejection) faults.push(rejection);
       return faults.map((fault) => ({ feed: backlogFeed(planning, inputs), faults: [fault] }));
     }),
   );
+}
+
+/** Whether the fault rejects the dead letter of an invalid input, which leaves the service nowhere to put that input. */
+export function rejectsDeadLetter(fault: PoisonFault, { baseline }: PlanningContext): boolean {
+  if (fault.kind !== 'refusal') return false;
+  const { observed, rejectedInputs } = baseline.checker.roles.evidence;
+  const deadLetterTables = observed.tables.flatMap(({ name }) =>
+    rejectedInputs.hasPlace({ kind: 'table', name }) ? name : [],
+  );
+  return referencedTables(fault.shape, deadLetterTables).length > 0;
 }
 
 /** Picks a write to reject, identified by a value that only this input writes. An inbox write is the last resort. */
