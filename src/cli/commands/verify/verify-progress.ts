@@ -20,6 +20,7 @@ export class VerifyProgress {
   );
   readonly #startedAt = performance.now();
   #text: string | null = null;
+  #isBaseline = false;
   #hasExplainedWait = false;
 
   /** `view` has the width of stderr. */
@@ -28,6 +29,7 @@ export class VerifyProgress {
   update(progress: Progress): void {
     const { view } = this;
     this.#text = progressText(progress, view);
+    this.#isBaseline = progress.phase === 'clean-run';
     if (progress.phase !== 'schedules' || progress.longestWait < longWaitMilliseconds || this.#hasExplainedWait) return;
     this.#hasExplainedWait = true;
     this.clear();
@@ -40,10 +42,13 @@ export class VerifyProgress {
 
   showCleanup(): void {
     this.#text = this.view.words.progress.cleaningUp;
+    this.#isBaseline = false;
   }
 
   /** Call it before printing anything else. */
   clear(): void {
+    // The report goes on only after the baseline, so its status must not come back.
+    if (this.#isBaseline) this.#text = null;
     this.#status.clear();
   }
 

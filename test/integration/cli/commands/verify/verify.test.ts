@@ -178,3 +178,16 @@ recover, in case a lease or retry backoff is pending.
 [30 s] Schedules: 8 of 9 done; about 20 s left; poison-1 recovering
 `);
 });
+
+test('the status of the baseline does not come back after its summary', () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  const stderr = replaceStream('stderr', false);
+  const progress = new VerifyProgress(view);
+  progress.update({ phase: 'clean-run', input: 2, inputs: 2 });
+  vi.advanceTimersByTime(30_000);
+  progress.clear();
+  vi.advanceTimersByTime(30_000);
+  const text: string = stderr.read();
+  progress.end();
+  expect(text).toBe('[30 s] Baseline: waiting for late side effects\n');
+});
