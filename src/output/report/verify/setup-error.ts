@@ -128,14 +128,17 @@ function explainStartupError(
         summary: words.keepsExiting(setupError.process, setupError.status),
         advice: adviseOnExit(setupError, error, migrationAdvice, view),
       };
-    case 'no-postgres':
+    case 'no-postgres': {
+      const hasDatabase = setupError.database !== undefined || service.setup.some(({ kind }) => kind === 'sql');
       return {
         summary: setupError.database === undefined ? words.noPostgres : words.noDatabase(setupError.database),
         advice: [
           { text: words.providedVariables, suggestion: postgresVariable },
           { text: words.connectsLater, suggestion: { lines: ['postgres: { connects: later }'] } },
+          ...(hasDatabase ? [] : [{ text: words.hasNoDatabase, suggestion: { lines: ['postgres: none'] } }]),
         ],
       };
+    }
     case 'no-kafka':
       return {
         summary: words.noKafka,

@@ -25,7 +25,8 @@ export const advice = {
   noPostgres: 'the service did not connect to the test database',
   noDatabase: (name: string) => `no process connected to the test database ${name}`,
   connectsLater:
-    'Inputs are held back, because the service may be using a real database. If it only connects later, add the setting below. If it has no database, set "postgres: none".',
+    'Inputs are held back, because the service may be using a real database. If it only connects later, add the setting below.',
+  hasNoDatabase: 'If the service has no database, use this setting instead.',
   noKafka: 'no consumer connected to the test Kafka broker',
   slowStart: (timeout: string) => `If the service needs more than ${timeout} to start, increase the start timeout.`,
   stillStarting: (time: string) => `the service is still starting after ${time}`,
