@@ -43,8 +43,7 @@ export const evidence = {
   cannotApply: {
     batched: 'The service batched its work, so the targeted operation did not occur separately.',
     'not-needed': 'The service finished the input without the targeted operation.',
-    serialized:
-      'The service does not handle these inputs concurrently: it continued as soon as the first was released.',
+    serialized: 'No overlap was observed while the operation was held. The service continued after its release.',
     synchronous: 'A request waits for the relay or the consumer, so no backlog can build up.',
     compacted: 'The topic is compacted, so retention does not delete its records.',
     standby: 'The second instance waits for a database lock before it takes any work.',
