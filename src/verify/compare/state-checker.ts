@@ -111,16 +111,20 @@ export class StateChecker {
     });
     const answerableQuestions = questions.filter(({ differences }) => differences.length > 0);
     if (answerableQuestions.length > 0) return answerableQuestions;
-    // Two roles hide the difference independently, so neither is the sole cause. Ask about the place itself instead,
-    // unless that would ignore a table with an input's data.
+    // Two roles hide the difference independently, so neither is the sole cause. Allowing copies hides the least.
     const differences = toDifferences(comparison, expected);
-    const namesInputTable = differences.some(
-      (difference) =>
-        difference.kind !== 'changed' &&
-        difference.place.kind === 'table' &&
-        !this.lacksInputData([difference], [expected, found]),
-    );
-    const entries = namesInputTable ? [...heuristicRoles.keys()] : new Set(differences.flatMap(ignoreEntriesFor));
+    const hidesAlone = ({ entry }: Role) =>
+      this.comparator((role) => !isHeuristic(role) || role.entry === entry).compare(expected, found).mismatches
+        .length === 0;
+    const copiesRole = [...heuristicRoles.values()].find((role) => role.kind === 'once' && hidesAlone(role));
+    if (copiesRole) return [{ entry: copiesRole.entry, isByName: false, differences }];
+    // Ask about the place itself, unless ignoring it would also hide the loss of an input's work.
+    const holdsWork = (difference: Difference) =>
+      difference.place.kind === 'table'
+        ? !this.lacksInputData([difference], [expected, found])
+        : this.isTouched(difference.place);
+    const namesWork = differences.some((difference) => difference.kind !== 'changed' && holdsWork(difference));
+    const entries = namesWork ? [...heuristicRoles.keys()] : new Set(differences.flatMap(ignoreEntriesFor));
     return [...entries].map((entry) => ({ entry, isByName: true, differences }));
   }
 

@@ -143,6 +143,7 @@ function explainQuestion(parts: readonly Question[], view: ReportView) {
   const reasons = parts.map(({ entry, isByName, isOfGrouping, bookkeeping }) => {
     if (bookkeeping) return question.byBookkeeping[bookkeeping];
     if (isOfGrouping) return question.byGrouping;
+    if (entry.startsWith(duplicatesEntry(''))) return question.byCopies;
     if (isByName) return question.byName;
     return entry.startsWith(orderPrefix) ? question.byOrder : question.bySimilarity;
   });

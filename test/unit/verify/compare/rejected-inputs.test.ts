@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { withoutDeadLetters } from '../../../../src/verify/run/poison.js';
-import { event, iso, lineOf, type Options, stamp, state, table, trainChecker, uuid } from './states.js';
+import { event, iso, lineOf, type Options, shifting, stamp, state, table, trainChecker, uuid } from './states.js';
 
 const invalid = JSON.stringify({ eventId: 'evt-1', amount: -50 });
 const valid = JSON.stringify({ eventId: 'evt-2', amount: 700 });
@@ -81,4 +81,22 @@ describe('a copy of a business event is still a bug', () => {
     const { lines, stateWith } = train(store, { name, totals });
     expect(lines(stateWith(totals[1]!, [invalid, invalid]))).toEqual([`${name} copy`]);
   });
+});
+
+it('a second dead letter with another offset is a question about copies, whose answer hides no loss', () => {
+  const shift = shifting();
+  const first = JSON.stringify({ email: 'boris@example.com', amount: -50 });
+  const withOffsets: Store = (name, messages, run) =>
+    messages.map((message, offset) =>
+      event(name, null, message, { 'original-offset': offset + (run === 2 ? shift.offsets : 0) }),
+    );
+  const linesWith = (lists: Options) => {
+    const { lines, stateWith } = train(withOffsets, { first, lists: { ...lists, shift } as Options });
+    return [lines(stateWith(700, [first, first])), lines(stateWith(700, []))];
+  };
+  expect([{}, { ignore: ['copies of dlq'] }, { compare: ['copies of dlq'] }].map(linesWith)).toEqual([
+    [['? copies of dlq'], ['dlq missing']],
+    [[], ['dlq missing']],
+    [['dlq copy'], ['dlq missing']],
+  ]);
 });
