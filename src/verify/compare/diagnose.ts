@@ -66,9 +66,15 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
   if (deadLetterPlace !== undefined) return { name: 'parked', place: deadLetterPlace };
   if (mismatches.some((mismatch) => isRejectedStatus(mismatch, evidence))) return { name: 'different' };
   const diagnosis = diagnoseByCounts(evidence, { missing, extra, summary, isSurplus });
-  if (!isPublishedWithoutWrites(evidence)) return diagnosis;
   // Earlier releases offered `known` entries with the less specific name.
-  return { name: 'half-done', event: 'phantom', ...(diagnosis.name !== 'half-done' && { alias: diagnosis.name }) };
+  if (isPublishedWithoutWrites(evidence))
+    return { name: 'half-done', event: 'phantom', ...(diagnosis.name !== 'half-done' && { alias: diagnosis.name }) };
+  const touchedPlaces = evidence.touchedPlaces.filter(
+    (place) => !isOutbox(place, evidence) || !evidence.roles.holdsOnlyMessages(place),
+  );
+  if (diagnosis.name === 'lost' && isPublishedWithoutWrites({ ...evidence, touchedPlaces }))
+    return { name: 'half-done', event: 'phantom', alias: 'lost', isFromOutbox: true };
+  return diagnosis;
 }
 
 interface MismatchCounts {

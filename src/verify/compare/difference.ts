@@ -43,8 +43,14 @@ export type Difference = { readonly place: Place } & (
  */
 export type Diagnosis =
   | { readonly name: 'lost' | 'doubled' | 'different' | 'interleaved' }
-  /** `alias` is another name under which a `known` entry accepts the finding. */
-  | { readonly name: 'half-done'; readonly event: 'lost' | 'phantom'; readonly alias?: Diagnosis['name'] }
+  | {
+      readonly name: 'half-done';
+      readonly event: 'lost' | 'phantom';
+      /** Another name under which a `known` entry accepts the finding. */
+      readonly alias?: Diagnosis['name'];
+      /** Set if the outbox row of a phantom was committed. The relay worked, so the verdict is that of a lost write. */
+      readonly isFromOutbox?: true;
+    }
   /** With `isInputOrder`, the state is the result of the inputs in another order than they were acknowledged in. */
   | { readonly name: 'reordered'; readonly isForbidden: boolean; readonly isInputOrder?: true }
   | { readonly name: 'parked'; readonly place: Place };

@@ -13,6 +13,7 @@ export function diagnoseInterleaving({ checker }: Baseline, candidate: Unconfirm
   const outboxes = checker.roles.tablesWithRole('outbox');
   const isUnsent =
     diagnosis.name === 'half-done' &&
+    !diagnosis.isFromOutbox &&
     !differences.some(({ place, kind }) => kind === 'missing' && outboxes.includes(place.name));
   if (isUnsent || ['stuck', 'parked'].includes(diagnosis.name)) return candidate;
   return { ...candidate, finding: { ...finding, diagnosis: { name: 'interleaved' }, mayIgnore: [] } };

@@ -34,7 +34,8 @@ export function partialCommandQuestions(
 
 function explainsFinding({ journal }: Harness, baseline: Baseline, index: number, finding: Finding): boolean {
   const { diagnosis } = finding;
-  const name = diagnosis.name === 'half-done' && diagnosis.alias === 'doubled' ? diagnosis.alias : diagnosis.name;
+  const countsAsAlias = diagnosis.name === 'half-done' && (diagnosis.alias === 'doubled' || diagnosis.isFromOutbox);
+  const name = (countsAsAlias && diagnosis.alias) || diagnosis.name;
   const expectedSteps = commandSteps(baseline, index);
   if (expectedSteps.length < 2 || !['lost', 'half-done', 'different', 'doubled'].includes(name)) return false;
   const writtenTables = expectedSteps.flatMap(({ effect }) =>

@@ -106,7 +106,9 @@ function classifyHandling(
     (difference) => difference.kind === 'changed' && affectsOtherRecords(difference),
   );
   const states = { before, expected, found: withoutDeadLetters(checker, state, expected) };
-  const diagnosisName = changedItems.length > 0 ? checker.diagnose(states, { hasExtraInput: true }).name : null;
+  const changeDiagnosis = changedItems.length > 0 ? checker.diagnose(states, { hasExtraInput: true }) : null;
+  const isOutboxPhantom = changeDiagnosis?.name === 'half-done' && changeDiagnosis.isFromOutbox;
+  const diagnosisName = isOutboxPhantom ? 'lost' : changeDiagnosis?.name;
   const missingItems = differences.filter(({ kind, count }) => kind === 'missing' && count.found < count.expected);
   const duplicates = differences.filter(
     (difference) => difference.kind === 'extra' && difference.isCopy && affectsOtherRecords(difference),

@@ -93,6 +93,17 @@ export function isCoveredBy(entry: KnownBug, result: ScheduleResult): boolean {
  * faults, whatever its triggers.
  */
 export function matchAlone(entries: readonly KnownBug[], result: ScheduleResult): KnownBug | null {
+  if (!scheduleFinding(result) || !knownNameByOutcome[impactName(result)]) return null;
+  const accepts = (entry: KnownBug) => {
+    const renamed = renameAlias(entry, result);
+    if (result.schedule.feed.way === 'stress') return isCoveredBy(renamed ?? entry, result);
+    return renamed !== null && matchScore(renamed, [result]) > 0;
+  };
+  return entries.find(accepts) ?? null;
+}
+
+/** If the entry calls the result's outcome what an earlier release called it, returns it with the current name. */
+export function renameAlias(entry: KnownBug, result: ScheduleResult): KnownBug | null {
   const finding = scheduleFinding(result);
   const name = knownNameByOutcome[impactName(result)];
   if (!finding || !name) return null;
@@ -101,11 +112,5 @@ export function matchAlone(entries: readonly KnownBug[], result: ScheduleResult)
     diagnosis.name === 'half-done' && diagnosis.alias && knownNameByOutcome[diagnosis.alias],
     ...formerNames,
   ];
-  const accepts = (entry: KnownBug) => {
-    const hasAlias = entry.is.some((outcome) => aliases.includes(outcome));
-    const renamed = hasAlias ? { ...entry, is: [name] } : entry;
-    if (result.schedule.feed.way === 'stress') return isCoveredBy(renamed, result);
-    return hasAlias && matchScore(renamed, [result]) > 0;
-  };
-  return entries.find(accepts) ?? null;
+  return entry.is.some((outcome) => aliases.includes(outcome)) ? { ...entry, is: [name] } : null;
 }

@@ -2,7 +2,7 @@
 
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
 import { type KnownBug, outcomeAliases, type Service } from '../../../verify/service-file/service.js';
-import { isCoveredBy, matchScore, toKnownBug } from '../../../verify/verdict/known.js';
+import { isCoveredBy, matchScore, renameAlias, toKnownBug } from '../../../verify/verdict/known.js';
 import { differingPlaces } from '../../../verify/verdict/symptoms.js';
 import { findBugOrigin } from './bug-origin.js';
 import { yamlText } from './config-suggestion.js';
@@ -52,5 +52,5 @@ export function matchByOrigin(result: ScheduleResult, summary: BaselineSummary, 
     const outboxes = summary.senders?.flatMap(({ outbox, to }) => (places.includes(to) ? outbox : [])) ?? [];
     return (places.length === 0 || [...places, ...outboxes].some(isAccepted)) && isCoveredBy(entry, result);
   };
-  return entries.find(accepts) ?? null;
+  return entries.find((entry) => accepts(renameAlias(entry, result) ?? entry)) ?? null;
 }

@@ -144,6 +144,25 @@ describe('a payment service with an inbox and an outbox', () => {
   });
 });
 
+it('an event whose outbox row is committed without its data is a phantom, with "lost" as its alias', () => {
+  const tickets = (...ids: string[]) => table('tickets: id key, title', ...ids.map((id) => [id, 'No wifi']));
+  const payload = { ticket: 't1', title: 'No wifi' };
+  const outbox = (isSent: string) => table('outbox: id serial key, payload jsonb, sent bool', [1, payload, isSent]);
+  const created = event('tickets', 't1', payload);
+  const { checker, before, expected } = trainChecker(() => state(tickets('t1'), outbox('t'), created), {
+    given: ['{"id":"t1","title":"No wifi"}'],
+    polled: ['outbox'],
+    commits: [commit([], [outbox('f')]), commit([], [tickets('t1')]), commit([outbox('f')], [outbox('t')])],
+  });
+  const diagnoses = [state(tickets(), outbox('t'), created), before].map((found) =>
+    checker.diagnose({ before, expected, found }),
+  );
+  expect(diagnoses).toEqual([
+    { name: 'half-done', event: 'phantom', alias: 'lost', isFromOutbox: true },
+    { name: 'lost' },
+  ]);
+});
+
 describe('later inputs', () => {
   it('do not turn a lost debit into a double deposit', () => {
     const account = (balance: number) => state(table('accounts: id key, balance int8', ['a1', balance]));
