@@ -17,6 +17,7 @@ const lostEvent = {
   diagnosis: { name: 'half-done', event: 'lost' },
   differences: [differs.missing('topic', 'order-events')],
 } as const;
+const outboxRow = rows.withOutbox.slice(1);
 const placed = [does.request, does.commit(rows.withOutbox), does.response(201)];
 
 /** For each suggested fix, a finding that must trigger it. */
@@ -378,6 +379,14 @@ export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
     ...doubled,
     usual: [toCommitEffect([...rows.order, ...rows.work]), offset],
     steps: [does.record(), does.commit([...rows.order, ...rows.work]), kill, does.fetch(), does.commit(rows.again)],
+  },
+  'outbox-first': {
+    id: '1a',
+    kind: 'kill',
+    usual: [toCommitEffect(outboxRow), order, produce, mark],
+    diagnosis: { name: 'half-done', event: 'phantom', alias: 'lost', isFromOutbox: true },
+    differences: [differs.missing('table', 'orders')],
+    steps: [does.request, does.commit(outboxRow), kill, does.response(null), does.produce(), does.commit(rows.mark)],
   },
   'ignores-offset': {
     ...consumer,

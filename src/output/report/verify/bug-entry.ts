@@ -16,6 +16,7 @@ import { type BuggyProcess, findBuggyProcesses, selectLogLines } from './bug-pro
 import { listLine } from './config-suggestion.js';
 import { differenceText } from './differences.js';
 import { lessonByFix } from './fix-lessons.js';
+import { fixText } from './fix-text.js';
 import { presentationOf } from './kinds.js';
 import { knownText, suggestKnownEntry } from './known.js';
 import { explainDiagnosis, reproductionText } from './outcome.js';
@@ -93,8 +94,8 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
     finding?.skipped && words.policies.jump(finding.skipped),
     reproductionText(schedule, view),
   ];
-  const patternFixText = fix && words.fixes[fix];
-  const fixText = warning ? words.policies.fixes[warning.name] : patternFixText;
+  const patternFixText = fix && fixText(fix, representative, baselineSummary, view);
+  const suggestion = warning ? words.policies.fixes[warning.name] : patternFixText;
   const ignoreEntries = findIgnoreEntries(representative, bug.reproductions);
   const ignoreLine = ignoreEntries.length > 0 ? listLine('ignore', ignoreEntries, view) : null;
   return {
@@ -105,7 +106,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
       ...optionalFact('origin', 'prose', describeOrigins(origin, processes, view)),
       ...optionalFact('story', 'prose', [finding && briefTimeline(representative, finding.input, view)]),
       ...collectEvidence(representative, baselineSummary, view, processes),
-      ...optionalFact('fix', 'prose', [fixText]),
+      ...optionalFact('fix', 'prose', [suggestion]),
       ...optionalFact('lesson', 'code', [fix && subject.lessonCommand(lessonByFix[fix])]),
       ...optionalFact('shownBy', 'prose', [listSchedules(bug, displayLimits.ids, view)]),
       ...optionalFact('replay', 'code', [subject.verifyCommand(subject.invocation, replayId(schedule))]),

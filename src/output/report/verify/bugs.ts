@@ -68,7 +68,7 @@ function joinByCause(
       bug.severity === 'failed' && bug.fix !== null && mayRegroup(bug, findOrigin) && findOrigin(bug.representative);
     if (!origin) return bug;
     // Whether a message or a later commit is lost depends only on where the operation stops.
-    const stopsHalfway = bug.fix === 'dual-write' || bug.fix === 'marker-first';
+    const stopsHalfway = bug.fix === 'dual-write' || bug.fix === 'marker-first' || bug.fix === 'outbox-first';
     return JSON.stringify([origin.operation.key, stopsHalfway ? [] : [bug.fix, origin.places]]);
   });
   return [...groups.values()].flatMap((group) => {

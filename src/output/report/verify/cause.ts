@@ -9,6 +9,7 @@ import { scheduleFinding } from '../../../verify/verdict/symptoms.js';
 import { findBugOrigin } from './bug-origin.js';
 import { createFixContext, isCommit } from './fix-context.js';
 import type { SuggestedFix } from './fix-lessons.js';
+import { appliesTo, findOperationFacts } from './fix-text.js';
 import { OperationRun, scopeOf } from './operation-run.js';
 import { isSameSideEffect } from './phrases.js';
 import { fixForSkippedRecord } from './reading-fixes.js';
@@ -25,6 +26,7 @@ const lostInRelay: Evidence = (run) => inRelay(run) && run.isMissing;
 const inRelayOrWorker: Evidence = (run) => inRelay(run) || run.finding.pending !== undefined;
 const repeatedWhole: Evidence = (run) => run.skippedInserts.length === 0;
 const splitsTransaction: Evidence = (run) => isCommit(run.effect) && run.stoppedHalfway;
+const commitsOutboxFirst: Evidence = (run) => splitsTransaction(run) && run.publishedEarlierCommit;
 const losesMessage: Evidence = (run) => isSend(run.effect) && run.stoppedHalfway;
 
 /** What the operation must also show for these suggestions. The rules behind the others already examine its events. */
@@ -70,6 +72,7 @@ const sufficientEvidence: readonly (readonly [SuggestedFix, Evidence])[] = [
   ],
   ['skipped', (run) => run.ignoredError && !inRelay(run)],
   ['claim-stays', (run) => run.leftClaim],
+  ['outbox-first', commitsOutboxFirst],
   ['marker-first', splitsTransaction],
   ['dual-write', losesMessage],
   ['not-repeatable', sendsOtherValuesOnRetry],
@@ -103,6 +106,16 @@ export function findCause(
   summary: BaselineSummary,
   subject: ReportSubject,
   results: readonly ScheduleResult[] = [],
+): SuggestedFix | null {
+  const cause = matchCause(result, summary, subject, results);
+  return cause && appliesTo(cause, findOperationFacts(result, summary, subject)) ? cause : null;
+}
+
+function matchCause(
+  result: ScheduleResult,
+  summary: BaselineSummary,
+  subject: ReportSubject,
+  results: readonly ScheduleResult[],
 ): SuggestedFix | null {
   const wholeFinding = scheduleFinding(result);
   if (!wholeFinding) return suggestPoisonFix(result);

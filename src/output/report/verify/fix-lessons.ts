@@ -24,6 +24,7 @@ export const lessonByFix: Readonly<Record<SuggestedFix, string>> = {
   'auto-commit': 'offset-before-commit',
   'offset-first': 'offset-before-commit',
   'marker-first': 'split-transaction-bug',
+  'outbox-first': 'split-transaction-bug',
   'marker-outside': 'split-transaction-bug',
   'command-ignores-error': 'commit-never-arrived',
   'gives-up': 'storage-unavailable',

@@ -82,6 +82,16 @@ export class OperationRun {
     return this.#earlier.findLast((effect) => isCommit(effect) && this.origin.surplusOf(effect) >= 0);
   }
 
+  /** Whether that commit filled an outbox, and its event went out without the data. */
+  get publishedEarlierCommit(): boolean {
+    const { earlierCommit, context } = this;
+    const { diagnosis } = this.finding;
+    const isPhantom = diagnosis.name === 'half-done' && diagnosis.event === 'phantom';
+    return (
+      isPhantom && earlierCommit !== undefined && filledOutboxes(earlierCommit, context.baselineSummary).length > 0
+    );
+  }
+
   /** Whether a relay claimed its row, and then neither sent nor marked it. */
   get leftClaim(): boolean {
     const isClaim = (effect: SideEffect) =>

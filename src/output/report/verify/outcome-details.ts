@@ -10,6 +10,7 @@ import { suggestIgnore, suggestionLines } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
 import { boundText, untestedText } from './evidence.js';
 import { lessonByFix, type SuggestedFix } from './fix-lessons.js';
+import { fixText } from './fix-text.js';
 import { explainDiagnosis, poisonHandlingText, reproductionText } from './outcome.js';
 import { suggestPoisonFix } from './suggested-fix.js';
 import { summarizeTimeline } from './timeline-summary.js';
@@ -40,7 +41,8 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
     const poisonHandling = view.prose(poisonHandlingText(outcome.poisonHandling, view));
     if (!fix) return poisonHandling;
     const line = suggestionLines({ lines: [`on-poison: ${outcome.poisonHandling.name}`] }, view);
-    return [...poisonHandling, ...view.prose(`${words.fixes[fix]} ${words.ifIntended}`), ...line, ...commandsFor(fix)];
+    const advice = view.prose(`${fixText(fix, result, baselineSummary, view)} ${words.ifIntended}`);
+    return [...poisonHandling, ...advice, ...line, ...commandsFor(fix)];
   }
   if (outcome.kind === 'policy') {
     const { warning, isAccepted } = outcome;
@@ -73,7 +75,7 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   if (differences.length > 0) lines.push(...view.prose(differencesHeading), ...differenceLines(differences, view));
   lines.push(...factLines(evidence, view));
   if (diagnosis.name === 'stuck' || (isReplay && finding.log.length > 0)) lines.push(...view.log(finding.log));
-  if (fix) lines.push(...view.prose(words.fixes[fix]));
+  if (fix) lines.push(...view.prose(fixText(fix, result, baselineSummary, view)));
   const ignoreEntries = findIgnoreEntries(result);
   if (ignoreEntries.length > 0)
     lines.push(...view.prose(words.mayIgnore), ...suggestionLines(suggestIgnore(ignoreEntries, view), view));

@@ -12,6 +12,7 @@ import { renderHtml } from '../html/page.js';
 import { findCause } from './cause.js';
 import { differencesByPlace } from './differences.js';
 import { lessonByFix, type SuggestedFix } from './fix-lessons.js';
+import { fixText } from './fix-text.js';
 import { actors, buildMoments, type Localize } from './moments.js';
 import { explainDiagnosis, explainOutcome, outcomeSentence } from './outcome.js';
 import { inputText, scheduleText } from './phrases.js';
@@ -95,7 +96,13 @@ export function schedulePicture(
       heading: localize((view) => inputText(index - 1, view)),
     })),
     moments,
-    end: buildPictureEnd(result, findCause(result, baselineSummary, subject, results), subject, localize),
+    end: buildPictureEnd(
+      result,
+      findCause(result, baselineSummary, subject, results),
+      baselineSummary,
+      subject,
+      localize,
+    ),
   };
 }
 
@@ -161,6 +168,7 @@ function buildParticipants(
 function buildPictureEnd(
   result: ScheduleResult,
   cause: SuggestedFix | null,
+  baselineSummary: BaselineSummary,
   subject: ReportSubject,
   localize: Localize,
 ): PictureEnd {
@@ -195,7 +203,7 @@ function buildPictureEnd(
   return {
     // The page shows `teaches` first and largest.
     teaches: summary,
-    summary: localize(({ words }) => words.fixes[fix]),
+    summary: localize((view) => fixText(fix, result, baselineSummary, view)),
     problems,
     invariants,
     next: [

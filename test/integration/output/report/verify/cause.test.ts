@@ -172,6 +172,16 @@ test('a handler that goes on after a timeout does not send in the background', (
   expect([causeAfter(0), causeAfter(3000)]).toEqual(['sends-in-background', null]);
 });
 
+test('a known entry with an origin accepts a phantom event under its earlier name', () => {
+  const { result, baselineSummary } = made(sketches['outbox-first']);
+  const severitiesWith = (name: KnownBug['is'][number]) => {
+    const known: KnownBug[] = [{ is: [name], origin: ['orders'], in: [], after: ['kill'] }];
+    const subject = { ...ofFile, service: { ...ofFile.service, known } };
+    return groupIntoBugs([result], baselineSummary, subject).map(({ severity }) => severity);
+  };
+  expect((['lost', 'half-done', 'doubled'] as const).map(severitiesWith)).toEqual([['known'], ['known'], ['failed']]);
+});
+
 test('an update is lost only if two inputs write the same row', () => {
   const sketch = sketches['lost-update'];
   const otherRow = { table: 'stock', kind: 'update', before: ['coffee', '0'], after: ['coffee', '3'] } as const;
