@@ -107,32 +107,24 @@ export function findCause(
   subject: ReportSubject,
   results: readonly ScheduleResult[] = [],
 ): SuggestedFix | null {
-  const cause = matchCause(result, summary, subject, results);
-  return cause && appliesTo(cause, findOperationFacts(result, summary, subject)) ? cause : null;
-}
-
-function matchCause(
-  result: ScheduleResult,
-  summary: BaselineSummary,
-  subject: ReportSubject,
-  results: readonly ScheduleResult[],
-): SuggestedFix | null {
+  const facts = findOperationFacts(result, summary, subject);
+  const ifApplies = (fix: SuggestedFix | null) => (fix && appliesTo(fix, facts) ? fix : null);
   const wholeFinding = scheduleFinding(result);
   if (!wholeFinding) return suggestPoisonFix(result);
   const origin = findBugOrigin(result, summary, subject.service);
-  if (!origin) return suggestFix(result, wholeFinding, summary, subject);
+  if (!origin) return ifApplies(suggestFix(result, wholeFinding, summary, subject));
   const scope = scopeOf(origin, summary);
   const finding = { ...wholeFinding, input: origin.site.input, differences: origin.differences };
   const context = createFixContext(result, finding, summary, subject, scope);
   const jumpFix = context && fixForSkippedRecord(context, summary);
-  const suggestion = jumpFix ?? suggestFix(result, finding, summary, subject, scope);
+  const suggestion = jumpFix ?? ifApplies(suggestFix(result, finding, summary, subject, scope));
   if (!context) return suggestion;
   const run = new OperationRun(context, result, origin, results);
   // The patterns of a loss assume that a held request was still pending when the service was killed.
   if (context.faultKind === 'hold' && run.isMissing && run.waitedForReply) return null;
   if (suggestion && (requiredEvidence[suggestion]?.(run) ?? true)) return suggestion;
   if (!isPlainFailure(result, run)) return null;
-  return sufficientEvidence.find(([, isShown]) => isShown(run))?.[0] ?? null;
+  return sufficientEvidence.find(([fix, isShown]) => appliesTo(fix, facts) && isShown(run))?.[0] ?? null;
 }
 
 /** Whether the run has one input at a time and at most one fault, and its damage is permanent. */

@@ -1,7 +1,6 @@
 // Fits a suggested fix to what the operation did, so that it never speaks of a transaction or an inbox that does not exist.
 
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
-import type { SideEffect } from '../../../verify/model/schedule.js';
 import type { OperationFacts } from '../../wording/en/verify-fixes.js';
 import { findBugOrigin } from './bug-origin.js';
 import { isCommit, isOffsetCommit, writesAnyTable } from './fix-context.js';
@@ -50,16 +49,16 @@ export function findOperationFacts(
   const operation = findBugOrigin(result, summary, service)?.operation;
   const effects = (operation?.sites ?? summary.sites).map(({ change }) => change);
   const writesTo = (tables: readonly string[]) => effects.some((effect) => writesAnyTable(effect, tables));
-  const isConfirm = ({ kind }: SideEffect) => kind === 'confirm';
-  const readsSlot = summary.sites.some(({ change }) => isConfirm(change));
+  // A business table may deduplicate like an inbox, but its owner would not call it one.
+  const inboxes = summary.inboxes.filter((table) => summary.bookkeeping?.includes(table) ?? true);
   const isConsumer = operation ? operation.role === 'consumer' : summary.groups.length > 0;
   const relaysOutbox = operation?.role === 'relay' && summary.outboxes.includes(operation.source);
   return {
     commits: effects.some(isCommit),
-    writesInbox: writesTo(summary.inboxes),
+    writesInbox: writesTo(inboxes),
     usesOutbox: relaysOutbox || writesTo(summary.outboxes),
     consumes: isConsumer || effects.some(isOffsetCommit),
-    readsSlot,
+    readsSlot: summary.sites.some(({ change }) => change.kind === 'confirm'),
   };
 }
 

@@ -115,3 +115,10 @@ test('a fix about SQL is not suggested for an operation that only sends', () => 
   };
   expect(suggestionFor(sketch)).toBeNull();
 });
+
+test('a business table that deduplicates is not called an inbox', () => {
+  const { result, baselineSummary } = made(sketches['partly-deduplicated']);
+  const causeWith = (bookkeeping: string[]) =>
+    findCause(result, { ...baselineSummary, inboxes: ['orders'], bookkeeping }, ofFile);
+  expect([causeWith(['orders']), causeWith([])]).toEqual(['inbox-ignored', 'partly-deduplicated']);
+});
