@@ -53,7 +53,7 @@ describe('a consumer', { tags: 'slow' }, () => {
     test('passes the kills of a quick run if it resumes at its committed offset', async () => {
       const scheduleFilter = ({ kind }: Schedule) => kind === 'kill' || kind === 'hold';
       expect(verdictsOf(await verify(pipeline(''), { isQuick: true, scheduleFilter }))).toEqual({
-        same: '1a 2a hold-1 hold-2 hold-3',
+        same: '1a 2a hold-1 hold-2 hold-3 hold-4',
       });
     });
 
