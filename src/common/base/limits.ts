@@ -121,8 +121,8 @@ export const limits = {
     graceMilliseconds: 2000,
     /** Memory beyond the limit, for confirming the counterexample of a search that has ended. */
     spareBytes: 256 * 1024 * 1024,
-    /** Workers start only after the search has run this long. A start takes about as much CPU time. */
-    workerDelayMilliseconds: 3000,
+    /** Workers start only after the search has run this long. A start takes a few seconds of CPU time. */
+    workerDelayMilliseconds: 5000,
     /** A worker starts only if there is this much room for it, and for the growth of each of the others. */
     bytesPerWorker: 448 * 1024 * 1024,
   },

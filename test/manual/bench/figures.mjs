@@ -86,7 +86,13 @@ export const measurements = [
     seconds: 70,
     figures: [time('workers-consumer', 0.65), time('workers-short', 1.05)],
   },
-  { file: 'verdicts.mjs', run: 'exploreTimerWorkers', needs: 'workers', seconds: 100, figures: [time('workers-timer', 0.65)] },
+  {
+    file: 'verdicts.mjs',
+    run: 'exploreTimerWorkers',
+    needs: 'workers',
+    seconds: 100,
+    figures: [time('workers-timer', 0.65)],
+  },
   {
     file: 'verdicts.mjs',
     run: 'exploreThorough',
