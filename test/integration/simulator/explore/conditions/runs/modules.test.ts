@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { afterAll, expect, test } from 'vitest';
 import type { Condition } from '../../../../../../src/common/model/survives.js';
 import type {
