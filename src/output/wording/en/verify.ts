@@ -129,7 +129,7 @@ export const verify = {
     heading: 'Is this difference from the baseline a bug?',
     byName: 'Judging by its name, this is internal metadata, but verify could not confirm that.',
     bySimilarity: 'It looks like a harmless duplicate or internal metadata, but it could be business data.',
-    byCopies: 'This looks like a duplicate. It is harmless only if whoever reads it can handle duplicates.',
+    byCopies: 'This looks like a duplicate. It is harmless only if the receiver is idempotent.',
     byOrder:
       'Only the order of key-value pairs differs. That is harmless in a Protobuf map, but may matter in a repeated field.',
     byBookkeeping: {
