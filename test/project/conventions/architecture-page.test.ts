@@ -1,17 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readText, root } from '../../support/pages.js';
+import { listPages, readText, root } from '../../support/pages.js';
 import { levels } from '../conventions/rules.js';
 
-const contributorPages = [
-  'CONTRIBUTING.md',
-  'docs/development/architecture.md',
-  'docs/development/extending.md',
-  'docs/development/internals.md',
-  'docs/development/testing.md',
-  'src/page/README.md',
-];
+const contributorPages = ['CONTRIBUTING.md', ...listPages('docs/development'), 'src/page/README.md'];
 
 test.each(contributorPages)('the paths in %s exist', (page) => {
   const paths = readText(page).match(/(?<=`)(?:src|test|docs|scenarios)\/[\w./-]+(?=`)/g);
