@@ -71,6 +71,7 @@ function differInFault(one?: Moment, other?: Moment): boolean {
 
 function similarity(one?: Moment, other?: Moment): number {
   if (!one || !other || one.actor !== other.actor) return 0;
+  // A stored picture has no kind of operation, so equal labels stand for it. Their wording does not matter.
   const isSameKind = one.label.en === other.label.en || (one.outcome && other.outcome);
   if (!isSameKind) return 0;
   return one.step === other.step ? scores.sameKindAndStep : scores.sameKind;

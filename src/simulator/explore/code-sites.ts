@@ -42,10 +42,10 @@ export function findCodeRow(
   const programSites = sites.filter(({ instances }) => instances.includes(actor));
   const [first] = programSites;
   if (!first) return undefined;
-  const { code } = programSites.find(({ instruction }) => instruction.line === codeLine) ?? {};
-  if (!code) return { process: first.code.process, line: null, label: action };
+  const site = programSites.find(({ instruction }) => instruction.line === codeLine);
+  if (!site) return { process: first.code.process, line: null, label: action };
   // A BEGIN with modes is two operations.
-  return code.label === 'BEGIN' && action === 'sql' ? { ...code, label: 'SET TRANSACTION' } : code;
+  return site.instruction.kind === 'begin' && action === 'sql' ? { ...site.code, label: 'SET TRANSACTION' } : site.code;
 }
 
 /** Like {@link findCodeRow}, for a module. */

@@ -118,7 +118,7 @@ class RetentionInjection extends Injection {
       await servers.client.deleteRecords(topic, 0, 0);
       return true;
     } catch (error) {
-      if (!(error instanceof KafkaWriteFailed && error.message.startsWith('POLICY_VIOLATION'))) throw error;
+      if (!(error instanceof KafkaWriteFailed && error.code === 'POLICY_VIOLATION')) throw error;
       journal.observations.isCompacted = true;
       return false;
     }

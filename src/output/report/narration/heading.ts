@@ -94,9 +94,8 @@ export function needsHeading({ action }: StepBegan): boolean {
 /** The heading as a moment, for a view that shows one moment at a time. */
 export function headingMoment({ began, events }: StepEvents, heading: LocalText): Moment {
   const { action, actor, subject } = began;
-  const brokerState = eventsOf(events, 'broker-changed')[0]?.text;
   const actionKey = action === 'restart' ? 'restarted' : action;
-  const labelKey = brokerState === 'up' || brokerState === 'down' ? brokerState : actionKey;
+  const labelKey = findBrokerState(events) ?? actionKey;
   const statement = action === 'sql' ? subject.text : undefined;
   if (statement !== undefined && subject.skippedBy !== undefined)
     return skippedStatement(began, statement, subject.skippedBy);
@@ -112,6 +111,12 @@ export function headingMoment({ began, events }: StepEvents, heading: LocalText)
     ],
     brief: () => [],
   };
+}
+
+/** Returns null unless the step takes the whole cluster down or brings it back. */
+export function findBrokerState(events: StepEvents['events']): 'up' | 'down' | null {
+  const state = eventsOf(events, 'broker-changed')[0]?.text;
+  return state === 'up' || state === 'down' ? state : null;
 }
 
 /** The moment for a statement that was not sent, because of its `each` or `unless` variable. */

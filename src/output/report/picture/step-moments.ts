@@ -6,7 +6,7 @@ import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { brokerId, databaseId } from '../../picture/nodes.js';
 import type { PictureChange, Moment as PictureMoment } from '../../picture/picture.js';
 import { processMoment, rollbackMoment, timeMoment } from '../narration/events.js';
-import { headingMoment, needsHeading } from '../narration/heading.js';
+import { findBrokerState, headingMoment, needsHeading } from '../narration/heading.js';
 import { withElectionsFirst } from '../narration/kafka-events.js';
 import type { Moment, Request } from '../narration/moment.js';
 import type { NarratedStep } from '../narration/narrator.js';
@@ -94,7 +94,7 @@ export class StepMoments {
       });
     const moment = headingMoment(this.step, this.heading);
     // The word `broker` alone does not say which one stops or starts.
-    const isLabelAmbiguous = action === 'broker' && localText(moment.label).en === action;
+    const isLabelAmbiguous = action === 'broker' && findBrokerState(this.step.events) === null;
     return this.#add(isLabelAmbiguous ? { ...moment, label: ({ language }) => this.heading[language] } : moment);
   }
 

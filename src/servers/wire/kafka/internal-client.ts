@@ -53,6 +53,8 @@ export class KafkaWriteFailed extends Error {
   constructor(
     readonly topic: string,
     message: string,
+    /** The name of Kafka's error code, if the broker answered. */
+    readonly code: string | null = null,
   ) {
     super(message);
   }
@@ -198,7 +200,7 @@ export class InternalClient {
       const name = result ? errorName(result.errorCode) : 'LEADER_NOT_AVAILABLE';
       if (name === null) return;
       if (!retriableErrors.includes(name) || performance.now() > deadline)
-        throw new KafkaWriteFailed(topic, result?.errorMessage ? `${name} (${result.errorMessage})` : name);
+        throw new KafkaWriteFailed(topic, result?.errorMessage ? `${name} (${result.errorMessage})` : name, name);
       await sleep(retryMilliseconds);
     }
   }
