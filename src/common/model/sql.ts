@@ -104,6 +104,8 @@ export interface RowChange {
   readonly after: Row | null;
 }
 
+export const uniqueViolation = '23505';
+
 /** Whether a SQLSTATE means a closed connection: class 08, or the server terminated the session. */
 export function closesSession(code: string): boolean {
   return code.startsWith('08') || code === '57P01' || code === '57P02' || code === '57P03';

@@ -1,7 +1,7 @@
 // Detects common history consumer bugs in a single delivery.
 
 import { isApplied } from '../../common/model/names.js';
-import { closesSession, parseRowCount } from '../../common/model/sql.js';
+import { closesSession, parseRowCount, uniqueViolation } from '../../common/model/sql.js';
 import type { OperationDone } from '../trace/event.js';
 import { isSameValue } from '../trace/values/value-type.js';
 import type { Delivery } from './deliveries.js';
@@ -38,7 +38,6 @@ export type DeliveryBug =
 type Detection = DeliveryBug | null;
 
 const constraintViolationClass = '23';
-const uniqueViolation = '23505';
 const foreignKeyViolation = '23503';
 
 const notExistsPattern = /\bnot\s+exists\b/i;

@@ -1,7 +1,7 @@
 // What one process did in some runs, in terms that do not depend on how its code is written.
 
 import { declaredName, findDeclared, findInstanceSpec } from '../../../common/model/instance-name.js';
-import type { RowChange } from '../../../common/model/sql.js';
+import { type RowChange, uniqueViolation } from '../../../common/model/sql.js';
 import type { Action } from '../../../output/wording/challenge-missing.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import {
@@ -17,8 +17,6 @@ import type { TrialRun } from './screening.js';
 
 /** The actions of one line. Only a commit has several. */
 type Moment = readonly Action[];
-
-export const uniqueViolation = '23505';
 
 export const isSameAction = (one: Action, other: Action) => one.kind === other.kind && one.name === other.name;
 

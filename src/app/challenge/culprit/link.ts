@@ -1,5 +1,6 @@
 // Connects a culprit to an explanation that names other lines, by repeating the failing run with the winning edit.
 
+import { uniqueViolation } from '../../../common/model/sql.js';
 import {
   type Culprit,
   type CulpritLink,
@@ -11,7 +12,7 @@ import type { Instruction } from '../../../simulator/programs/inline/code.js';
 import type { PartTexts } from '../edited-challenge.js';
 import { type ExecutedLine, listCodeProcesses, rowCount, tracePasses } from '../feedback/passes.js';
 import { isQuery } from '../feedback/writes.js';
-import { findOwner, uniqueViolation } from './conduct.js';
+import { findOwner } from './conduct.js';
 import type { FailingSchedule, TrialRun } from './screening.js';
 import { toKey } from './words.js';
 

@@ -6,7 +6,7 @@ import { withEventId } from '../../../common/model/event-id.js';
 import { toIntegerText } from '../../../common/model/number.js';
 import type { NewRecord } from '../../../common/model/record.js';
 import type { Response } from '../../../common/model/response.js';
-import type { SqlResult, SqlValue } from '../../../common/model/sql.js';
+import { type SqlResult, type SqlValue, uniqueViolation } from '../../../common/model/sql.js';
 import { LimitExceeded } from '../../../servers/postgres/database.js';
 import { type ConsumedRecord, EffectError, KafkaError, type Ports, SqlError } from '../ports.js';
 import { findCasts } from './cast-search.js';
@@ -25,7 +25,6 @@ import { applyCasts, type BoundStatement, bindValues, fitIntegers, nameParameter
 import { findRowId, fromRow, toInteger, toParameter, toRecordValue, toTexts, type Values } from './values.js';
 
 const nullValueNotAllowed = '22004';
-const uniqueViolation = '23505';
 const raiseException = 'P0001';
 const syntaxError = '42601';
 /** Data exceptions, NOT NULL violations and CHECK violations. */
