@@ -1,3 +1,4 @@
+import { align } from '../../../common/base/align.js';
 import type { Line } from '../mutants/lines.js';
 import { measureSimilarity, splitWords, type Word } from './words.js';
 
@@ -26,16 +27,14 @@ export class Distance {
   }
 
   #measureInOrder(instructions: readonly string[]): number {
-    let previous = Array.from({ length: this.#target.length + 1 }, (_, count) => count * lineCost);
-    for (const [index, instruction] of instructions.entries()) {
-      const row = [(index + 1) * lineCost];
-      for (const [at, cost] of this.#listCosts(instruction).entries()) {
-        const withoutMatch = Math.min(row[at] ?? 0, previous[at + 1] ?? 0) + lineCost;
-        row.push(Math.min(withoutMatch, (previous[at] ?? 0) + cost));
-      }
-      previous = row;
-    }
-    return previous.at(-1) ?? 0;
+    const rows = instructions.map((instruction) => this.#listCosts(instruction));
+    const cost = (own: number, at: number) => rows[own]?.[at] ?? 0;
+    const saving = (own: number, at: number) => 2 * lineCost - cost(own, at);
+    const pairs = align([...rows.keys()], [...this.#target.keys()], saving, Number.POSITIVE_INFINITY);
+    return pairs.reduce(
+      (sum, { left, right }) => sum + (left === null || right === null ? lineCost : cost(left, right)),
+      0,
+    );
   }
 
   #listCosts(instruction: string): number[] {

@@ -1,5 +1,6 @@
 // Compares statements word by word, without regard to case, spacing and comments.
 
+import { align, type Pair } from '../../../common/base/align.js';
 import { present } from '../../../common/base/assert.js';
 import { codeTokens } from '../../../servers/postgres/sql/code.js';
 import type { Span } from '../../../servers/postgres/sql/lexer.js';
@@ -36,24 +37,20 @@ export function toKey(text: string): string {
 
 /** Lists what lies between the words of a longest common subsequence. */
 export function listDifferences(own: readonly Word[], other: readonly Word[]): Difference[] {
-  const countCommon = tabulateCommonWords(own, other);
   const differences: Difference[] = [];
-  let at = 0;
-  let otherAt = 0;
-  const hasMore = () => at < own.length || otherAt < other.length;
-  const isMatch = () => own[at]?.value === other[otherAt]?.value;
-  while (hasMore()) {
-    const start = at;
-    const otherStart = otherAt;
-    while (hasMore() && !isMatch()) {
-      if (at < own.length && countCommon(at + 1, otherAt) >= countCommon(at, otherAt + 1)) at++;
-      else otherAt++;
-    }
-    if (at > start || otherAt > otherStart)
-      differences.push({ own: { start, end: at }, other: { start: otherStart, end: otherAt } });
-    at++;
-    otherAt++;
+  let start = { own: 0, other: 0 };
+  const end = { own: 0, other: 0 };
+  const closeDifference = () => {
+    if (end.own > start.own || end.other > start.other)
+      differences.push({ own: { start: start.own, end: end.own }, other: { start: start.other, end: end.other } });
+  };
+  for (const { left, right } of alignWords(own, other)) {
+    if (left && right) closeDifference();
+    if (left) end.own++;
+    if (right) end.other++;
+    if (left && right) start = { ...end };
   }
+  closeDifference();
   return differences;
 }
 
@@ -75,19 +72,11 @@ export function locateWords(words: readonly Word[], { start, end }: Span): Span 
 
 /** The share of common words, from 0 to 1. */
 export function measureSimilarity(own: readonly Word[], other: readonly Word[]): number {
-  return (2 * tabulateCommonWords(own, other)(0, 0)) / (own.length + other.length);
+  const commonCount = alignWords(own, other).filter(({ left, right }) => left && right).length;
+  return (2 * commonCount) / (own.length + other.length);
 }
 
-/** The returned function gives the length of the longest common subsequence from two positions on. */
-function tabulateCommonWords(own: readonly Word[], other: readonly Word[]) {
-  const width = other.length + 2;
-  const lengths = new Uint16Array((own.length + 2) * width);
-  const countCommon = (at: number, otherAt: number) => lengths[at * width + otherAt] ?? 0;
-  for (let at = own.length - 1; at >= 0; at--)
-    for (let otherAt = other.length - 1; otherAt >= 0; otherAt--)
-      lengths[at * width + otherAt] =
-        own[at]?.value === other[otherAt]?.value
-          ? countCommon(at + 1, otherAt + 1) + 1
-          : Math.max(countCommon(at + 1, otherAt), countCommon(at, otherAt + 1));
-  return countCommon;
+/** Pairs only equal words. The limit on a solution's length bounds the cost. */
+function alignWords(own: readonly Word[], other: readonly Word[]): Pair<Word>[] {
+  return align(own, other, (one, two) => (one.value === two.value ? 1 : -1), Number.POSITIVE_INFINITY);
 }
