@@ -1,9 +1,10 @@
 // Lists the edits of one instruction that may fix a part of a solution.
 
 import { present } from '../../../common/base/assert.js';
+import { findBlockRole } from '../../../simulator/programs/inline/commands.js';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import type { Line } from '../mutants/lines.js';
-import { sectionStart } from '../mutants/mutations.js';
+import { startsSection } from '../mutants/mutations.js';
 import { listNewKeys, listVariants } from './variants.js';
 import { joinDifferences, listDifferences, locateWords, measureSimilarity, splitWords, type Word } from './words.js';
 
@@ -18,7 +19,6 @@ export type Edit =
 
 /** Below this, two instructions are unrelated, and are not merged. */
 export const minSimilarity = 0.4;
-const blockWord = /^(?:if|else|end|for|on)\b/i;
 
 export function applyEdit(lines: readonly Line[], edit: Edit): string[] {
   const texts = lines.map(({ text }) => text);
@@ -40,7 +40,7 @@ export function applyEdit(lines: readonly Line[], edit: Edit): string[] {
 export function listEdits(lines: readonly Line[], target: readonly Line[], kind: ChallengePart['kind']): Edit[] {
   // An empty text has no line to point at.
   if (lines.length === 0) return [];
-  const firstSection = lines.findIndex(({ text }) => sectionStart.test(text));
+  const firstSection = lines.findIndex(({ text }) => startsSection(text));
   const changes = lines.flatMap((line, at): Edit[] => [
     ...target.flatMap(({ text }) => borrowWords(line.text, text)).map((text): Edit => ({ kind: 'borrow', at, text })),
     ...listVariants(line, kind, [...target, ...lines]).map((text): Edit => ({ kind: 'change', at, text })),
@@ -59,7 +59,7 @@ export function listEdits(lines: readonly Line[], target: readonly Line[], kind:
 
 /** Two neighbors swap places by a move of either. The first in this list is blamed, so a word such as `end` comes last. */
 function listMoves(lines: readonly Line[]): Edit[] {
-  const rank = ({ text }: Line) => Number(blockWord.test(text));
+  const rank = ({ text }: Line) => Number(findBlockRole(text) !== undefined);
   return [...lines.entries()]
     .sort(([, one], [, other]) => rank(one) - rank(other))
     .flatMap(([at]) => lines.map((_, to): Edit => ({ kind: 'move', at, to })));

@@ -1,13 +1,11 @@
 // Changes of one line that do not need a similar line in the author's solution.
 
 import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
+import { narrowKeys } from '../mutants/keys.js';
 import type { Line } from '../mutants/lines.js';
-import { errorSections, mutateLine, parameterPattern, sectionStart } from '../mutants/mutations.js';
+import { errorSections, mutateLine, parameterPattern, startsSection } from '../mutants/mutations.js';
 import { splitWords } from './words.js';
 
-/** Match `a, ` and `, b` in `UNIQUE (a, b)`. */
-const leadingKeyColumn = /(?<=(?:PRIMARY KEY|UNIQUE) ?\([\w, ]*)\b\w+ ?, ?/gi;
-const lastKeyColumn = /(?<=(?:PRIMARY KEY|UNIQUE) ?\([\w, ]*), ?\w+(?= ?\))/gi;
 /** Matches `id = :id` in `WHERE id = :id`. */
 const filterPattern = /(?<=\b(?:WHERE|AND) )\w+ ?= ?:\w+/gi;
 /** Matches the place where the condition of a WHERE starts. */
@@ -23,9 +21,11 @@ export function listVariants(line: Line, kind: ChallengePart['kind'], context: r
       .flatMap(({ 0: found, index }) =>
         replacements.map((text) => line.text.slice(0, index) + text + line.text.slice(index + found.length)),
       );
-  if (kind === 'schema')
-    return [...replace(leadingKeyColumn, ['']), ...replace(lastKeyColumn, ['']), ...mutateLine(line, kind)];
-  if (sectionStart.test(line.text)) return errorSections;
+  if (kind === 'schema') {
+    const narrowed = narrowKeys(line).slice(0, maxChoices);
+    return [...narrowed.map(({ text }) => text), ...mutateLine(line, kind)];
+  }
+  if (startsSection(line.text)) return errorSections;
   const collect = (pattern: RegExp) =>
     [...new Set(context.flatMap(({ masked }) => masked.match(pattern) ?? []))].slice(0, maxChoices);
   const filters = collect(filterPattern).filter((filter) => !line.masked.includes(filter));

@@ -1,6 +1,7 @@
 // Derives likely bugs from a correct text. A mutation's name is stable, because
 // test/support/mutants/correct.yaml refers to it.
 
+import { findBlockRole } from '../../../simulator/programs/inline/commands.js';
 import { type NarrowedKey, narrowKeys } from './keys.js';
 import { type Line, splitCode, splitSchema } from './lines.js';
 
@@ -23,9 +24,8 @@ const withRank = (rank: number, edits: readonly Edit[]): Mutation[] => edits.map
 /** A line after which the outside world can see the work. */
 const commitPoint = /^(?:commit|send|effect|respond)\b/i;
 export const parameterPattern = /(?<!:):[a-z_]\w*/gi;
-const blockStart = /^(?:if|for each)\b/i;
 export const errorSections = ['on duplicate', 'on bad data', 'on any error'];
-export const sectionStart = /^on (?:duplicate|bad data|any error)/i;
+export const startsSection = (text: string) => findBlockRole(text) === 'starts-section';
 /** Text with balanced parentheses, up to the end of its clause. */
 const clauseBody = String.raw`(?:[^()]|\((?:[^()]|\([^()]*\))*\))*?(?= (?:ORDER|LIMIT|FOR|RETURNING|ON CONFLICT)\b|\)|$)`;
 const codeClauses = [
@@ -104,14 +104,14 @@ function deleteLines(lines: readonly Line[]): Edit[] {
 /** Deletes a transaction or a block, but keeps its body. Either line alone is only a syntax error. */
 function deletePairs(lines: readonly Line[]): Edit[] {
   const pairs = [
-    [/^BEGIN\b/i, /^COMMIT$/i],
-    [blockStart, /^end$/i],
+    [(text: string) => /^BEGIN\b/i.test(text), (text: string) => /^COMMIT$/i.test(text)],
+    [(text: string) => findBlockRole(text) === 'opens', (text: string) => findBlockRole(text) === 'closes'],
   ] as const;
-  return pairs.flatMap(([opening, closing]) => {
+  return pairs.flatMap(([opens, closes]) => {
     const open: Line[] = [];
     return lines.flatMap((last) => {
-      if (opening.test(last.text)) open.push(last);
-      const first = closing.test(last.text) ? open.pop() : undefined;
+      if (opens(last.text)) open.push(last);
+      const first = closes(last.text) ? open.pop() : undefined;
       const rest = lines.filter((line) => line !== first && line !== last);
       return first ? toEdit(`delete ${first.label} and ${last.label}`, rest) : [];
     });
@@ -172,16 +172,16 @@ function replaceParameters(lines: readonly Line[], unused: readonly string[]): E
 
 /** Ignores errors, or reacts to them with the line that reports success, such as `commit offset`. */
 function swallowErrors(lines: readonly Line[]): Mutation[] {
-  const firstSection = lines.findIndex(({ text }) => sectionStart.test(text));
+  const firstSection = lines.findIndex(({ text }) => startsSection(text));
   const main = firstSection < 0 ? lines : lines.slice(0, firstSection);
-  const last = main.findLast(({ text }) => !/^(?:end|COMMIT)$/i.test(text));
+  const last = main.findLast(({ text }) => findBlockRole(text) !== 'closes' && !/^COMMIT$/i.test(text));
   const added = errorSections.flatMap((text) => {
     const empty = { ...toEdit(`add an empty [${text}]`, [...lines, { text }]), rank: ranks.oftenHarmless };
     const rank = text === 'on any error' ? ranks.missingSafeguard : ranks.oftenHarmless;
     return last ? [empty, { ...toEdit(`add [${text}] with ${last.label}`, [...lines, { text }, last]), rank }] : empty;
   });
   const widened = lines.flatMap(({ text, label }, at) =>
-    sectionStart.test(text) ? replaceLine(`widen ${label} to any error`, lines, at, 'on any error') : [],
+    startsSection(text) ? replaceLine(`widen ${label} to any error`, lines, at, 'on any error') : [],
   );
   return [...added, ...withRank(ranks.missingSafeguard, widened)];
 }

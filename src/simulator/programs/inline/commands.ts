@@ -33,6 +33,9 @@ export type ActionTrait =
   /** The code ends after the block that contains it. */
   | 'ends-code';
 
+/** An error section lasts until the next one, or to the end of the code. */
+export type BlockRole = 'opens' | 'continues' | 'closes' | 'starts-section';
+
 export interface Command {
   /** The ways to write it. All start with the same word. */
   readonly forms: readonly [string, ...string[]];
@@ -44,6 +47,8 @@ export interface Command {
   readonly matchesWords?: boolean;
   /** Whether its first word never starts a line of SQL. Reserving another word would break existing scenarios. */
   readonly isReserved?: boolean;
+  /** What it does to the blocks of the code. Commands with the same first word have the same role. */
+  readonly block?: BlockRole;
   /** The one program that may use it, and the error in any other. */
   readonly only?: { readonly role: CodeRole; readonly why: LocalText };
   /** When the help of a challenge lists it. `if-used` means that the process has a use for it. */
@@ -73,6 +78,7 @@ export const commands: Readonly<CommandTable> = {
   if: {
     ...keyword,
     forms: ['if row', 'if no row'],
+    block: 'opens',
     pattern: /^if (?<negation>no )?rows?$/,
     label: 'if row … else … end',
     meaning: {
@@ -83,6 +89,7 @@ export const commands: Readonly<CommandTable> = {
   each: {
     ...keyword,
     forms: ['for each row'],
+    block: 'opens',
     pattern: /^for each row$/,
     label: 'for each row … end',
     meaning: {
@@ -93,6 +100,7 @@ export const commands: Readonly<CommandTable> = {
   'on-duplicate': {
     ...keyword,
     forms: ['on duplicate'],
+    block: 'starts-section',
     pattern: /^on (?<error>duplicate)$/,
     meaning: {
       en: 'the lines below it run after a unique key violation',
@@ -102,6 +110,7 @@ export const commands: Readonly<CommandTable> = {
   'on-bad-data': {
     ...keyword,
     forms: ['on bad data'],
+    block: 'starts-section',
     pattern: /^on (?<error>bad data)$/,
     meaning: {
       en: 'the lines below it run if PostgreSQL rejects a value',
@@ -111,6 +120,7 @@ export const commands: Readonly<CommandTable> = {
   'on-error': {
     ...keyword,
     forms: ['on error 40001'],
+    block: 'starts-section',
     pattern: /^on\s+error\s+(?<sqlStates>.*?)(?:\s*:|\s+then)?$/i,
     matchesWords: false,
     meaning: {
@@ -121,6 +131,7 @@ export const commands: Readonly<CommandTable> = {
   'on-any-error': {
     ...keyword,
     forms: ['on any error'],
+    block: 'starts-section',
     pattern: /^on (?<error>any error)$/,
     meaning: { en: 'the lines below it run after any error', ru: 'код ниже выполнится после любой ошибки' },
   },
@@ -218,6 +229,7 @@ export const commands: Readonly<CommandTable> = {
   else: {
     ...keyword,
     forms: ['else'],
+    block: 'continues',
     pattern: /^else$/,
     help: 'never',
     meaning: { en: 'starts the other branch of an "if"', ru: 'начинает вторую ветку «if»' },
@@ -225,6 +237,7 @@ export const commands: Readonly<CommandTable> = {
   end: {
     ...keyword,
     forms: ['end'],
+    block: 'closes',
     pattern: /^end(?: if| for)?$/,
     help: 'never',
     meaning: { en: 'ends an "if" or a loop', ru: 'закрывает «if» или цикл' },
@@ -236,6 +249,12 @@ export const reservedWords = commandList.filter(({ isReserved }) => isReserved).
 
 export function firstWordOf({ forms: [form] }: Command): string {
   return form.replace(/ .*/, '');
+}
+
+/** Reads only the first word of the instruction, so that it also works on code that is being edited. */
+export function findBlockRole(instruction: string): BlockRole | undefined {
+  const word = /^\w+/.exec(instruction)?.[0].toLowerCase();
+  return commandList.find((command) => firstWordOf(command) === word)?.block;
 }
 
 export function labelOf({ label, forms: [form] }: Command): string {

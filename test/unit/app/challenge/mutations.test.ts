@@ -25,6 +25,14 @@ test('code is mutated by instruction, even if a statement spans lines', () => {
   });
 });
 
+test('every form of a block and of an error section counts as one', () => {
+  expect(byName(mutateCode('if row\nsend\nend if\non error 40001\nfail', false))).toMatchObject({
+    'delete [if row] and [end if]': 'send\non error 40001\nfail',
+    'widen [on error 40001] to any error': 'if row\nsend\nend if\non any error\nfail',
+    'add [on any error] with [send]': 'if row\nsend\nend if\non error 40001\nfail\non any error\nsend',
+  });
+});
+
 test('a dropped clause ends at the next clause or at its closing parenthesis', () => {
   const mutations = mutateCode('DELETE FROM t WHERE id IN (SELECT id FROM t WHERE f(a) LIMIT 1) RETURNING id', false);
   expect(mutations.filter(({ name }) => name.startsWith('drop')).map(({ text }) => text)).toEqual([

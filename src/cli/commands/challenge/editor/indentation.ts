@@ -1,9 +1,6 @@
 import { tokenize } from '../../../../servers/postgres/sql/lexer.js';
+import { findBlockRole } from '../../../../simulator/programs/inline/commands.js';
 import { splitInstructions } from '../../../../simulator/programs/inline/split.js';
-
-const handlerStartPattern = /^on /;
-const blockStartPattern = /^(?:if|for|on|else)\b/;
-const blockEndPattern = /^(?:else|end)\b/;
 
 /** Indents code by its blocks, so that a line that is inserted or moved shows where it now belongs. */
 export function reindent(lines: readonly string[]): string[] {
@@ -14,10 +11,11 @@ export function reindent(lines: readonly string[]): string[] {
   return lines.map((line, index) => {
     const instruction = instructionsByLine.get(index + 1);
     if (instruction === undefined) return line;
-    if (handlerStartPattern.test(instruction)) depth = 0;
-    if (blockEndPattern.test(instruction)) depth = Math.max(0, depth - 1);
+    const role = findBlockRole(instruction);
+    if (role === 'starts-section') depth = 0;
+    if (role === 'continues' || role === 'closes') depth = Math.max(0, depth - 1);
     const margin = '  '.repeat(depth);
-    if (blockStartPattern.test(instruction)) depth++;
+    if (role && role !== 'closes') depth++;
     return continuedLines.has(index + 1) ? line : margin + line.trimStart();
   });
 }
