@@ -1,15 +1,11 @@
 import { present } from '../../../common/base/assert.js';
 import { isCrash, isDelay } from '../../../common/model/fault.js';
-import { CONDITIONS, type Condition } from '../../../common/model/survives.js';
+import type { Condition } from '../../../common/model/survives.js';
 import type { LocalText } from '../../../common/model/text.js';
-import { listTestedProcesses } from '../../../simulator/course/catalog-entry.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { listUntaughtConditions } from '../../../simulator/course/taught-conditions.js';
-import { listTrialBases, planChallengeBranch } from '../../../simulator/explore/conditions/challenge-plan.js';
-import { identify } from '../../../simulator/explore/conditions/identity.js';
-import { readWorkload } from '../../../simulator/explore/conditions/inputs.js';
+import { findTestedConditions } from '../../../simulator/explore/conditions/tested-conditions.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
-import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { FoldedGoal } from '../../json-trace/page-challenge.js';
 import { conditionNames, conditionTexts as texts } from '../../wording/challenge-conditions.js';
@@ -59,37 +55,16 @@ function describeFaults({ faults, maxFaults }: FixChallenge): LocalText {
 }
 
 function describeConditions(scenario: Scenario, challenge: FixChallenge): [Condition, LocalText][] {
-  // Only a trial that runs needs the YAML.
-  const bases = listTrialBases('', scenario, challenge);
-  const planned = bases
-    .flatMap((base) => [...planChallengeBranch(base, challenge)])
-    .flatMap(([condition, { kind }]) => (kind === 'trials' ? condition : []));
-  // The author's own branches and searches also test duplicates and races.
-  if (sendsDuplicate(scenario)) planned.push('duplicates');
-  const racers = listTestedProcesses(scenario).flatMap(({ name, instances }) => (instances > 1 ? name : []));
+  const { conditions, racers, repeatedInputs } = findTestedConditions(scenario, challenge);
   const targets = new Set(challenge.outages.map((target) => ('table' in target ? target.table : 'Kafka')));
+  const duplicates = { records: texts.repeatedRecord, requests: texts.repeatedRequest, both: texts.repeatedInput };
   const descriptions: Record<Condition, LocalText> = {
-    duplicates: describeDuplicates(bases),
+    duplicates: duplicates[repeatedInputs],
     races: texts.races(racers.join(', ')),
     pauses: texts.pauses,
     outages: targets.size > 0 ? texts.outagesOf([...targets].join(', ')) : texts.outages,
     replay: texts.replay,
     backlog: texts.backlog,
   };
-  const applies = (condition: Condition) => (condition === 'races' ? racers.length > 0 : planned.includes(condition));
-  return CONDITIONS.filter(applies).map((condition) => [condition, descriptions[condition]]);
-}
-
-function sendsDuplicate(scenario: Scenario): boolean {
-  return scenario.branches.some(({ name }) => {
-    const workload = readWorkload({ source: '', scenario, branch: name, variant: null, processes: 1 });
-    const ids = workload.inputs.flatMap((input) => identify(workload, input) ?? []);
-    return new Set(ids).size < ids.length;
-  });
-}
-
-function describeDuplicates(bases: readonly BaseScenario[]): LocalText {
-  const inputs = bases.flatMap((base) => readWorkload(base).inputs);
-  if (inputs.every((input) => 'record' in input)) return texts.repeatedRecord;
-  return inputs.every((input) => 'request' in input) ? texts.repeatedRequest : texts.repeatedInput;
+  return conditions.map((condition) => [condition, descriptions[condition]]);
 }
