@@ -1,55 +1,31 @@
-import type { AttackResult } from '../../../app/challenge/attack.js';
 import { discardsEdits } from '../../../app/challenge/discarded-edits.js';
 import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
-import { describeVocabulary } from '../../../app/challenge/fields.js';
-import { formatFixSolution, solutionFileName } from '../../../app/challenge/solution-format.js';
+import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import { solutionTexts } from '../../../app/challenge/soundness.js';
-import { listDeclared } from '../../../common/model/instance-name.js';
-import { describeFoldedGoal, describeGoal } from '../../../output/report/challenge/conditions.js';
-import { meaningLines, reminderLines } from '../../../output/report/challenge/keywords.js';
-import { goalLines, partLines, wrapGoal } from '../../../output/report/challenge/parts.js';
-import { type LossAdvice, listCulpritLines, listLinkedLines } from '../../../output/wording/challenge-culprit.js';
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
-import { attackWithProgress } from './attack-progress.js';
-import {
-  blamedLines,
-  describeHints,
-  type Loss,
-  showAttack,
-  showViolations,
-  summarizeSetback,
-} from './attack-report.js';
-import { CulpritSearch, needsHint } from './culprit-search.js';
+import { showViolations } from './attack-report.js';
+import { Attacker } from './attacker.js';
 import { Draft } from './draft.js';
 import { CodeEditor, type EditTask } from './editor/code-editor.js';
-import { type LastAttack, recallFindings } from './editor/earlier-findings.js';
 import { configuredEditor, editInFile } from './editor/external-editor.js';
 import { LineEditor } from './editor/line-editor.js';
 import { FileMenu, type PendingLoad } from './file-menu.js';
+import { FixView } from './fix-view.js';
 import type { Game, GameContext } from './game.js';
 import { Hints } from './hints.js';
 import type { Action } from './screen.js';
 
 /** A fix challenge: the student edits the code, and the explorer searches for a schedule that breaks it. */
 export class FixGame implements Game {
-  isWon = false;
   readonly #hints: Hints;
   readonly #fileMenu: FileMenu;
   readonly #draft: Draft;
   /** The parts that the student may change, the code first. */
   readonly #editableParts: readonly ChallengePart[];
-  #isAttacked = false;
-  /** The last attack's loss, until the code changes. */
-  #loss: Loss | null = null;
-  /** The lines that the last attack pointed at, until the code changes. */
-  #blame: Pick<Loss, 'lines'> | null = null;
-  #search: CulpritSearch | null = null;
+  readonly #view: FixView;
+  readonly #attacker: Attacker;
   #editor: CodeEditor | null = null;
-  /** What the last attack found. The editor repeats it, because it covers the report. */
-  #findings: string[][] = [];
-  #hintRowsAtAttack = 0;
-  #lastAttack: LastAttack | null = null;
 
   constructor(
     private readonly context: GameContext,
@@ -66,42 +42,25 @@ export class FixGame implements Game {
     });
     this.#hints = new Hints(challenge, context.screen, () =>
       partsWithSolution.flatMap((part) =>
-        part.solution === part.start ? [] : this.#renderPart(part, part.solution ?? '', []),
+        part.solution === part.start ? [] : this.#view.renderPart(part, part.solution ?? '', []),
       ),
     );
+    this.#attacker = new Attacker(context, challenge, this.#draft, this.#hints, () => this.#editor?.redraw());
+    this.#view = new FixView(context, challenge, this.#draft, (part) => this.#attacker.listMarkedLines(part));
+  }
+
+  get isWon(): boolean {
+    return this.#attacker.isWon;
   }
 
   get isOwnWork(): boolean {
     return !this.#hints.hasShownSolution && !this.#draft.followsSolution;
   }
 
-  /** The editable parts, and the tables that they use. */
-  #listMainParts(): ChallengePart[] {
-    const { loaded } = this.context;
-    const hasEditableCode = (process: string) =>
-      this.#editableParts.some(({ kind, of: owner }) => kind === 'code' && owner === process);
-    const isUsedSchema = ({ kind, of: databaseName }: ChallengePart) =>
-      kind === 'schema' &&
-      listDeclared(loaded.scenario.processes).some(
-        ({ name, database }) => database === databaseName && hasEditableCode(name),
-      );
-    return this.challenge.parts.filter((part) => part.solution !== null || isUsedSchema(part));
-  }
-
-  /** A student can open the folded conditions from the menu. Other readers get all of them. */
-  #renderGoal(): string[] {
-    const { screen, loaded, isInteractive } = this.context;
-    const { format, texts } = screen;
-    if (!isInteractive) return goalLines(loaded.scenario, this.challenge, format);
-    const { goal, folded } = describeFoldedGoal(loaded.scenario, loaded.file.target);
-    const foldedLines = folded ? format.prose(texts.folded(folded.line[format.language], texts.menu.overview), 0) : [];
-    return [...goalLines(loaded.scenario, this.challenge, format, goal), ...foldedLines.map(format.paint.quiet)];
-  }
-
   showStart(): void {
     const { screen } = this.context;
-    screen.show(this.#renderGoal());
-    screen.show(this.#listMainParts().flatMap((part) => this.#renderPart(part)));
+    screen.show(this.#view.renderGoal());
+    screen.show(this.#view.listMainParts().flatMap((part) => this.#view.renderPart(part)));
     if (this.#draft.isChanged) screen.say(screen.texts.editor.codeRestored, screen.format.paint.quiet);
   }
 
@@ -110,8 +69,8 @@ export class FixGame implements Game {
     if (this.#draft.isChanged && this.#draft.isSaved) screen.say(screen.texts.editor.codeSaved);
   }
 
-  async stop(): Promise<void> {
-    await this.#search?.stop();
+  stop(): Promise<void> {
+    return this.#attacker.stop();
   }
 
   saveToFile(): Promise<string> {
@@ -122,9 +81,9 @@ export class FixGame implements Game {
     const { screen } = this.context;
     const { menu, editor, attack } = screen.texts;
     const externalEditor = configuredEditor();
-    const loss = this.#loss;
+    const { loss, isCurrent } = this.#attacker;
     const choices: (Choice<Action> | false)[] = [
-      { value: () => this.#attack(), name: attack.start },
+      { value: () => this.#attacker.attack(), name: attack.start },
       ...this.#editableParts.map((part) => ({
         value: () => this.#edit(part),
         name: editor.change[part.kind](part.of),
@@ -156,85 +115,34 @@ export class FixGame implements Game {
       ...(screen.isPlain ? rare : [{ value: chooseRare, name: menu.more }]),
     ];
     const [attackChoice, ...editChoices] = offered;
-    const blamedIndex = this.#editableParts.findIndex(({ id }) => blamedLines(this.#blame, id).length > 0);
-    const preselected = this.#isAttacked ? editChoices[Math.max(0, blamedIndex)] : attackChoice;
+    const blamedIndex = this.#editableParts.findIndex((part) => this.#attacker.listMarkedLines(part).length > 0);
+    const preselected = isCurrent ? editChoices[Math.max(0, blamedIndex)] : attackChoice;
     return screen.choose(menu.question, offered, preselected?.value);
   }
 
-  #renderPart(
-    part: ChallengePart,
-    text = this.#draft.textOf(part),
-    markedLines = blamedLines(this.#blame, part.id),
-  ): string[] {
-    return partLines(part, text, this.context.loaded.scenario, this.context.screen.format, markedLines);
-  }
-
   #showAll(): undefined {
-    const { screen, loaded } = this.context;
-    screen.show(goalLines(loaded.scenario, this.challenge, screen.format));
-    for (const part of this.challenge.parts) screen.show(this.#renderPart(part));
-    screen.show(this.#hints.lines());
-  }
-
-  async #attack(): Promise<undefined> {
     const { screen } = this.context;
-    if (screen.isPlain) screen.say(screen.texts.attack.searching);
-    await screen.flush();
-    await this.stop();
-    const result = await attackWithProgress(this.#draft.texts, this.context);
-    this.#isAttacked = true;
-    this.#lastAttack = { result, texts: this.#draft.texts };
-    this.#hintRowsAtAttack = this.#hints.lines().length;
-    this.#loss = result.kind === 'lost' ? result : null;
-    this.#blame = findBlame(result);
-    this.isWon = result.kind === 'won';
-    this.#findings = [summarizeSetback(result, screen), ...describeHints(result, this.challenge, screen)];
-    await showAttack(result, this.challenge, this.#draft, this.context);
-    if (result.kind === 'lost') await this.#findCulprit(result);
-  }
-
-  /** A script waits for the search, so that its output does not depend on the machine. */
-  async #findCulprit(loss: Loss): Promise<void> {
-    const { screen, loaded, isInteractive } = this.context;
-    const search = new CulpritSearch(this.context, this.#draft.texts, loss);
-    this.#search = search;
-    const conclude = (advice: LossAdvice | null) => {
-      const lines = search.render(advice);
-      if (advice && !needsHint(advice)) {
-        const culpritLines = advice.kind === 'culprit' ? listCulpritLines(advice.culprit) : [];
-        this.#blame = { lines: [...culpritLines, ...listLinkedLines(advice, loss.lines)] };
-        this.#findings.unshift(lines);
-        this.#editor?.redraw();
-      }
-      const commands =
-        advice?.kind === 'culprit'
-          ? []
-          : search.renderCommands('saveAndWatchRun', solutionFileName(loaded.scenario.id));
-      return [...lines, ...(needsHint(advice) ? this.#hints.pointerLines() : []), ...commands];
-    };
-    if (isInteractive && search.isPossible) search.startInBackground((advice) => screen.notify(conclude(advice)));
-    else screen.show(conclude(await search.runWithProgress()));
+    screen.show(this.#view.renderWholeGoal());
+    for (const part of this.challenge.parts) screen.show(this.#view.renderPart(part));
+    screen.show(this.#hints.lines());
   }
 
   #save(texts: PartTexts): void {
     this.#draft.change(texts, this.#hints.hasShownSolution);
-    this.#search?.cancel();
-    this.#isAttacked = false;
-    this.#loss = null;
-    this.#blame = null;
+    this.#attacker.clearVerdict();
   }
 
   #showChanged(parts: readonly ChallengePart[]): undefined {
     const { screen } = this.context;
     const { path, isChanged, isSaved } = this.#draft;
-    screen.show(parts.flatMap((part) => this.#renderPart(part)));
+    screen.show(parts.flatMap((part) => this.#view.renderPart(part)));
     if (path !== null && isChanged && !isSaved)
       screen.say(screen.texts.editor.codeNotSaved, screen.format.paint.warning);
   }
 
   #replace(texts: PartTexts): undefined {
     this.#save(texts);
-    this.#findings = [];
+    this.#attacker.clearFindings();
     this.#showChanged(this.#editableParts.toReversed());
   }
 
@@ -248,12 +156,13 @@ export class FixGame implements Game {
 
   async #edit(part: ChallengePart): Promise<undefined> {
     const { isPlain } = this.context.screen;
-    const help = this.#listHelp(part);
+    const help = this.#view.renderEditorHelp(part);
     const task: EditTask = {
       part,
       text: this.#draft.textOf(part),
-      listMarkedLines: () => blamedLines(this.#blame, part.id),
-      listNotes: () => (isPlain ? [this.#hints.lines(1)] : [...this.#orderAdvice(), ...help]),
+      listMarkedLines: () => this.#attacker.listMarkedLines(part),
+      listNotes: () =>
+        isPlain ? [this.#hints.lines(1)] : [...this.#attacker.listAdvice(this.#editableParts), ...help],
       onChange: (text) => this.#save({ [part.id]: text }),
     };
     this.#editor = isPlain ? null : new CodeEditor(this.context, task);
@@ -261,41 +170,11 @@ export class FixGame implements Game {
     this.#showChanged([part]);
   }
 
-  /** Whatever the student saw last comes first. */
-  #orderAdvice(): string[][] {
-    const hints = this.#hints.lines();
-    const { screen } = this.context;
-    const findings = recallFindings(this.#findings, this.#lastAttack, this.#editableParts, this.#draft.texts, screen);
-    return hints.length > this.#hintRowsAtAttack ? [hints, ...findings] : [...findings, hints];
-  }
-
-  #listHelp(part: ChallengePart): string[][] {
-    const { scenario } = this.context.loaded;
-    const { format } = this.context.screen;
-    const vocabulary = part.kind === 'code' ? describeVocabulary(part.of, scenario) : null;
-    return [
-      vocabulary ? reminderLines(vocabulary, format).map(format.paint.quiet) : [],
-      ...this.#listMainParts()
-        .filter((other) => other !== part)
-        .map((other) => this.#renderPart(other)),
-      this.#renderGoal(),
-      vocabulary ? meaningLines(vocabulary, format) : [],
-    ];
-  }
-
   #editInFile(editor: string): undefined {
-    const { screen, loaded } = this.context;
+    const { screen } = this.context;
     const { format, texts } = screen;
-    const { scenario } = loaded;
-    const vocabularyLines = this.#editableParts.flatMap((part) =>
-      part.kind === 'code' ? meaningLines(describeVocabulary(part.of, scenario), format) : [],
-    );
-    const notes = [
-      ...wrapGoal(describeGoal(scenario)[format.language], format),
-      ...format.prose(texts.editor.fileNote, 0),
-    ];
     const before = Object.fromEntries(this.#editableParts.map((part) => [part.id, this.#draft.textOf(part)]));
-    const after = editInFile(editor, [...notes, ...new Set(vocabularyLines)], before);
+    const after = editInFile(editor, this.#view.renderFileNotes(this.#editableParts), before);
     if (after) this.#replace(after);
     else screen.say(texts.editor.failed(editor), format.paint.warning);
   }
@@ -306,11 +185,4 @@ export class FixGame implements Game {
     if (await screen.confirm(confirmDiscard, keepChanges, discard))
       this.#replace(Object.fromEntries(this.#editableParts.map(({ id, start }) => [id, start])));
   }
-}
-
-function findBlame(result: AttackResult): Pick<Loss, 'lines'> | null {
-  if (result.kind === 'won') return null;
-  if (result.kind !== 'mistake') return result;
-  const { part, line } = result;
-  return part === null || line === null ? null : { lines: [{ part, line }] };
 }
