@@ -55,6 +55,7 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
       'after',
       () => `\n${help.program.startHere}\n  ${launchCommand()} list\n  ${launchCommand()} run duplicate-900`,
     )
+    .addHelpText('after', `\n${help.program.testingCode}`)
     .addHelpText('after', () => `\n${withLauncher(help.program.otherLanguage)}`)
     .addHelpText('after', exitCodesHelp('program'));
   // Only commands created after this call inherit these settings.

@@ -16,6 +16,8 @@ export const help = {
     helpCommand: 'show the arguments and options of a command',
     groups: { learn: 'Learn:', teach: 'Teach:', test: 'Test your code:' },
     startHere: 'Start here:',
+    testingCode:
+      'To test your own service, start with verify. The manual compares all five ways\nto test code: docs/README.md in the package.',
     otherLanguage: 'Help in Russian: inbox-sim --help --lang ru',
   },
   shared: {

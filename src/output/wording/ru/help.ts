@@ -15,6 +15,8 @@ export const help = {
     helpCommand: 'показать аргументы и опции команды',
     groups: { learn: 'Учиться:', teach: 'Преподавать:', test: 'Проверять свой код:' },
     startHere: 'С чего начать:',
+    testingCode:
+      'Свой сервис сначала проверьте командой verify. Все пять способов проверить код\nсравниваются в документации: docs/ru/README.md в пакете.',
     otherLanguage: 'Справка на английском: inbox-sim --help --lang en',
   },
   shared: {

@@ -377,6 +377,13 @@ describe('help and version', () => {
     ]);
   });
 
+  test.each([
+    ['en', 'docs/README.md'],
+    ['ru', 'docs/ru/README.md'],
+  ])('help in %s points to the comparison of the ways to test code', async (language, page) => {
+    expect((await cli(['--help', '--lang', language])).out).toContain(page);
+  });
+
   test('help with a command prints the help of that command', async () => {
     expect(await cli(['help', 'run'])).toEqual(await cli(['run', '--help']));
   });
