@@ -206,6 +206,7 @@ test.each([...codeBlocks(page, 'yaml'), 'input: [{send: {topic: t, file: e.jsonl
     const text = serviceAround(part);
     const beside = {
       'shop/migrations/1.sql': '',
+      'shop/.env': 'JWT_SECRET=test-secret',
       'shop/jwks.json': '{}',
       'shop/order.bin': '',
       'shop/e.jsonl': codeBlocks(page, 'json').join(''),
