@@ -1,14 +1,18 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { type Document, isSeq, parseDocument } from 'yaml';
+import { type Document, isSeq, parse, parseDocument, stringify } from 'yaml';
 import { runBranch } from '../../../src/simulator/engine/run.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { codeBlocks, listPages, readText } from '../../support/pages.js';
 import { openServer } from '../../support/server.js';
 
-const examplesIn = (page: string) => codeBlocks(readText(page), 'yaml');
+const challenges = 'docs/reference/scenarios/challenges.md';
+const blocksIn = (page: string) => codeBlocks(readText(page), 'yaml');
+/** A block without a goal shows keys to add to the first challenge of the page. */
+const challengeFragments = blocksIn(challenges).filter((part) => !part.includes('goal:'));
+const examplesIn = (page: string) => blocksIn(page).filter((part) => !challengeFragments.includes(part));
 const index = 'docs/reference/scenarios/README.md';
 const invariants = 'docs/reference/scenarios/invariants.md';
 const [setup = ''] = examplesIn(index);
@@ -57,7 +61,7 @@ test.each(examples)('%s runs as expected', async (_, part) => {
   }
 });
 
-test.each(examplesIn('docs/reference/scenarios/challenges.md').map((part, at) => [at + 1, part] as const))(
+test.each(examplesIn(challenges).map((part, at) => [at + 1, part] as const))(
   'in example challenge %i, only the solution wins',
   { tags: 'slow' },
   (_, part) =>
@@ -67,6 +71,17 @@ test.each(examplesIn('docs/reference/scenarios/challenges.md').map((part, at) =>
       expect(code, out).toBe(0);
     }),
 );
+
+test.each(challengeFragments)('the first example challenge accepts %j', (fragment) => {
+  const [first = ''] = examplesIn(challenges);
+  const { steps, challenge, ...rest } = parse(withPart(setup, first));
+  const added = parse(fragment);
+  const branches = { main: { steps }, race: { steps } };
+  const loaded = loadScenario(
+    stringify({ ...rest, branches, ...added, challenge: { ...challenge, ...added.challenge } }),
+  );
+  expect(loaded.kind === 'scenario' ? [] : loaded.diagnostics).toEqual([]);
+});
 
 test('the reference has examples', () => {
   expect(examples).toHaveLength(41);
