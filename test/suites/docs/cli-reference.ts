@@ -54,7 +54,7 @@ const guideChapters: Readonly<Record<string, string>> = {
   explore: '03-explore',
   check: '04-check',
   verify: '05-verify',
-  results: '08-courses',
+  results: '11-grading',
 };
 
 const sharedExitCodes = [code('70'), code('130')];

@@ -7,13 +7,13 @@ import { writeFiles } from '../../support/write-files.js';
 
 test('the guide works from an empty folder through to a site and a results table', { tags: 'slow' }, () =>
   inFolder(async (folder) => {
-    const page = readText('docs/guide/08-courses.md');
+    const page = readText('docs/guide/08-courses.md') + readText('docs/guide/11-grading.md');
     const [lesson = '', course = ''] = codeBlocks(page, 'yaml');
     let cwd = folder;
     for (const line of codeBlocks(page, '').flatMap((code) => code.trimEnd().split('\n'))) {
       const [program, ...args] = line.match(/"[^"]*"|\S+/g)?.map((word) => word.replaceAll('"', '')) ?? [];
       const [first = '', second = ''] = args;
-      if (first === 'validate') writeFiles(cwd, { 'lessons/crash-and-repeat.yaml': lesson, 'course.yaml': course });
+      if (first === 'validate') writeFiles(cwd, { [second]: second === 'course.yaml' ? course : lesson });
       if (program === 'cd') cwd = join(cwd, first);
       else if (program === 'mkdir') mkdirSync(join(cwd, first));
       else if (program === 'mv') renameSync(join(cwd, first), join(cwd, second, first));
@@ -22,6 +22,7 @@ test('the guide works from an empty folder through to a site and a results table
         expect([code, /warning(?!s)/.test(out + err)], `${line}\n${out}${err}`).toEqual([0, false]);
       }
     }
+    expect(readdirSync(join(cwd, 'lessons/__snapshots__'))).toContain('paid-again.txt');
     expect(readdirSync(join(cwd, 'public')).filter((name) => name.endsWith('.html'))).toHaveLength(6);
     expect(readFileSync(join(cwd, 'class.csv'), 'utf8')).toContain('\r\n"Anna Petrova",1,1,1,');
   }),
