@@ -1,0 +1,14 @@
+setup: [./schema.sql]
+env: { FIXED: "1" }
+processes:
+  service:
+    run: node main.mjs
+input:
+  - http:
+      post: /renewals
+      json: { id: j1, member: anna, plan: monthly }
+      idempotent: true
+  - http:
+      post: /renewals
+      json: { id: j2, member: ben, plan: yearly }
+      idempotent: true
