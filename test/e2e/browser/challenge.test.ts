@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { axeFindings, useBrowser } from '../../support/browser/browser.js';
 import { readers, Student } from '../../support/browser/challenge.js';
 import { servePlayground } from '../../support/browser/files.js';
+import { withSlowRows } from '../../support/slow.js';
 
 const open = useBrowser();
 const code = 'code:billing';
@@ -69,7 +70,7 @@ it('moves a line on a phone without a keyboard, keeps the text, and highlights t
   expect([await student.textOf(code), await student.result.count()]).toEqual([start, 0]);
 });
 
-it.each(['make-boris-pay-twice', 'save-boris'])(
+withSlowRows(it, { except: ['save-boris'] }).each(['make-boris-pay-twice', 'save-boris'])(
   'shows a win after the solution of %s, and does not store it',
   async (id) => {
     const student = await studentAt(id, 'laptop');

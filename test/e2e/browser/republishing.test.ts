@@ -100,7 +100,7 @@ describe.each(['this release', 'v0.8.0'])('a course that the worker of %s stored
     expect(await course.readOffline()).toEqual(['text-a', 'text-c']);
   });
 
-  it('stays whole until an update gets past a dropped connection and error responses', async () => {
+  it('stays whole until an update gets past a dropped connection and error responses', { tags: 'slow' }, async () => {
     const course = await storeCourse(worker);
     await publish(course.folder, laterTexts, 2);
     for (const status of [0, 403, 404, 500]) {

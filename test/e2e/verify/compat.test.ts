@@ -83,7 +83,8 @@ describe.concurrent('a service file with known bugs', { tags: 'posix', timeout }
     expect({ code, report: withoutWording(out) }).toMatchObject({ code: 0, report: withoutWording(then) });
   });
 
-  test.each(['v0.7.0/two-services', 'v0.8.0/origin'])('%s accepts a bug in each of two services', async (folder) => {
+  const folders = ['v0.7.0/two-services', 'v0.8.0/origin'];
+  test.each(folders)('%s accepts a bug in each of two services', { tags: 'slow' }, async (folder) => {
     const flags = ['--yes', '--replay', '1a,4a', '--reporter', 'json'];
     const { code, out } = await runProgram(['verify', 'service.yaml', ...flags], { cwd: pathOf(folder) });
     expect({ code, report: JSON.parse(out) }).toMatchObject({

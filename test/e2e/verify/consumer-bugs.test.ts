@@ -12,7 +12,6 @@ describe('a busy consumer', () => {
   describe.concurrent('and its fixed version', { timeout }, () => {
     testServicePairs(verdicts, [
       ['lost-update', records, 'race-1', 'lost'],
-      ['batch', records, 'backlog-2', 'lost'],
       ['sigterm', records, 'deploy-1', 'lost'],
       ['swallow', records, 'statement-2', 'lost'],
     ]);
@@ -20,6 +19,7 @@ describe('a busy consumer', () => {
     testServicePairs(
       verdicts,
       [
+        ['batch', records, 'backlog-2', 'lost'],
         ['declines', records, 'statement-5', 'different'],
         ['background-send', records, 'hold-1', 'lost'],
         ['blocks', records, 'poison-2', 'blocks', 'parks'],

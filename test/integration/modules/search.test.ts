@@ -133,11 +133,11 @@ describe('memory', () => {
       };
     };
 
-  test('a batch that commits after its flush holds', async () => {
+  test('a batch that commits after its flush holds', { tags: 'slow' }, async () => {
     expect(await search(onePartition, { billing: createBatcher(false) })).toEqual(held);
   });
 
-  test('a batch that commits first survives a shutdown, but not a crash', async () => {
+  test('a batch that commits first survives a shutdown, but not a crash', { tags: 'slow' }, async () => {
     const programs = { billing: createBatcher(true) };
     expect(await search(onePartition, programs, { faults: ['shutdown'] })).toEqual(held);
     expect(await search(onePartition, programs)).toEqual(violated(1, counter));
@@ -274,7 +274,7 @@ describe('an outbox', () => {
     expect(await search(outbox, { orderApi, relay })).toEqual(held);
   });
 
-  test('a shutdown right after the start runs the hook, in the replay too', async () => {
+  test('a shutdown right after the start runs the hook, in the replay too', { tags: 'slow' }, async () => {
     const hasty: Poller = (context) => {
       context.onShutdown(() => context.pool.query("INSERT INTO orders VALUES ('lost')"));
       return relay(context);

@@ -17,7 +17,7 @@ const cases: readonly (readonly [wrong: string, right: string, survives: string[
   ['lease', 'lease', ['races', 'pauses'], []],
 ];
 
-withSlowRows(test, { except: ['check-then-insert', 'inbox-ttl'] }).each(cases)(
+withSlowRows(test, { except: ['inbox-ttl'] }).each(cases)(
   'the %s bug fails, and a correct %s passes',
   async (wrong, right, survives, faults) => {
     const exploreDesign = async (name: string) => {

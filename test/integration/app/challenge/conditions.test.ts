@@ -109,7 +109,7 @@ function markingAll(batch: number): PartTexts {
   };
 }
 
-withSlowRows(test, { except: ['100'] }).each([
+withSlowRows(test, { except: ['25'] }).each([
   ['10', 25],
   ['25', 26],
   ['100', 101],

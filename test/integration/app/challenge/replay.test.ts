@@ -133,7 +133,9 @@ withSlowRows(test, { except: ['keeps a day', 'keeps 25 hours'] }).each<[string, 
   expect(summarize(await grade(texts))).toEqual(expected);
 });
 
-test('a loss is an ordinary scenario, in which no record returns after more than 25 hours', async () => {
+test('a loss is an ordinary scenario, in which no record returns after more than 25 hours', {
+  tags: 'slow',
+}, async () => {
   const result = await grade({ ...keeping('1 day'), ...delayedRelay });
   const { trace, invariants } = await play(server, result.kind === 'lost' ? result.source : '');
   const clocks: Record<string, number[]> = {};

@@ -20,7 +20,7 @@ function line({ step, kind, actor, subject, options, right }: Question): string 
 }
 
 describe('what can be predicted', () => {
-  test('in the bundled scenarios', async () => {
+  test('in the bundled scenarios', { tags: 'slow', timeout: 120_000 }, async () => {
     const lines: string[] = [];
     const kinds = new Set<string>();
     for (const scenario of bundledScenarios()) {
@@ -40,7 +40,7 @@ describe('what can be predicted', () => {
     }
     expect([...kinds].sort()).toEqual([...QUESTION_KINDS].sort());
     await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(fileURLToPath(new URL('predict.txt', import.meta.url)));
-  }, 120_000);
+  });
 
   test('every turn, if the scenario has no questions or faults', async () => {
     const source = smallWorld('  - publisher: {produce: e1}\n  - run: p\n  - run: p');

@@ -32,7 +32,7 @@ describe('explore with conditions', () => {
         });
     }));
 
-  test('passes with the "survives" line that a failure suggests', async () => {
+  test('passes with the "survives" line that a failure suggests', { tags: 'slow' }, async () => {
     const report = (await exploreText(lostUpdate, '--thorough')).replaceAll(/\s+/g, ' ');
     const [line] = report.match(/survives: \[.*?\]/) ?? [];
     expect(line).toBe('survives: [duplicates, pauses, outages, replay, backlog]');

@@ -22,22 +22,23 @@ const failingConditions = {
   'lost-update.right': [],
 };
 
-withSlowRows(test, { except: ['check-then-insert.wrong', 'key-with-time.wrong', 'key-with-time.right'] }).each(
-  Object.entries(failingConditions),
-)('%s', async (name, expected) => {
-  const yaml = readTextbook(name);
-  const { verdict, conditions = [] } = await exploreScenario({ yaml }, { thorough: true });
-  const failures = conditions.filter(({ status }) => status === 'failed');
-  expect({ verdict, failed: failures.map(({ condition }) => condition) }).toEqual({
-    verdict: name.endsWith('.right') ? 'held' : 'violated',
-    failed: expected,
-  });
-  for (const { counterexample } of failures) {
-    const replayed = await runScenario({ yaml }, { replay: counterexample?.token });
-    const saved = await runScenario({ yaml: counterexample?.scenario ?? '' });
-    const violated = [replayed, saved].map(({ trace }) =>
-      trace.invariants.flatMap((invariant) => (invariant.verdict === 'violated' ? invariant.name : [])),
-    );
-    expect(violated).toEqual([counterexample?.violated, counterexample?.violated]);
-  }
-});
+withSlowRows(test, { except: ['key-with-time.wrong', 'key-with-time.right'] }).each(Object.entries(failingConditions))(
+  '%s',
+  async (name, expected) => {
+    const yaml = readTextbook(name);
+    const { verdict, conditions = [] } = await exploreScenario({ yaml }, { thorough: true });
+    const failures = conditions.filter(({ status }) => status === 'failed');
+    expect({ verdict, failed: failures.map(({ condition }) => condition) }).toEqual({
+      verdict: name.endsWith('.right') ? 'held' : 'violated',
+      failed: expected,
+    });
+    for (const { counterexample } of failures) {
+      const replayed = await runScenario({ yaml }, { replay: counterexample?.token });
+      const saved = await runScenario({ yaml: counterexample?.scenario ?? '' });
+      const violated = [replayed, saved].map(({ trace }) =>
+        trace.invariants.flatMap((invariant) => (invariant.verdict === 'violated' ? invariant.name : [])),
+      );
+      expect(violated).toEqual([counterexample?.violated, counterexample?.violated]);
+    }
+  },
+);

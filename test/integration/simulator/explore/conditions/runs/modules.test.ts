@@ -11,6 +11,7 @@ import type {
 } from '../../../../../../src/modules/program-types.js';
 import { withModules } from '../../../../../../src/modules/scope/loaded-module.js';
 import { openServer } from '../../../../../support/server.js';
+import { withSlowRows } from '../../../../../support/slow.js';
 import { chargedOnce, check, consumerScenario, workerScenario } from './check.js';
 
 const server = openServer();
@@ -102,7 +103,17 @@ const payments = consumerScenario(undefined);
 const jobs = workerScenario(undefined);
 const rethrow = (error: unknown) => Promise.reject(error);
 
-test.each<[Condition, string, Programs, object]>([
+withSlowRows(test, {
+  except: [
+    'four attempts',
+    'endless retries on a timer',
+    'a loop that exits after an error',
+    'a full buffer that drops records',
+    'a full buffer that waits',
+    'an hourly cleanup after 24 hours',
+    'an hourly cleanup after 25 hours',
+  ],
+}).each<[Condition, string, Programs, object]>([
   ['outages', 'four attempts', { billing: charging(4, () => 100) }, charges],
   ['outages', 'endless retries on a timer', { billing: charging(forever, () => 10) }, charges],
   ['outages', 'endless retries without a pause', { billing: charging(forever, () => 0) }, charges],
