@@ -75,7 +75,7 @@ const excerpts = translations
   .flatMap((path) => {
     const page = readText(path);
     return codeBlocks(page, 'text').map((output) => {
-      const commands = page.slice(0, page.indexOf(output)).match(/(?<=`inbox-sim )[^`]+/g);
+      const commands = page.slice(0, page.indexOf(output)).match(/(?<=`(?:npx )?inbox-sim )[^`]+/g);
       return { path, command: commands?.at(-1) ?? '', output };
     });
   });

@@ -77,7 +77,8 @@ function readOutline(path: string) {
   const page = readText(path);
   return {
     commands: commandsOf(page),
-    examples: ['', 'yaml', 'ts'].flatMap((language) => codeBlocks(page, language)),
+    // A Russian page may ask for Russian output.
+    examples: ['', 'yaml', 'ts'].flatMap((language) => codeBlocks(page.replaceAll(' --lang ru', ''), language)),
     generatedTables: page.match(/^<!-- \w+ of .* -->$/gm),
     names: new Set(proseOf(page).match(/`(?:--[a-z-]+|[a-z]+(?:-[a-z]+)+|\d+)`/g)),
     links: readRelativeLinks(path).map(({ file }) => englishPathOf(file)),
