@@ -27,6 +27,7 @@ const inRelayOrWorker: Evidence = (run) => inRelay(run) || run.finding.pending !
 const repeatedWhole: Evidence = (run) => run.skippedInserts.length === 0;
 const splitsTransaction: Evidence = (run) => isCommit(run.effect) && run.stoppedHalfway;
 const commitsOutboxFirst: Evidence = (run) => splitsTransaction(run) && run.publishedEarlierCommit;
+const commitsUnprocessed: Evidence = (run) => inConsumer(run) && !run.readAgainBeforeOffsetCommit;
 const losesMessage: Evidence = (run) => isSend(run.effect) && run.stoppedHalfway;
 
 /** What the operation must also show for these suggestions. The rules behind the others already examine its events. */
@@ -44,8 +45,8 @@ const requiredEvidence: Partial<Record<SuggestedFix, Evidence>> = {
   'highest-offset': inConsumer,
   'sends-in-background': inConsumer,
   'lost-update': (run) => run.sharedRow,
-  shutdown: inConsumer,
-  revoked: inConsumer,
+  shutdown: commitsUnprocessed,
+  revoked: commitsUnprocessed,
   'starts-at-latest': (run) => !inRelay(run) && !run.movedOn,
   'ignores-offset': (run) => !inRelay(run) && !run.movedOn,
   skipped: (run) => run.ignoredError,

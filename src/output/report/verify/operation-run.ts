@@ -108,6 +108,18 @@ export class OperationRun {
     return nextStep !== undefined && nextStep.at - (before.at(-1)?.at ?? 0) >= minTimeoutMilliseconds;
   }
 
+  /** Whether a record that was fetched before the fault arrived again, before any offset was committed. */
+  get readAgainBeforeOffsetCommit(): boolean {
+    const { before, after } = this.context;
+    const commitIndex = after.findIndex((event) => sideEffectsIn([event]).some(isOffsetCommit));
+    const fetchesIn = (events: readonly TimelineEvent[]) => events.filter((event) => event.kind === 'fetched');
+    return fetchesIn(commitIndex < 0 ? after : after.slice(0, commitIndex)).some(({ topic, partition, offset }) =>
+      fetchesIn(before).some(
+        (first) => first.topic === topic && first.partition === partition && first.offset >= offset,
+      ),
+    );
+  }
+
   /** Whether one row was written more often than a single input writes it. */
   get sharedRow(): boolean {
     const { start, timeline } = this.result;

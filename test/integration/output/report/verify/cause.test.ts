@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { buildBugEntry } from '../../../../../src/output/report/verify/bug-entry.js';
 import { groupIntoBugs } from '../../../../../src/output/report/verify/bugs.js';
@@ -91,6 +92,14 @@ describe('a record that is lost after an error', () => {
     const survivedKill = passed({ ...sketch, kind: 'kill', at: 0 });
     expect([causeOf(sketch), causeOf(sketch, {}, [survivedKill])]).toEqual([null, 'skipped']);
   });
+});
+
+test.each(['revoked', 'shutdown'] as const)('%s is not the cause if the record was delivered again', (cause) => {
+  const sketch = sketches[cause];
+  const steps = sketch.steps.flat();
+  const commitIndex = steps.findIndex((step) => isDeepStrictEqual(step, does.offset(2)));
+  const withFetch = (offset: number) => ({ ...sketch, steps: steps.toSpliced(commitIndex, 0, does.fetch(offset)) });
+  expect([causeOf(withFetch(1)), causeOf(withFetch(2))]).toEqual([null, cause]);
 });
 
 describe('a service that passes duplicates is not told that it lacks deduplication', () => {
