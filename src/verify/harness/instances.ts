@@ -48,6 +48,8 @@ export class Instances {
 
   /** Restarts the first instance and removes any second instance. With `killed`, SIGKILL is sent synchronously. */
   async restart(stopMode: 'killed' | 'stopped' | 'terminated', whileDown?: () => Promise<void>): Promise<void> {
+    // A service may log its shutdown as soon as the signal is sent.
+    if (stopMode === 'stopped') this.host.journal.faultLog.end();
     const ended = Promise.all(
       this.all.map((supervisor) => (stopMode === 'killed' ? supervisor.kill() : this.#stop(supervisor))),
     );

@@ -107,7 +107,6 @@ export class Journal {
 
   add(timelineEvent: WithoutTimestamp<TimelineEvent>): void {
     if (['input', 'backlog', 'server'].includes(timelineEvent.kind)) this.#firstInputAt ??= this.clock.now();
-    if (timelineEvent.kind === 'service' && timelineEvent.what === 'stopped') this.faultLog.end();
     if (timelineEvent.kind === 'service' && timelineEvent.what === 'killed') this.faultLog.onRestart();
     if (timelineEvent.kind === 'service' && timelineEvent.what === 'terminated') this.faultLog.onRestart();
     if (timelineEvent.kind === 'exited' || (timelineEvent.kind === 'service' && timelineEvent.what === 'restarted'))

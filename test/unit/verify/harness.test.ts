@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { createBatch } from '../../../src/servers/kafka/protocol/record-text.js';
 import type { StateChecker } from '../../../src/verify/compare/state-checker.js';
 import { Harness } from '../../../src/verify/harness/harness.js';
@@ -32,6 +32,24 @@ test('a kill in the middle of a restart leaves one running service', { tags: 'po
   withStarted('exec sleep 60', async (harness) => {
     await Promise.all([harness.instances.restart('stopped'), harness.instances.restart('killed')]);
     expect(harness.first.isRunning).toBe(true);
+  }),
+);
+
+test("the log of a fault ends before verify's own SIGTERM", { tags: 'posix', timeout }, () =>
+  withStarted('exec sleep 60', async (harness) => {
+    const { faultLog } = harness.journal;
+    const lines = ['ERROR from the fault'];
+    const { instance } = harness.first;
+    vi.spyOn(instance, 'followLog').mockReturnValue(() => [...lines]);
+    faultLog.begin(instance);
+    // A fast service logs its shutdown before the call that sent the signal has returned.
+    const stop = harness.first.stop.bind(harness.first);
+    vi.spyOn(harness.first, 'stop').mockImplementation((...args) => {
+      lines.push('ERROR context canceled');
+      return stop(...args);
+    });
+    await harness.instances.restart('stopped');
+    expect(faultLog.linesNotIn([])).toEqual(['ERROR from the fault']);
   }),
 );
 
