@@ -22,9 +22,13 @@ const serverTitles = { postgres: 'PostgreSQL', kafka: 'Kafka' };
 export function guessVariables(log: readonly string[]) {
   const findName = (pattern: RegExp, fallback: string) => pattern.exec(log.join('\n'))?.[0] ?? fallback;
   return {
-    postgresVariable: suggestVariable(findName(postgresVariablePattern, 'DB_DSN'), 'DATABASE_URL', `\${postgres.url}`),
+    postgresVariable: suggestVariable(
+      findName(postgresVariablePattern, 'YOUR_DB_VARIABLE'),
+      'DATABASE_URL',
+      `\${postgres.url}`,
+    ),
     kafkaVariable: suggestVariable(
-      findName(kafkaVariablePattern, 'BOOTSTRAP_SERVERS'),
+      findName(kafkaVariablePattern, 'YOUR_KAFKA_VARIABLE'),
       'KAFKA_BROKERS',
       `\${kafka.brokers}`,
     ),

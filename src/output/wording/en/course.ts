@@ -90,7 +90,7 @@ export const en = {
     wrongAnswer: (question: string, answer: string, students: number) =>
       `Most common wrong answer (${pluralize(students, 'student')}): "${answer}", to "${question}"`,
     nothingYet:
-      'No progress yet. The terminal records the lessons that you open from the menu or with "run", and your --predict answers. The browser keeps separate results: save them from the course contents page.',
+      'No progress yet. The terminal records the lessons that you open from the menu or run by their id (not by a path), and your --predict answers. The browser keeps separate results: save them from the course contents page.',
     howToSave: 'To save a file for your teacher:',
     yourName: 'YOUR NAME',
     askName: 'Your name, as your teacher knows it',
@@ -140,7 +140,8 @@ export const en = {
       status: 'status',
       statuses: { graded: 'graded', review: 'needs review', 'not-graded': 'not graded', nothing: 'nothing submitted' },
       needsCsv: '--summary and --roster write only CSV; remove --format',
-      needsReports: 'there are no grades; add the JSON reports of "run --solution" or "check"',
+      needsReports:
+        'there are no grades; add the JSON reports of "run --solution" or "check". For quiz scores, leave out --roster',
       separators: {
         comma: 'When you import it, choose UTF-8, and the comma as the separator.',
         semicolon: 'When you import it, choose UTF-8, and the semicolon as the separator.',

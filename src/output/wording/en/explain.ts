@@ -46,7 +46,7 @@ export const en = {
   /** Follows an example that is not a complete scenario. */
   restOmitted: '(The rest of the scenario is omitted.)',
   /** Shows how to look up the YAML key with the same name. */
-  asKey: (name: string) => `As a key in a file: inbox-sim explain ${name}:`,
+  asKey: (name: string) => `As a key in a file (note the colon): inbox-sim explain ${name}:`,
   watchIt: (scenario: string) => `Watch it: inbox-sim run ${scenario}`,
   mentionedIn: 'It also comes up in these lessons:',
   onlyInLessons: (words: string) => `There is no term "${words}", but these lessons mention it:`,

@@ -40,7 +40,7 @@ export const ru = {
   right: 'Правильно:',
   example: 'Пример:',
   restOmitted: '(Остальная часть сценария не показана.)',
-  asKey: (name) => `Как ключ в файле: inbox-sim explain ${name}:`,
+  asKey: (name) => `Как ключ в файле (с двоеточием): inbox-sim explain ${name}:`,
   watchIt: (scenario) => `Урок об этом: inbox-sim run ${scenario}`,
   mentionedIn: 'Ещё встречается в уроках:',
   onlyInLessons: (words) => `Термина «${words}» нет, но это встречается в уроках:`,

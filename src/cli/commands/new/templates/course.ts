@@ -29,10 +29,10 @@ chapters:
 homework:
   - title: ${t({ en: 'Write the handler yourself', ru: 'Напишите обработчик сами' })}
     text: >-
-      ${t({ en: 'Create the example consumer, delete the body of ProcessHistoryOnce in history/process.go, and write your own.', ru: 'Создайте пример консьюмера, удалите тело ProcessHistoryOnce в history/process.go и напишите своё.' })}
+      ${t({ en: 'The task is in history/process.go.', ru: 'Задание описано в history/process.go.' })}
       ${t({ en: 'You are done when the unit test and every lesson pass.', ru: 'Задание выполнено, когда проходят юнит-тест и все уроки.' })}
     commands:
-      - inbox-sim new --template go
+      - inbox-sim new --template homework-go
       - go build -o /dev/null ./history
       - go test ./history
       - inbox-sim check 'go run ./history'

@@ -22,7 +22,7 @@ test.each<[SetupError, string[], ServerName[], string]>([
 ])('a command that connected gets no advice about addresses: %#', (setupError, log, connectedTo, expected) => {
   const text = advise(setupError, log, connectedTo);
   expect(text).toContain(expected);
-  expect(text).not.toMatch(/DATABASE_URL|DB_DSN|BOOTSTRAP_SERVERS/);
+  expect(text).not.toMatch(/DATABASE_URL|YOUR_DB_VARIABLE|YOUR_KAFKA_VARIABLE/);
 });
 
 test.each<[string, ServerName, string]>([
