@@ -1,5 +1,6 @@
 // Another `serve` stands in for the real cluster.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { cli } from '../../../../support/cli.js';
@@ -71,6 +72,8 @@ test('a second Ctrl-C aborts the cleanup and lists what may remain', { tags: ['s
   cluster.child.kill('SIGSTOP');
   child.kill('SIGINT');
   await shown(/Removing the topics and groups that this run created/);
+  // Signals within 500 ms count as one.
+  await sleep(1000);
   expect(await stop()).toMatchObject({
     code: 130,
     err: 'inbox-sim: cleanup was interrupted; the cluster may still have: topic ours\n',
