@@ -222,12 +222,12 @@ export class ScheduleRunner {
   /** A run with a `signal` is a confirmation run, which may overlap the schedule's own runs and must not affect them. */
   async #rerunUntilConclusive(schedule: Schedule, firstRun: TimedRun, options: ExecutionOptions): Promise<TimedRun> {
     let run = firstRun;
-    let conditions = planRerun(run, this.#conditions.get(schedule) ?? {});
+    let conditions = planRerun(schedule, run, this.#conditions.get(schedule) ?? {});
     while (conditions) {
       if (!options.signal) this.#conditions.set(schedule, conditions);
       const priority = conditions.isExtended ? 'alone' : options.priority;
       run = await this.executor.run(schedule, { ...options, ...conditions, priority });
-      conditions = planRerun(run, conditions);
+      conditions = planRerun(schedule, run, conditions);
     }
     return run;
   }

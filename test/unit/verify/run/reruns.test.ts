@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import type { SideEffect } from '../../../../src/verify/model/schedule.js';
+import { planRerun } from '../../../../src/verify/run/reruns.js';
+import type { ScheduleRun } from '../../../../src/verify/run/run-schedule.js';
+import { changes, made } from '../../../support/verify/result-fixtures.js';
+import { sketches } from '../../../support/verify/sketches.js';
+
+const raceHolding = (effect: SideEffect) =>
+  made({ ...sketches['no-inbox'], kind: 'race', usual: [effect], at: 0 }).result.schedule;
+const runWith = (evidence: ScheduleRun['evidence']) => ({ end: 'same', evidence, fixedByRestart: null }) as ScheduleRun;
+
+test('a race without overlap is repeated once if a heartbeat may have waited behind the held request', () => {
+  const serialized = runWith({ kind: 'no-occasion', reason: 'serialized' });
+  expect([
+    planRerun(raceHolding(changes.offset), serialized, {}),
+    planRerun(raceHolding(changes.offset), serialized, { repeatsRace: true }),
+    planRerun(raceHolding(changes.offset), runWith({ kind: 'tested' }), {}),
+    planRerun(raceHolding(changes.work), serialized, {}),
+  ]).toEqual([{ repeatsRace: true }, null, null, null]);
+});
