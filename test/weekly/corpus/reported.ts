@@ -8,7 +8,7 @@ import { selection } from './selection.js';
 /**
  * verify does not identify these bugs, or stops with a setup error. docs/reference/verify/README.md lists their categories.
  */
-export const missed = ['02', '20', '45', '49', '50', '52', '54', '56', '57', '61', '63'];
+export const missed = '02 20 45 49 50 52 54 56 57 61 63 65 66 69 70 71 72 73 74'.split(' ');
 /** These are races inside a process, which a stress run hits only with some timing. */
 export const foundByChance = ['42'];
 
