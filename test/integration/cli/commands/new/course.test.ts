@@ -24,7 +24,10 @@ test('the commands of the workflow test a new course and write the folder that i
   inFolder(async (folder) => {
     const created = await cli(['new', '--template', 'course'], { cwd: folder });
     const manual = created.out.trimEnd().split('\n').at(-1)?.trim() ?? '';
-    expect([created.code, readFileSync(manual, 'utf8')]).toEqual([0, expect.stringMatching(/^# Creating a course/)]);
+    expect([created.code, readFileSync(manual, 'utf8')]).toEqual([
+      0,
+      expect.stringMatching(/^# Your first lesson and course/),
+    ]);
     expect((await cli(['new', '--template', 'course'], { cwd: folder })).err).toContain('my-course already exists');
     const cwd = join(folder, 'my-course');
     const read = (name: string) => readFileSync(join(cwd, name), 'utf8');
