@@ -50,6 +50,12 @@ export function sharePartition({ input, topics }: Service, one: number, other: n
   return choosePartition(first, partitions) === choosePartition(second, partitions);
 }
 
+/** Whether the service gets several records, all in the same partition, so that only one instance can read them. */
+export function usesOnePartition(service: Service): boolean {
+  const [first, ...others] = service.input.flatMap(({ kind }, index) => (kind === 'send' ? index : []));
+  return first !== undefined && others.length > 0 && others.every((other) => sharePartition(service, first, other));
+}
+
 /** Whether two inputs cannot be reordered: they share a partition, or the later one uses the earlier one's reply. */
 export function mustKeepOrder(service: Service, one: number, other: number): boolean {
   const earlier = service.input[Math.min(one, other)];

@@ -117,6 +117,15 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   };
 }
 
+/** Says where the lines go that these bugs' entries offer for the service file. */
+export function settingHints(bugs: readonly FoundBug[], baselineSummary: BaselineSummary, view: ReportView): string[] {
+  const keys = bugs.flatMap((bug) => buildBugEntry(bug, baselineSummary, view).facts.map(({ key }) => key));
+  const hints: string[] = [];
+  if (keys.includes('accept')) hints.push(view.words.bug.howToAccept(view.service.file));
+  if (keys.includes('ifIntended')) hints.push(view.words.bug.howToDeclare(view.service.file));
+  return hints;
+}
+
 /** Lists the bug's schedules. Those with a lower severity than the bug come last, with a label. */
 export function listSchedules({ reproductions, severity }: FoundBug, limit: number, view: ReportView): string {
   const labels: Partial<Record<Severity, string>> = view.words.bug.countedAs;

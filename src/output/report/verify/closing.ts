@@ -11,7 +11,7 @@ import {
   type Severity,
   severityByOutcome,
 } from '../../../verify/verdict/severity.js';
-import { buildBugEntry } from './bug-entry.js';
+import { settingHints } from './bug-entry.js';
 import { bugParagraphs } from './bug-lines.js';
 import { effectiveSeverity, type FoundBug, groupIntoBugs } from './bugs.js';
 import { coverageLines, exitLines } from './coverage.js';
@@ -39,11 +39,7 @@ export function closingLines(verification: ReportedVerification, view: ReportVie
   // A pass needs the lists of what was tried and compared. After a failure they would push the bugs off the screen.
   const showsAll = subject.isVerbose || !bugs.some(({ severity }) => severity === 'failed');
   const reportedBugs = isReplay ? bugs.filter(({ known }) => known) : bugs;
-  const suggestsKnownEntry =
-    baselineSummary &&
-    reportedBugs.some((bug) => buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'accept'));
-  const advice: string[] = [];
-  if (suggestsKnownEntry) advice.push(words.bug.howToAccept(view.service.file));
+  const advice = baselineSummary ? settingHints(reportedBugs, baselineSummary, view) : [];
   if (!showsAll) advice.push(words.bug.verboseHint);
 
   const footer: string[] = [];

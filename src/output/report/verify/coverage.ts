@@ -1,6 +1,7 @@
 // What a verification tested, and what the user can do to test more.
 
 import { groupBy } from '../../../verify/compare/groups.js';
+import { usesOnePartition } from '../../../verify/model/inputs.js';
 import type { ScheduleResult } from '../../../verify/model/result.js';
 import { scheduleKinds } from '../../../verify/model/schedule.js';
 import { repeatCount } from '../../../verify/service-file/counter.js';
@@ -68,6 +69,7 @@ function adviceTexts(
   );
   if (!service.allowsMultipleInstances) texts.push(words.oneInstance);
   else if (instancesSharePort(service) && !mentionsPort) texts.push(words.evidence.fixedPort);
+  if (service.allowsMultipleInstances && usesOnePartition(service)) texts.push(words.onePartition);
   if (service.input.some((input) => input.kind !== 'send' && !input.idempotent)) texts.push(words.requestsSentOnce);
   const hasQueue = baselineSummary && baselineSummary.groups.length + baselineSummary.outboxes.length > 0;
   const lacksRepeat = service.input.every((input) => repeatCount(input) === 0);

@@ -66,6 +66,7 @@ export const bug = {
   },
   howToAccept: (file: string | null) =>
     `To keep a bug from failing the run, add its "Mark as known" line under "known:" in ${file ?? 'a service file'}.`,
+  howToDeclare: (file: string | null) => `An "If intended" line goes at the top level of ${file ?? 'a service file'}.`,
   staleKnownEntry: (line: string) =>
     `No finding matches the known bug ${line}. If the bug is fixed, remove this entry.`,
 };

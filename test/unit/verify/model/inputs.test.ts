@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { validOrders } from '../../../../src/verify/model/inputs.js';
+import { usesOnePartition, validOrders } from '../../../../src/verify/model/inputs.js';
 import { containsValue, normalizeStatement } from '../../../../src/verify/model/statement.js';
 import { splitIntoBacklogs } from '../../../../src/verify/plan/backlogs.js';
 import type { Input } from '../../../../src/verify/service-file/service.js';
@@ -14,6 +14,16 @@ test('input orderings preserve the order within each partition', () => {
     '021',
     '201',
   ]);
+});
+
+test.each<[string, Input[], boolean]>([
+  ['two records in one partition', [to(1), request('a'), to(1)], true],
+  ['records in two partitions', [to(0), to(0), to(1)], false],
+  ['records of two topics', [to(0), { ...to(0), topic: 'refunds' } as Input], false],
+  ['a single record', [to(0), request('a')], false],
+  ['only requests', [request('a'), request('b')], false],
+])('one partition keeps records from racing: %s', (_, inputs, expected) => {
+  expect(usesOnePartition(serviceOf(...inputs))).toBe(expected);
 });
 
 test('a backlog consists of consecutive records or requests, with few enough orderings to run them all', () => {

@@ -2,7 +2,7 @@
 
 import type { BaselineSummary } from '../../../../verify/model/result.js';
 import { type Content, html, type Markup } from '../../html/template.js';
-import { type BugFact, buildBugEntry, listSchedules } from '../bug-entry.js';
+import { type BugFact, buildBugEntry, listSchedules, settingHints } from '../bug-entry.js';
 import { effectiveSeverity, type FoundBug } from '../bugs.js';
 import { outcomeSentence } from '../outcome.js';
 import type { PageView } from './page-view.js';
@@ -28,11 +28,8 @@ export function bugHeading(bug: FoundBug, baselineSummary: BaselineSummary, view
 export function bugCards(baselineSummary: BaselineSummary, view: PageView): Content[] {
   const { bugs, timelines } = view.results;
   if (bugs.length === 0) return [];
-  const suggestsKnownEntry = bugs.some((bug) =>
-    buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'accept'),
-  );
   const notes = [
-    ...(suggestsKnownEntry ? [view.words.bug.howToAccept(view.service.file)] : []),
+    ...settingHints(bugs, baselineSummary, view),
     ...(timelines.omitted > 0 ? [view.page.timelinesOmitted(timelines.omitted)] : []),
   ];
   return [

@@ -38,6 +38,7 @@ describe.each<PolicyWarning>([
     const view = new ReportView(ofFile, 'en');
     const line = policyLine(warning);
     expect(new TextReport(view).end(verification).match(/(?<=If intended +)\S.*/g)).toEqual([line]);
+    expect(new TextReport(view).end(verification)).toContain('line goes at the top level of service.yaml.');
     expect(renderVerificationHtml(verification, ofFile, 'en')).toContain(line);
     const skipped = { code: warning.name, text: expect.stringContaining(line) };
     expect(toSuiteSummary(verification, view)).toMatchObject({ results: [], skipped: [skipped, skipped] });
