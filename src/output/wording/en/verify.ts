@@ -199,7 +199,7 @@ export const verify = {
     'To test a long backlog, add "repeat: 200" to a "send" or "http" input in the service file, and put ${n} in its id.',
   oneInstance: 'Two instances were not tested, because the service file has "instances: 1".',
   onePartition:
-    'The records share one partition, so two instances never raced on different records. To test that, give the topic "partitions: 2" in the service file, and send records to both.',
+    'The input records share one partition, so races between partitions were not tested. To test them, give the topic "partitions: 2" in the service file, and send records to both ("partition", or "$partition" in a JSONL file).',
   exited: (process: string, ids: string) =>
     `The process ${process} exited after a fault (${ids}), and verify restarted it. Make sure that production restarts it too.`,
   requestsSentOnce: 'Requests not marked "idempotent: true" in the service file were sent only once.',
