@@ -21,9 +21,13 @@ function coverageKey(schedule: Schedule): string | null {
   return effect && effect.kind === coveredEffects[schedule.kind] ? `${schedule.kind} ${sideEffectKey(effect)}` : null;
 }
 
+function racesPairAtCommit(schedule: Schedule): boolean {
+  return schedule.feed.way === 'race' && firstFaultPoint(schedule)?.change.kind === 'commit';
+}
+
 /**
  * Returns the first schedule of each kind, and what they lack: the essential kills and SQL errors, the covered effects,
- * and a hold with later inputs.
+ * a hold with later inputs, and a race of two inputs at a COMMIT.
  */
 export function selectQuickSchedules(prioritized: readonly Schedule[], planning: PlanningContext): Schedule[] {
   const selected = prioritized.filter(
@@ -41,5 +45,8 @@ export function selectQuickSchedules(prioritized: readonly Schedule[], planning:
   // Without a later input, nothing can overtake the held one and acknowledge it.
   const overtakableHold = inIdOrder.find(({ kind, feed }) => kind === 'hold' && isOverlapFeed(feed));
   if (overtakableHold) selected.push(overtakableHold);
+  // The plan starts with the pair that conflicts most. In the other races, a sequential consumer overlaps nothing.
+  const conflictRace = inIdOrder.find(racesPairAtCommit);
+  if (conflictRace) selected.push(conflictRace);
   return [...new Set([...selected, ...findEssentialErrors(inIdOrder, planning)])];
 }

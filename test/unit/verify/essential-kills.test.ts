@@ -4,11 +4,16 @@ import { holdKind } from '../../../src/verify/kinds/hold.js';
 import { killKind } from '../../../src/verify/kinds/kill.js';
 import { lostReplyKind } from '../../../src/verify/kinds/lost-reply.js';
 import { outageKind } from '../../../src/verify/kinds/outage.js';
-import { firstFaultPoint, type SideEffect } from '../../../src/verify/model/schedule.js';
+import {
+  type FaultPoint,
+  firstFaultPoint,
+  type SideEffect,
+  type SideEffectFault,
+} from '../../../src/verify/model/schedule.js';
 import { sideEffectKey } from '../../../src/verify/model/side-effect.js';
 import { findEssentialKills } from '../../../src/verify/plan/essential-kills.js';
 import { findFaultPoints } from '../../../src/verify/plan/fault-points.js';
-import type { PlanningContext } from '../../../src/verify/plan/planning.js';
+import { assignIds, type PlanningContext, type ScheduleDraft } from '../../../src/verify/plan/planning.js';
 import { selectQuickSchedules } from '../../../src/verify/plan/quick.js';
 import { request, shop } from '../../support/verify/shop.js';
 
@@ -103,6 +108,27 @@ test('a quick run has a hold that a later record can overtake', () => {
     'hold-1',
     'hold-2',
   ]);
+});
+
+test.each([
+  ['a backlog', ['race-1', 'race-2', 'race-3', 'race-4'], ['race-1', 'race-2']],
+  ['an offset commit', ['race-4', 'race-3', 'race-2', 'race-1'], ['race-4', 'race-2']],
+  ['the same pair', ['race-2', 'race-1', 'race-3', 'race-4'], ['race-2']],
+])('a quick run races the first pair of inputs at a COMMIT, if the first race is that of %s', (_, order, expected) => {
+  const planning = createPlanning('fetch t, write a, ack g t', 1);
+  const [commit, offsetCommit] = planning.faultPoints.selected.map(({ site }) => site);
+  const createRace = (way: 'backlog' | 'race', site: FaultPoint): ScheduleDraft<SideEffectFault> => ({
+    feed: { way, inputs: [0, 1], copies: 1, interleaves: false },
+    faults: [{ kind: 'delay', site }],
+  });
+  const races = assignIds('race', [
+    createRace('backlog', commit!),
+    createRace('race', commit!),
+    createRace('race', commit!),
+    createRace('race', offsetCommit!),
+  ]);
+  const prioritized = order.flatMap((id) => races.filter((race) => race.id === id));
+  expect(selectQuickSchedules(prioritized, planning).map(({ id }) => id)).toEqual(expected);
 });
 
 test.each([
