@@ -45,7 +45,7 @@ export function selectQuickSchedules(prioritized: readonly Schedule[], planning:
   // Without a later input, nothing can overtake the held one and acknowledge it.
   const overtakableHold = inIdOrder.find(({ kind, feed }) => kind === 'hold' && isOverlapFeed(feed));
   if (overtakableHold) selected.push(overtakableHold);
-  // The plan starts with the pair that conflicts most. In the other races, a sequential consumer overlaps nothing.
+  // A lost update needs two overlapping transactions. The pair that conflicts most has the lowest id.
   const conflictRace = inIdOrder.find(racesPairAtCommit);
   if (conflictRace) selected.push(conflictRace);
   return [...new Set([...selected, ...findEssentialErrors(inIdOrder, planning)])];
