@@ -30,6 +30,7 @@ const releases = [
   ['v0.8.0', '27f8b6613b99de40ef9b9c0e1c047c6eef9812b4e235a59926062f64b0d1150d'],
   ['v0.9.0', '9b55dfaad4a1304f9277380134ba9f87638ba6096925391bd9bb6cf7f04e4dbf'],
   ['v0.10.0', '1085a6ffd1d6d29fe1a35ad60f269e4bcb19097b24f92bb025193d11f06421d4'],
+  ['v0.11.0', '5163a6e96ecfb6b6052dc4e90152e48145efa5525426a80af28f1e3a8a2e84bd'],
 ] as const;
 
 function digestOf(folder: string): string {

@@ -5,7 +5,7 @@ import { parseWithoutWording } from './without-wording.js';
 
 const fixChallenge = pathOf('v0.5.0/scenarios/challenge-two-billings.yaml');
 const breakChallenge = pathOf('v0.4.0/scenarios/challenge-make-boris-pay-twice.yaml');
-const sentences = ['message', 'reason', 'details'];
+const sentences = ['message', 'reason', 'details', 'missing'];
 
 test.each([
   { name: 'won', release: 'v0.5.0', challenge: fixChallenge, exitCode: 0 },
@@ -22,11 +22,14 @@ test.each([
   });
 });
 
-test('a losing solution keeps its faulty line', async () => {
+test.each([
+  { key: 'culprit', folder: 'v0.10.0/culprit' },
+  { key: 'missing', folder: 'v0.11.0/missing' },
+])('a losing solution keeps its JSON with the key $key', async ({ folder }) => {
   const args = ['run', 'challenge.yaml', '--solution', 'solution.yaml', '--format', 'json'];
-  const { code, out } = await cli(args, { cwd: pathOf('v0.10.0/culprit') });
+  const { code, out } = await cli(args, { cwd: pathOf(folder) });
   expect({ code, report: parseWithoutWording(out, sentences) }).toMatchObject({
     code: 1,
-    report: parseWithoutWording(stored('v0.10.0/culprit/solution.json'), sentences),
+    report: parseWithoutWording(stored(`${folder}/solution.json`), sentences),
   });
 });
