@@ -14,6 +14,15 @@ export interface Mount {
   readonly target: string;
 }
 
+/** A command that installs packages or compiles code. */
+interface BuildStep {
+  readonly command: string;
+  /** The folder of the project in which it runs, if that is known. */
+  readonly folder: string | undefined;
+  /** Set if the image takes only installed libraries from the step's stage. */
+  readonly isLibrary: boolean;
+}
+
 export interface Image {
   readonly context: string;
   base: string;
@@ -27,8 +36,9 @@ export interface Image {
   readonly copies: (Mount & { readonly isAbsolute: boolean })[];
   /** The folders that are known to exist. */
   readonly folders: string[];
-  /** The commands that install packages or compile the service. */
-  readonly buildSteps: string[];
+  readonly buildSteps: BuildStep[];
+  /** Set once an instruction has named a URL, so that the image may hold sources from outside the project. */
+  hasDownloads: boolean;
 }
 
 interface BuildOptions {
@@ -47,6 +57,13 @@ const goBuildOutput = /\bgo build\b.*?\s-o[ =]"?([^\s"]+)/g;
 
 /** Returns the host folder into which a draft builds Go programs. */
 export const binaryFolder = ({ context }: Image): string => join(context, 'bin');
+
+/** Returns the commands that build the service, without those that build a library in a folder of its own. */
+export function listBuildCommands({ buildSteps, context, mounts }: Image): string[] {
+  const isServiceFolder = (folder = context) => folder === context || mounts.some(({ source }) => source === folder);
+  const steps = buildSteps.filter(({ folder, isLibrary }) => !isLibrary || isServiceFolder(folder));
+  return [...new Set(steps.map(({ command }) => command))];
+}
 
 /** Returns the host path for a container path. The latest mount wins, and one of the exact path comes first. */
 export function toHostPath(path: string, mounts: readonly Mount[]): string | undefined {
@@ -70,6 +87,7 @@ export function readDockerfile(text: string, options: BuildOptions, { readFile, 
     copies: [],
     folders: [...systemFolders],
     buildSteps: [],
+    hasDownloads: false,
   };
   const stages: { readonly name: string; readonly image: Image }[] = [];
   const findStage = (id: string) =>
@@ -85,6 +103,7 @@ export function readDockerfile(text: string, options: BuildOptions, { readFile, 
     const operands = words.filter((word) => !word.startsWith('--'));
     const [first = ''] = operands;
     const instruction = keyword.toUpperCase();
+    if (['RUN', 'ADD'].includes(instruction) && /:\/\/|\bgit@/.test(values.reveal(expanded))) image.hasDownloads = true;
     if (instruction === 'FROM') {
       image = structuredClone(findStage(first) ?? { ...empty, base: first });
       stages.push({ name: operands[2]?.toLowerCase() ?? '', image });
@@ -103,7 +122,7 @@ export function readDockerfile(text: string, options: BuildOptions, { readFile, 
     } else if (instruction === 'ENTRYPOINT') {
       image.entrypoint = parseExecForm(source) ?? ['sh', '-c', source];
       if (!hasOwnCommand) image.command = [];
-    } else if (instruction === 'RUN') addBuildSteps(image, expanded, options.name, goOutputs.size > 1);
+    } else if (instruction === 'RUN') addBuildSteps(image, expanded, options.name, goOutputs.size > 1, readFile);
     else if (instruction === 'COPY' || instruction === 'ADD') {
       const from = words.find((word) => word.startsWith('--from='))?.slice('--from='.length);
       const stage = from === undefined ? undefined : findStage(from);
@@ -118,15 +137,34 @@ function parseExecForm(source: string): string[] | undefined {
   return Array.isArray(parsed) ? parsed.map(String) : undefined;
 }
 
-function addBuildSteps(image: Image, script: string, name: string, hasSeveralOutputs: boolean): void {
+/** A folder that is filled one file at a time stands for the host folder of those files. */
+function findHostFolder(folder: string, mounts: readonly Mount[]): string | undefined {
+  const child = mounts.findLast(({ target }) => posix.dirname(target) === folder);
+  return toHostPath(folder, mounts) ?? (child && dirname(child.source));
+}
+
+function addBuildSteps(
+  image: Image,
+  script: string,
+  name: string,
+  hasSeveralOutputs: boolean,
+  readFile: ReadFile,
+): void {
+  const mountsProject = /--mount=(?!\S*type=(?:cache|secret|ssh|tmpfs))/.test(script);
+  let workdir = image.workdir;
   for (const part of script.split(/&&|;/)) {
     const step = part.replace(/^(?:\s*(?:--\S+|\w+=\S*))*/, '').trim();
+    if (step.startsWith('cd ')) workdir = posix.resolve(workdir, splitWords(step)[1] ?? '');
     if (step.startsWith('mkdir '))
       image.folders.push(
         ...splitWords(step)
           .slice(1)
           .map((word) => posix.resolve(image.workdir, word)),
       );
+    const folder = findHostFolder(workdir, image.mounts);
+    const isInProject = mountsProject || (folder !== undefined && readFile.list?.(folder));
+    if (image.hasDownloads && !isInProject) continue;
+    const addStep = (command: string) => image.buildSteps.push({ command, folder, isLibrary: false });
     const output = step.startsWith('go build') && [...step.matchAll(goBuildOutput)][0]?.[1];
     if (output) {
       const packages = splitWords(step.replace(/\s-o[ =]\S+/, '')).filter((word) =>
@@ -139,23 +177,31 @@ function addBuildSteps(image: Image, script: string, name: string, hasSeveralOut
       const isFolder = /(?:^|\/)\.?$/.test(output) || image.folders.includes(target);
       const hostName = isFolder ? '' : fileName;
       image.mounts.push({ source: join(binaryFolder(image), hostName), target });
-      image.buildSteps.push(['go build -o', `bin/${hostName}`, ...packages].join(' '));
-    } else if (buildTool.test(step) && !/:\/\/|\bconfig\b/.test(step)) image.buildSteps.push(step.replace(/\s+/g, ' '));
+      addStep(['go build -o', `bin/${hostName}`, ...packages].join(' '));
+    } else if (buildTool.test(step) && !/:\/\/|\bconfig\b/.test(step)) addStep(step.replace(/\s+/g, ' '));
   }
+}
+
+/** Sources that a stage copies into its root folder do not include what it installs in the system. */
+function findStageSource(path: string, { mounts }: Image): string | undefined {
+  const isInstalled = /^\/(?:usr|opt)(?:\/|$)/.test(path);
+  return toHostPath(path, isInstalled ? mounts.filter(({ target }) => target !== '/') : mounts);
 }
 
 function addCopy(image: Image, operands: readonly string[], stage: Image | undefined, readFile: ReadFile): void {
   const destination = operands.at(-1) ?? '';
   const target = posix.resolve(image.workdir, destination);
-  image.buildSteps.push(...(stage?.buildSteps ?? []));
   for (const operand of operands.slice(0, -1)) {
     const path = posix.resolve('/', operand);
-    const source = stage ? toHostPath(path, stage.mounts) : resolve(image.context, `.${path}`);
+    const source = stage ? findStageSource(path, stage) : resolve(image.context, `.${path}`);
     // A copied folder also brings what was built or copied into it.
     const folder = path.replace(/\/\*$/, '');
     const nested = (stage?.mounts ?? [])
       .filter((mount) => mount.target.startsWith(`${folder}/`))
       .map((mount) => ({ source: mount.source, target: posix.join(target, mount.target.slice(folder.length)) }));
+    const isLibrary = source === undefined && nested.length === 0 && !/\/s?bin(?:\/|$)/.test(path);
+    for (const step of stage?.buildSteps ?? [])
+      image.buildSteps.push({ ...step, isLibrary: step.isLibrary || isLibrary });
     if (source === undefined) {
       image.mounts.push(...nested);
       continue;
@@ -165,7 +211,7 @@ function addCopy(image: Image, operands: readonly string[], stage: Image | undef
       stage !== undefined &&
       dirname(source) === binaryFolder(image) &&
       !path.includes('*') &&
-      stage.buildSteps.some((step) => step.startsWith('go '));
+      stage.buildSteps.some(({ command }) => command.startsWith('go '));
     const isFile =
       !readFile.list?.(source) && (isGoBinary || /.\.\w+$|\*/.test(posix.basename(path)) || 'text' in readFile(source));
     const isIntoFolder = /(?:^|\/)\.?$/.test(destination) || [image.workdir, ...image.folders].includes(target);

@@ -7,6 +7,7 @@ import { addDatabase, defaultDatabase, type Network, toName } from './addresses.
 import { type DraftCommand, draftCommand, unknownCommand } from './command.js';
 import { type Container, readContainers } from './compose.js';
 import { mapTexts } from './compose-yaml.js';
+import { listBuildCommands } from './dockerfile.js';
 import { createDraftHost, type DraftFiles, type DraftHost, readText } from './host.js';
 import { isPrivate } from './private-values.js';
 import { findInitScripts, findMigrations, findRole, findTopics, type Role } from './roles.js';
@@ -114,7 +115,7 @@ function draftProcesses(
     const command = draftCommand(container, network, host);
     const { build, dependsOn, replicas } = container;
     if (build)
-      host.mark(draftTexts.build(name, host.relativePath(build.context), [...new Set(build.buildSteps)].join(' && ')));
+      host.mark(draftTexts.build(name, host.relativePath(build.context), listBuildCommands(build).join(' && ')));
     if (host.values.reveal(replicas) !== '1') host.mark(draftTexts.replicas(name, replicas));
     if (command.port !== undefined && [...processes.values()].some(({ port }) => port === command.port)) {
       host.mark(draftTexts.ports(name, String(command.port)));
@@ -158,7 +159,7 @@ function draftSetup(
     const { port: _, ...command } = draftCommand(job, network, isOwnCode ? host : { ...host, mark: () => {} });
     const database = findDatabase(command);
     if (isOwnCode)
-      host.mark(draftTexts.build(name, host.relativePath(build.context), [...new Set(build.buildSteps)].join(' && ')));
+      host.mark(draftTexts.build(name, host.relativePath(build.context), listBuildCommands(build).join(' && ')));
     else if (migrations.length === 0) host.mark(draftTexts.job(name));
     const steps = isOwnCode ? [command] : migrations.map((path) => host.relativePath(path));
     return steps.map((step) => ({ database, step }));

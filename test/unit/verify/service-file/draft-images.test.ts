@@ -52,3 +52,32 @@ test.each([
   const items = service.todo.filter((item: string) => item.includes('Dockerfile'));
   expect(items).toEqual(path === null ? [] : [expect.stringContaining(`to ${path}.`)]);
 });
+
+const install = 'RUN ./configure && make && make install';
+const download = 'RUN git clone https://example.com/lib.git';
+const python = 'FROM python\nWORKDIR /app\nCOPY . .\nRUN uv sync';
+
+test.each([
+  [`FROM gcc AS b\nADD lib .\n${install}\n${python}\nCOPY --from=b /usr/lib /usr/lib`, 'uv sync'],
+  [`FROM gcc AS b\nWORKDIR /src\nCOPY . .\nRUN cd lib && make\n${python}\nCOPY --from=b /out /`, 'uv sync'],
+  [`FROM gcc AS b\n${download}\nWORKDIR /lib\n${install}\n${python}\nCOPY --from=b /lib/out /out`, 'uv sync'],
+  [`${python}\n${download} && cd lib-1.0 && make\nRUN make assets`, 'uv sync && make assets'],
+  ['FROM gcc AS b\nWORKDIR /src\nCOPY . .\nRUN make\nFROM debian\nCOPY --from=b /usr/local /usr/local', 'make'],
+  ['FROM gcc AS b\nWORKDIR /src\nCOPY lib .\nRUN make\nFROM debian\nCOPY --from=b /src/api /api', 'make'],
+  ['FROM rust AS b\nCOPY lib .\nRUN cargo install\nFROM debian\nCOPY --from=b /usr/bin/api /api', 'cargo install'],
+  [
+    'FROM python AS b\nWORKDIR /b\nCOPY lib .\nRUN pip install .\nFROM python\nCOPY --from=b /usr /usr\nCOPY lib /app',
+    'pip install .',
+  ],
+  [`FROM gcc AS b\nADD submodule .\n${install}\n${python}\nCOPY --from=b /usr/lib /usr/lib`, 'uv sync'],
+  [`FROM python\n${download}\nWORKDIR /app\nCOPY uv.lock uv.lock\nRUN uv sync`, 'uv sync'],
+  [`FROM python\nRUN pip install flask\n${download}`, 'pip install flask'],
+  [`FROM gcc\n${download}\nWORKDIR /src\nRUN --mount=type=bind,target=. make`, 'make'],
+])('lists only the steps that build the service: %j', async (Dockerfile, steps) => {
+  const compose = 'services: {api: {build: ., command: serve, environment: {BROKERS: "kafka:9092"}}}';
+  const service = await draft(compose, { Dockerfile, 'lib/Makefile': '' });
+  expect(service.todo.filter((item: string) => !item.includes('Dockerfile copies'))).toEqual([
+    `Build api in the folder "." with \`${steps}\`.`,
+    'Add two or three records or requests to "input".',
+  ]);
+});
