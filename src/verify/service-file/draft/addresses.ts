@@ -1,8 +1,9 @@
 // Rewrites the addresses and credentials in a container's settings as templates. An address that has no template is
 // removed, so that the service cannot reach a real server.
 
-import { isIPv6 } from 'node:net';
+import { isIPv4, isIPv6 } from 'node:net';
 import { escapeTemplate } from '../template.js';
+import { findOtherBrokerPorts } from './broker-ports.js';
 import type { Container } from './compose.js';
 import { isPrivate, type PrivateValues } from './private-values.js';
 import type { Role } from './roles.js';
@@ -33,7 +34,7 @@ interface Target {
 }
 
 const nameHints: readonly (readonly [RegExp, Role])[] = [
-  [/REGISTRY|CONNECT_|ZOOKEEPER|MONGO|MYSQL|MARIA|CLICKHOUSE|INFLUX|RABBIT|AMQP|MQTT|CELERY/, 'unsupported'],
+  [/REGISTRY|CONNECT_|ZOOKEEPER|MONGO|MYSQL|MARIA|CLICKHOUSE|INFLUX|RABBIT|AMQP|MQTT|CELERY|JMX/, 'unsupported'],
   [/REDIS/, 'redis'],
   [/KAFKA|BROKER|BOOTSTRAP|REDPANDA/, 'kafka'],
   [/POSTGRES|(?:^|_)(?:PG|DB)|DATABASE|DATASOURCE/, 'postgres'],
@@ -44,8 +45,11 @@ const addressName =
 const partName =
   /^(.*?)_*(HOST(?:NAME)?|SERVER|ADDR(?:ESS)?|PORT|USER(?:_?NAME)?|PASS(?:WORD)?|PWD|(?:DB_?|DATABASE_)?NAME|DB|DATABASE)$/;
 const ownHost = /^(?:|0\.0\.0\.0|\[::1?\]|[+*]|localhost|127\.0\.0\.1|host\.docker\.internal)$/;
+/** Lowercase packages, followed by a capitalized name. */
+const className = /^(?:[a-z][a-z\d_]*\.){2,}[A-Z]\w*[a-z]\w*$/;
 /** A setting that says where to listen, or whose name mentions no other server. */
 const ownHostName = /^(?:(?:APP|HTTP|SERVER|SERVICE|API|WEB)_)*HOST$|(?:^|_)(?:LISTEN|BIND)(?:_|$)/;
+const commonDomain = /\.(?:[a-z]{2}|com|net|org|cloud|internal|local)\.?$/i;
 const urlPattern = /^([\w+:]+):\/\/(?:.*@)?([^/?#;\s]*)([^?#;\s]*)(?:[?;]([^#\s]*))?/;
 const hostAndPort = /^(\[.*\]|[^:]*)(?::(\d*))?$/;
 const hostList = /^(?:(?:[A-Za-z][\w.-]*|\d+(?:\.\d+){3}|\[[\da-f:]+\]|):\d{2,5}(?:[,; ]+|$))+$/;
@@ -74,13 +78,23 @@ export function findPossibleHosts(mapped: string): string[] {
   const text = mapped.replace(/(?<!\$)\$\{[^}]*\}/g, '').replaceAll('//', ' ');
   // A word after a slash is a file, and one before `=` is an option.
   const words = (text.match(/\/?[\p{L}\p{N}_.\ufdd0\ufdd1-]+=?/gu) ?? []).filter((word) => !/^\/|=$/.test(word));
-  const names = words.filter((word) => /[^.]\.\p{L}[^.]+\.?$|^\d+(?:\.\d+){3}$/u.test(word));
+  const names = words.filter((word) => /[^.]\.\p{L}[^.]+\.?$|^\d+(?:\.\d+){3}$/u.test(word) && !className.test(word));
   const addresses = (text.match(/[\w:]+/g) ?? []).filter(
     (word) => isIPv6(word) || (/^[a-z]\w*:\d{2,5}$/i.test(word) && names.length === 0),
   );
   return [...names, ...addresses].filter(
     (word) => word !== removedAddress && !ownHost.test(word) && !/^::1?$/.test(word),
   );
+}
+
+/** Returns the topics that a setting holds, according to its name. */
+export function readTopicNames(setting: string, value: string): string[] {
+  const name = normalize(setting);
+  const items = value.split(/\s*,\s*/);
+  if (!items.every((item) => /^[\w.-]+$/.test(item) && !isIPv4(item))) return [];
+  if (/(?:^|_)TOPICS?(?:_NAMES?)?$/.test(name)) return items;
+  // `TOPIC_ORDERS` holds a topic, but `TOPIC_SERVICE` may hold a host.
+  return /(?:^|_)TOPICS?_/.test(name) ? items.filter((item) => !commonDomain.test(item)) : [];
 }
 
 export function defaultDatabase(server: Container | undefined): string {
@@ -173,7 +187,7 @@ export class AddressMapper {
   /** Finds what an address refers to: by its host, then by a published port, and then by the setting's name. */
   #findTarget(name: string, address: string, hint = this.#hint(name)): Target {
     const [, host = '', port = ''] = hostAndPort.exec(address.split(/[,; ]/)[0] ?? '') ?? [];
-    const { roles, reached } = this.#network;
+    const { roles, reached, values } = this.#network;
     const containers = [...roles.keys()];
     const isLocal = ownHost.test(host);
     const isListenAddress = /^(?:|0\.0\.0\.0|\[::\]|[+*])$/.test(host) && address !== '';
@@ -185,7 +199,9 @@ export class AddressMapper {
     );
     if (container) {
       reached.add(container);
-      return { role: roles.get(container) ?? 'unsupported', container };
+      const containerRole = roles.get(container) ?? 'unsupported';
+      const isOtherPort = containerRole === 'kafka' && findOtherBrokerPorts(container, values).has(port || portSetting);
+      return { role: isOtherPort ? 'unsupported' : containerRole, container };
     }
     const role = defaultPorts[port] ?? hint ?? 'unsupported';
     const server = containers.find((other) => roles.get(other) === role);

@@ -2,11 +2,12 @@
 
 import { join, posix, relative, sep } from 'node:path';
 import { quoteForPosix } from '../../../common/text/visible.js';
-import { AddressMapper, findPossibleHosts, type Network, removedAddress, toName } from './addresses.js';
+import { AddressMapper, findPossibleHosts, type Network, readTopicNames, removedAddress, toName } from './addresses.js';
 import type { Container } from './compose.js';
 import { binaryFolder, systemFolders, toHostPath } from './dockerfile.js';
 import { type DraftHost, readText } from './host.js';
 import { findPrivateRoot, isPrivate, replaceTokens } from './private-values.js';
+import { findTopics } from './roles.js';
 import { draftTexts } from './texts.js';
 
 export interface DraftCommand {
@@ -53,7 +54,10 @@ export function draftCommand(container: Container, network: Network, host: Draft
   const isProjectFolder = workFolder !== undefined && host.readFile.list?.(workFolder);
   const cwd = isProjectFolder && !(build && workFolder === binaryFolder(build)) ? workFolder : build?.context;
   const env = draftEnv(container, mapper, host);
-  const fileNames = new Set<string>();
+  const knownNames = new Set([
+    ...findTopics([...network.roles.keys()], { ...host, mark: () => {} }).keys(),
+    ...Object.entries(env).flatMap(([variable, value]) => readTopicNames(variable, value)),
+  ]);
   const mapPath = (word: string) => {
     const path = toHostPath(posix.resolve(workdir, word), mounts);
     if (path === undefined && word.startsWith('/')) host.mark(draftTexts.containerPath(name, word));
@@ -77,7 +81,8 @@ export function draftCommand(container: Container, network: Network, host: Draft
         replaceTokens(value, 'x'),
       );
       const isFile = cwd !== undefined && readText(join(cwd, value), host) !== undefined;
-      if (isFile || (isPath && isFirstOperand)) fileNames.add(value);
+      if (isFile || (isPath && isFirstOperand)) knownNames.add(value);
+      for (const topic of readTopicNames(option, value)) knownNames.add(topic);
       if (isPath && value !== '/dev/null') return prefix + quote + mapPath(value) + quote;
       if (ports.has(host.values.reveal(value))) return prefix + mapper.map('PORT', value);
       // A shell variable has been mapped in the environment, and another option is not a value.
@@ -101,7 +106,7 @@ export function draftCommand(container: Container, network: Network, host: Draft
     .join('');
   if (run === '') host.mark(draftTexts.noCommand(name));
   if (cwd !== undefined) markCopiedData(container, cwd, [run, ...Object.values(env)], host);
-  markSettings(name, { ...env, run }, fileNames, host);
+  markSettings(name, { ...env, run }, (word) => knownNames.has(word) || isModule(word, cwd, host), host);
   if (mapper.shortened.size > 0) host.mark(draftTexts.shortened(name, [...mapper.shortened].join(', ')));
   for (const file of container.secretFiles) host.mark(draftTexts.secretFile(name, host.relativePath(file)));
   const unmappedPorts = [...new Set([...ports].flatMap(([port, shown]) => (port === mapper.ownPort ? [] : shown)))];
@@ -175,18 +180,25 @@ function draftEnv(container: Container, mapper: AddressMapper, host: DraftHost):
   return env;
 }
 
-/** Marks the mapped values that the user must check. `fileNames` are known not to be hosts. */
+/** A dotted name such as `shop.settings` may be the path of a Python module or package in the project. */
+function isModule(word: string, cwd: string | undefined, host: DraftHost): boolean {
+  if (cwd === undefined) return false;
+  const path = join(cwd, ...word.split('.'));
+  return readText(`${path}.py`, host) !== undefined || Boolean(host.readFile.list?.(path));
+}
+
+/** Marks the mapped values that the user must check. `isKnownName` accepts the words that are not hosts. */
 function markSettings(
   name: string,
   settings: Readonly<Record<string, string>>,
-  fileNames: ReadonlySet<string>,
+  isKnownName: (word: string) => boolean,
   host: DraftHost,
 ): void {
   const entries = Object.entries(settings);
   const removed = entries.flatMap(([key, value]) => (value.includes(removedAddress) ? key : []));
   if (removed.length > 0) host.mark(draftTexts.addresses(name, removed.join(', ')));
   const doubtful = entries.flatMap(([key, value]) => {
-    const words = findPossibleHosts(value).filter((word) => !fileNames.has(word));
+    const words = findPossibleHosts(value).filter((word) => !isKnownName(word));
     return words.length > 0 ? `${key}: ${[...new Set(words)].join(' ')}` : [];
   });
   if (doubtful.length > 0) host.mark(draftTexts.possibleHosts(name, doubtful.join(', ')));

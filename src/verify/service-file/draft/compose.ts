@@ -27,6 +27,8 @@ export interface Container {
   readonly mounts: readonly Mount[];
   readonly ports: Ports;
   readonly publishedPorts: Ports;
+  /** The container port for each published port. Revealed. */
+  readonly targetPorts: ReadonlyMap<string, string>;
   /** The condition for each container in `depends_on`. Revealed. */
   readonly dependsOn: Variables;
   readonly replicas: string;
@@ -111,6 +113,7 @@ function readContainer(name: string, service: Mapping, model: Mapping, host: Dra
     ),
     ports: readPorts([...ports, ...toList(service.expose).map(toText), ...(build?.ports ?? [])], -1, host.values),
     publishedPorts: readPorts(ports, -2, host.values),
+    targetPorts: new Map(ports.flatMap((item) => pairPorts(item, host.values))),
     dependsOn: new Map(dependencies.map(([other, options]) => [other, reveal(toMapping(options).condition)])),
     replicas: readReplicas(service),
     secretFiles: readFiles('secrets').flatMap(({ source }) => source || []),
@@ -137,6 +140,11 @@ function readBuild(name: string, build: Mapping, host: DraftHost): Image | null 
     { name, context, args: withoutUnset(build.args), target: toText(build.target) },
     host,
   );
+}
+
+function pairPorts(item: string, values: PrivateValues): [published: string, target: string][] {
+  const targets = [...readPorts([item], -1, values).keys()];
+  return [...readPorts([item], -2, values).keys()].map((port, index) => [port, targets[index] ?? targets[0] ?? '']);
 }
 
 /** Reads one field of each `HOST:PUBLISHED:TARGET/PROTOCOL`, and expands ranges. */

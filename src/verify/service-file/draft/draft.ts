@@ -4,6 +4,7 @@ import { stringify } from 'yaml';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { addDatabase, defaultDatabase, type Network, toName } from './addresses.js';
+import { findOtherBrokerPorts } from './broker-ports.js';
 import { type DraftCommand, draftCommand, unknownCommand } from './command.js';
 import { type Container, readContainers } from './compose.js';
 import { mapTexts } from './compose-yaml.js';
@@ -135,11 +136,11 @@ function draftProcesses(
   }
   if (processes.size > 0) return processes;
   host.mark(draftTexts.noProcess);
-  const keys = [...network.roles].flatMap(([{ publishedPorts }, role]) =>
-    ['postgres', 'kafka'].includes(role) && publishedPorts.size > 0
-      ? `"${role}: {port: ${[...publishedPorts.values()].join(' | ')}}"`
-      : [],
-  );
+  const keys = [...network.roles].flatMap(([container, role]) => {
+    const otherPorts = role === 'kafka' ? findOtherBrokerPorts(container, host.values) : new Set();
+    const ports = [...container.publishedPorts].flatMap(([port, shown]) => (otherPorts.has(port) ? [] : shown));
+    return ['postgres', 'kafka'].includes(role) && ports.length > 0 ? `"${role}: {port: ${ports.join(' | ')}}"` : [];
+  });
   if (keys.length > 0) host.mark(draftTexts.fixedPorts(['"isolate: true"', ...keys].join(', ')));
   return processes.set('service', { run: unknownCommand });
 }
