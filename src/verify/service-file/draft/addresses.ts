@@ -20,6 +20,10 @@ export interface Network {
   readonly reached: Set<Container>;
 }
 
+export function createNetwork(roles: Network['roles'], values: PrivateValues): Network {
+  return { roles, values, databases: [], stubs: new Set(), reached: new Set() };
+}
+
 export interface Database {
   /** Its unique name in the draft. */
   readonly key: string;

@@ -5,7 +5,7 @@ import { quoteForPosix } from '../../../common/text/visible.js';
 import { AddressMapper, findPossibleHosts, type Network, readTopicNames, removedAddress, toName } from './addresses.js';
 import type { Container } from './compose.js';
 import { binaryFolder, systemFolders, toHostPath } from './dockerfile.js';
-import { type DraftHost, readText } from './host.js';
+import { type DraftHost, readText, withoutMarks } from './host.js';
 import { findPrivateRoot, isPrivate, replaceTokens } from './private-values.js';
 import { findTopics } from './roles.js';
 import { draftTexts } from './texts.js';
@@ -55,15 +55,16 @@ export function draftCommand(container: Container, network: Network, host: Draft
   const cwd = isProjectFolder && !(build && workFolder === binaryFolder(build)) ? workFolder : build?.context;
   const env = draftEnv(container, mapper, host);
   const knownNames = new Set([
-    ...findTopics([...network.roles.keys()], { ...host, mark: () => {} }).keys(),
+    ...findTopics([...network.roles.keys()], withoutMarks(host)).keys(),
     ...Object.entries(env).flatMap(([variable, value]) => readTopicNames(variable, value)),
   ]);
   const mapPath = (word: string) => {
     const path = toHostPath(posix.resolve(workdir, word), mounts);
     if (path === undefined && word.startsWith('/')) host.mark(draftTexts.containerPath(name, word));
-    if (path === undefined || cwd === undefined) return word;
+    if (path === undefined) return word;
     if (readText(path, host)?.startsWith('#!') || word.endsWith('.sh'))
       host.mark(draftTexts.script(name, host.relativePath(path)));
+    if (cwd === undefined) return host.relativePath(path);
     const local = relative(cwd, path).replaceAll(sep, '/');
     return local === word ? word : (findPrivateRoot(local) ?? `./${local}`);
   };
@@ -96,8 +97,7 @@ export function draftCommand(container: Container, network: Network, host: Draft
   );
   const leftHost = run.match(/(?<=(?:-[hHz]|--host)[ =])[\w.-]+/g)?.find((word) => hosts.includes(word));
   if (leftHost) host.mark(draftTexts.containerPath(name, leftHost));
-  for (const { source } of mounts.filter((mount) => configFile.test(mount.source))) {
-    const words = readText(source, host)?.match(/[\w.-]+/g);
+  for (const { source, words } of listConfigFiles(container, host)) {
     if (!words || words.some((word) => hosts.includes(word)))
       host.mark(draftTexts.config(name, host.relativePath(source)));
   }
@@ -121,6 +121,16 @@ export function draftCommand(container: Container, network: Network, host: Draft
     ...(fixedPort !== undefined && { port: Number(fixedPort) }),
     ...(Object.keys(env).length > 0 && { env }),
   };
+}
+
+/** `words` is undefined if the file is empty or unreadable. */
+export function listConfigFiles(
+  { mounts }: Container,
+  host: DraftHost,
+): { source: string; words: string[] | undefined }[] {
+  return mounts
+    .filter(({ source }) => configFile.test(source))
+    .map(({ source }) => ({ source, words: readText(source, host)?.match(/[\w.-]+/g) ?? undefined }));
 }
 
 const readSearchPath = ({ env }: Container) => (env.get('PATH') ?? '').split(':');

@@ -54,8 +54,11 @@ export class ComposeProject {
     );
   }
 
-  /** Returns `services`, `secrets` and `configs` in their long syntax, and the active profiles. @throws ComposeError */
-  read(): { readonly model: Mapping; readonly profiles: readonly string[] } {
+  /**
+   * Returns `services`, `secrets` and `configs` in their long syntax, the revealed name, and the active profiles.
+   * @throws ComposeError
+   */
+  read(): { readonly model: Mapping; readonly name: string; readonly profiles: readonly string[] } {
     const host = this.#host;
     const folder = dirname(this.#path);
     const hasDefaultName = /^(?:docker-)?compose\.ya?ml$/.test(basename(this.#path));
@@ -72,7 +75,11 @@ export class ComposeProject {
     const model = this.#load(paths, { folder, lookup }, []);
     for (const name of ['COMPOSE_FILE', 'COMPOSE_ENV_FILES']) if (lookup(name)) host.mark(draftTexts.otherFiles(name));
     if (this.#unset.size > 0) host.mark(draftTexts.unset([...this.#unset].join(', ')));
-    return { model, profiles: host.values.reveal(lookup('COMPOSE_PROFILES') ?? '').split(/\s*,\s*/) };
+    return {
+      model,
+      name: host.values.reveal(projectName),
+      profiles: host.values.reveal(lookup('COMPOSE_PROFILES') ?? '').split(/\s*,\s*/),
+    };
   }
 
   /** Without `paths`, reads the folder's `.env`. */

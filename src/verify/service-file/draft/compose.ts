@@ -1,6 +1,6 @@
 // Describes the containers that a Compose project starts.
 
-import { basename, posix } from 'node:path';
+import { basename, dirname, posix } from 'node:path';
 import type { Variables } from '../env-file.js';
 import { ComposeProject } from './compose-project.js';
 import { ComposeError, isMapping, type Mapping, toList, toMapping, toText } from './compose-yaml.js';
@@ -20,6 +20,8 @@ export interface Container {
   readonly image: string;
   readonly shownImage: string;
   readonly build: Image | null;
+  /** Set if the image seems to be the project's own, although the compose file does not build it. */
+  readonly isOwnImage: boolean;
   readonly env: Variables;
   /** The entrypoint followed by the command. */
   readonly words: readonly string[];
@@ -38,14 +40,28 @@ export interface Container {
   readonly ignoredKeys: readonly string[];
 }
 
+export interface Project {
+  /** Revealed. */
+  readonly name: string;
+  readonly folder: string;
+  readonly model: Mapping;
+  /** The services that Compose starts. */
+  readonly services: readonly Service[];
+}
+
+interface Service {
+  readonly name: string;
+  readonly keys: Mapping;
+}
+
 /** Maps each revealed port to the text that a draft may show for it. */
 type Ports = ReadonlyMap<string, string>;
 
 const unsupportedKeys = ['volumes_from', 'extra_hosts', 'external_links', 'network_mode', 'post_start', 'pre_stop'];
 
 /** `path` is absolute. @throws ComposeError */
-export function readContainers(path: string, host: DraftHost, sources: VariableSources): Container[] {
-  const { model, profiles } = new ComposeProject(path, host, sources).read();
+export function readProject(path: string, host: DraftHost, sources: VariableSources): Project {
+  const { model, name: projectName, profiles } = new ComposeProject(path, host, sources).read();
   const services = Object.entries(toMapping(model.services)).map(([name, keys]) => ({ name, keys: toMapping(keys) }));
   if (services.length === 0) throw new ComposeError(draftTexts.notCompose(basename(path)));
   const isActive = (profile: unknown) =>
@@ -54,13 +70,36 @@ export function readContainers(path: string, host: DraftHost, sources: VariableS
     ({ keys }) => toList(keys.profiles).length > 0 && !toList(keys.profiles).some(isActive),
   );
   if (inactive.length > 0) host.mark(draftTexts.profiles(inactive.map(({ name }) => name).join(', ')));
-  return services
+  const started = services
     .filter((service) => !inactive.includes(service))
     .flatMap(({ name, keys }) => {
-      if (host.values.reveal(readReplicas(keys)) !== '0') return readContainer(name, keys, model, host);
+      const build = keys.build ?? findBuild(toText(keys.image), services, projectName, host.values);
+      if (host.values.reveal(readReplicas(keys)) !== '0') return { name, keys: { ...keys, build } };
       host.mark(draftTexts.noReplicas(name));
       return [];
     });
+  return { name: projectName, folder: dirname(path), model, services: started };
+}
+
+/** Returns the `build` of the service that builds an image. Without `image`, Compose names it `PROJECT-SERVICE`. */
+function findBuild(image: string, services: readonly Service[], projectName: string, values: PrivateValues): unknown {
+  const normalize = (text: string) => values.reveal(text).replace(/:latest$/, '');
+  const builder = services.find(
+    ({ name, keys }) => keys.build && normalize(toText(keys.image) || `${projectName}-${name}`) === normalize(image),
+  );
+  return builder?.keys.build;
+}
+
+/** `ownImages` has the services that run an image of the project, each with its build context if one was found. */
+export function readContainers(
+  { services, model }: Project,
+  host: DraftHost,
+  ownImages: ReadonlyMap<string, string | undefined> = new Map(),
+): Container[] {
+  return services.map(({ name, keys }) => {
+    const build = keys.build ?? { context: ownImages.get(name) };
+    return { ...readContainer(name, { ...keys, build }, model, host), isOwnImage: ownImages.has(name) };
+  });
 }
 
 const readReplicas = ({ deploy, scale }: Mapping) => toText(toMapping(deploy).replicas ?? scale) || '1';
@@ -72,7 +111,7 @@ function withoutUnset(variables: unknown): Variables {
   );
 }
 
-function readContainer(name: string, service: Mapping, model: Mapping, host: DraftHost): Container {
+function readContainer(name: string, service: Mapping, model: Mapping, host: DraftHost): Omit<Container, 'isOwnImage'> {
   const reveal = (value: unknown) => host.values.reveal(toText(value));
   const build = readBuild(name, toMapping(service.build), host);
   const readFiles = (key: string) =>

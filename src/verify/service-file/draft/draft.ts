@@ -3,15 +3,16 @@
 import { stringify } from 'yaml';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import { addDatabase, defaultDatabase, type Network, toName } from './addresses.js';
+import { addDatabase, createNetwork, defaultDatabase, type Network, toName } from './addresses.js';
 import { findOtherBrokerPorts } from './broker-ports.js';
 import { type DraftCommand, draftCommand, unknownCommand } from './command.js';
-import { type Container, readContainers } from './compose.js';
+import { type Container, readProject } from './compose.js';
 import { mapTexts } from './compose-yaml.js';
 import { listBuildCommands } from './dockerfile.js';
-import { createDraftHost, type DraftFiles, type DraftHost, readText } from './host.js';
+import { createDraftHost, type DraftFiles, type DraftHost, readText, withoutMarks } from './host.js';
+import { readWithOwnImages } from './own-images.js';
 import { isPrivate } from './private-values.js';
-import { findInitScripts, findMigrations, findRole, findTopics, type Role } from './roles.js';
+import { findInitScripts, findMigrations, findRoles, findTopics, type Role } from './roles.js';
 import { draftTexts } from './texts.js';
 import { VariableSources } from './variables.js';
 
@@ -36,9 +37,9 @@ export function draftService(path: string, files: DraftFiles, lang: Language): D
   );
   const { values } = host;
   const sources = new VariableSources(host);
-  const containers = sortByDependencies(readContainers(path, host, sources));
-  const roles = new Map(containers.map((container) => [container, findRole(container, containers, host)]));
-  const network: Network = { roles, values, databases: [], stubs: new Set(), reached: new Set() };
+  const containers = sortByDependencies(readWithOwnImages(readProject(path, host, sources), host));
+  const roles = findRoles(containers, host);
+  const network = createNetwork(roles, values);
   const withRole = (role: Role) => containers.filter((container) => roles.get(container) === role);
   const processes = draftProcesses(withRole('process'), network, host);
   const setup = draftSetup(withRole('postgres'), withRole('job'), network, host);
@@ -105,6 +106,12 @@ function sortByDependencies(containers: readonly Container[]): Container[] {
   return containers.flatMap(visit);
 }
 
+function markBuild({ name, build, isOwnImage }: Container, host: DraftHost): void {
+  if (build)
+    host.mark(draftTexts.build(toName(name), host.relativePath(build.context), listBuildCommands(build).join(' && ')));
+  else if (isOwnImage) host.mark(draftTexts.unknownBuild(toName(name)));
+}
+
 function draftProcesses(
   containers: readonly Container[],
   network: Network,
@@ -114,9 +121,8 @@ function draftProcesses(
   for (const container of containers) {
     const name = toName(container.name);
     const command = draftCommand(container, network, host);
-    const { build, dependsOn, replicas } = container;
-    if (build)
-      host.mark(draftTexts.build(name, host.relativePath(build.context), listBuildCommands(build).join(' && ')));
+    const { dependsOn, replicas } = container;
+    markBuild(container, host);
     if (host.values.reveal(replicas) !== '1') host.mark(draftTexts.replicas(name, replicas));
     if (command.port !== undefined && [...processes.values()].some(({ port }) => port === command.port)) {
       host.mark(draftTexts.ports(name, String(command.port)));
@@ -152,15 +158,14 @@ function draftSetup(
   host: DraftHost,
 ): SetupItem[] {
   const jobItems = jobs.flatMap((job): SetupItem[] => {
-    const { name, build, image } = job;
-    if (findTopics([job], { ...host, mark: () => {} }).size > 0 || /kafka|redpanda/.test(image)) return [];
+    const { name, build, isOwnImage, image } = job;
+    if (findTopics([job], withoutMarks(host)).size > 0 || /kafka|redpanda/.test(image)) return [];
     const migrations = findMigrations(job, host);
-    const isOwnCode = build !== null && !/migrate|flyway|postgres/.test(image);
+    const isOwnCode = (build !== null || isOwnImage) && !/migrate|flyway|postgres/.test(image);
     // The command of a stock image is needed only to find its database.
-    const { port: _, ...command } = draftCommand(job, network, isOwnCode ? host : { ...host, mark: () => {} });
+    const { port: _, ...command } = draftCommand(job, network, isOwnCode ? host : withoutMarks(host));
     const database = findDatabase(command);
-    if (isOwnCode)
-      host.mark(draftTexts.build(name, host.relativePath(build.context), listBuildCommands(build).join(' && ')));
+    if (isOwnCode) markBuild(job, host);
     else if (migrations.length === 0) host.mark(draftTexts.job(name));
     const steps = isOwnCode ? [command] : migrations.map((path) => host.relativePath(path));
     return steps.map((step) => ({ database, step }));

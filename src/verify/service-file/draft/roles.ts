@@ -33,8 +33,12 @@ function readScripts({ words, mounts, workdir }: Container, host: DraftHost): st
   return [command, ...scripts].join('\n').replace(/^\s*#.*|\\\n/gm, ' ');
 }
 
+export function findRoles(containers: readonly Container[], host: DraftHost): Map<Container, Role> {
+  return new Map(containers.map((container) => [container, findRole(container, containers, host)]));
+}
+
 export function findRole(container: Container, all: readonly Container[], host: DraftHost): Role {
-  const { name, image, build, words, mounts, workdir, env, ports } = container;
+  const { name, image, build, isOwnImage, words, mounts, workdir, env, ports } = container;
   const isAwaited = all.some(({ dependsOn }) => dependsOn.get(name) === 'service_completed_successfully');
   const server = serverImages.find(([pattern]) => pattern.test(image))?.[1];
   if (server) {
@@ -49,7 +53,7 @@ export function findRole(container: Container, all: readonly Container[], host: 
   // A stock image such as `node` can run the sources from a volume.
   const runsSources = words.length > 0 && mounts.some(({ target }) => target === workdir);
   const isServerImage = /nginx|httpd|caddy|connect|debezium/.test(image);
-  return (build || runsSources) && !isServerImage ? 'process' : 'unsupported';
+  return (build || isOwnImage || runsSources) && !isServerImage ? 'process' : 'unsupported';
 }
 
 /** Returns the number of partitions for each topic that the containers create. */

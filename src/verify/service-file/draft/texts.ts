@@ -30,9 +30,17 @@ export const draftTexts = {
     en: `Build ${name} in the folder "${folder}"${steps && ` with \`${steps}\``}.`,
     ru: `Соберите ${name} в папке "${folder}"${steps && ` командой \`${steps}\``}.`,
   }),
+  guessedDockerfile: (image: string, path: string) => ({
+    en: `Check that ${path} builds the image ${image}. The compose file does not say how the image is built.`,
+    ru: `Проверьте, что образ ${image} собирается из ${path}. В compose-файле его сборка не описана.`,
+  }),
+  unknownBuild: (name: string) => ({
+    en: `If ${name} is your service, build it, and check "run" and "cwd": the compose file names only its image. Otherwise, remove the process.`,
+    ru: `Если ${name} — ваш сервис, соберите его и проверьте "run" и "cwd": в compose-файле указан только образ. Иначе удалите процесс.`,
+  }),
   noProcess: {
-    en: 'The compose file builds no service. Write your start command in "run", and pass the server addresses in "env".',
-    ru: 'Compose-файл не собирает ни одного сервиса. Запишите команду запуска в "run" и передайте адреса серверов в "env".',
+    en: 'No container looks like your service. Write your start command in "run", and pass the server addresses in "env".',
+    ru: 'Ни один контейнер не похож на ваш сервис. Запишите команду запуска в "run" и передайте адреса серверов в "env".',
   },
   fixedPorts: (keys: string) => ({
     en: `If the service always connects to the published ports on localhost, add ${keys}.`,
