@@ -164,8 +164,7 @@ function markCopiedData(container: Container, cwd: string, mappedSettings: reado
     const isMapped = [...words, ...env.values()].some(
       (text) => text.startsWith(target) && !mappedSettings.includes(text),
     );
-    if (!keepsRelativePath && !isMapped)
-      host.mark(draftTexts.copiedData(toName(container.name), host.relativePath(source), target));
+    if (!keepsRelativePath && !isMapped) host.mark(draftTexts.copiedData(host.relativePath(source), target));
   }
 }
 

@@ -54,9 +54,9 @@ export const draftTexts = {
     en: `Replace ${path} in the settings of ${name}. It exists only in the container.`,
     ru: `Замените ${path} в настройках ${name}: вне контейнера этого нет.`,
   }),
-  copiedData: (name: string, source: string, target: string) => ({
-    en: `The Dockerfile copies ${source} to ${target}. If ${name} reads that path, pass it the local one.`,
-    ru: `Dockerfile копирует ${source} в ${target}. Если ${name} читает этот путь, передайте ему локальный.`,
+  copiedData: (source: string, target: string) => ({
+    en: `The Dockerfile copies ${source} to ${target}. If the service reads that path, pass it the local one.`,
+    ru: `Dockerfile копирует ${source} в ${target}. Если сервис читает этот путь, передайте ему локальный.`,
   }),
   script: (name: string, path: string) => ({
     en: `Check that ${path}, which ${name} runs, uses no container paths or host names.`,

@@ -48,7 +48,10 @@ test.each([
   ['COPY . /app', null],
 ])('asks about data that has another path on the host: %j', async (copy, path) => {
   const Dockerfile = `${builder}FROM alpine\nWORKDIR /app\n${copy}\nCMD ["api"]`;
-  const service = await draft('services: {api: {build: .}}', { Dockerfile, 'migrations/1.sql': '' });
+  const service = await draft('services: {api: {build: .}, worker: {build: .}}', {
+    Dockerfile,
+    'migrations/1.sql': '',
+  });
   const items = service.todo.filter((item: string) => item.includes('Dockerfile'));
   expect(items).toEqual(path === null ? [] : [expect.stringContaining(`to ${path}.`)]);
 });
