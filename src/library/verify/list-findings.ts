@@ -1,11 +1,11 @@
 import { assert, present } from '../../common/base/assert.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { buildBugEntry } from '../../output/report/verify/bug-entry.js';
-import { groupIntoBugs } from '../../output/report/verify/bugs.js';
 import { toSuiteSummary } from '../../output/report/verify/cases.js';
 import type { ReportedVerification } from '../../output/report/verify/verdict.js';
 import type { ReportView } from '../../output/report/verify/view.js';
 import { replayId } from '../../verify/model/schedule.js';
+import { groupIntoBugs } from '../../verify/verdict/bugs.js';
 import { impactName } from '../../verify/verdict/symptoms.js';
 import type { VerificationResult } from '../types/verification.js';
 
@@ -17,7 +17,7 @@ export function listFindings(
   const { baselineSummary, results } = verification;
   const { results: cases, skipped = [] } = toSuiteSummary(verification, view);
   return {
-    bugs: groupIntoBugs(results, baselineSummary, view.subject).map((bug) => ({
+    bugs: groupIntoBugs(results, baselineSummary, view.service).map((bug) => ({
       name: escapeControlChars(buildBugEntry(bug, present(baselineSummary, 'baseline'), view).name),
       code: impactName(bug.representative),
       severity: bug.severity,

@@ -136,12 +136,14 @@ async function runInputs(
       quietTime: inputQuietTime,
       isSecondRun,
       previousLags,
+      start: checkpoints[0]?.state,
     });
     await requireLazyLogin(harness);
     if (isSecondRun) await awaitTopicRetries(harness);
     checkpoints.push({ ...checkpoint, ...response, milliseconds: latency + checkpoint.milliseconds });
   }
   onInput(resources.service.input.length);
+  const tailStart = harness.now;
   const readsSnapshots = [...journal.statementTimes.keys()].some((text) => /snapshot_xmin/i.test(text));
   const longestPause = Math.max(
     isSecondRun ? 0 : await awaitLastRecords(harness, checkpoints),
@@ -163,6 +165,7 @@ async function runInputs(
     longestPause,
     readsSnapshots,
     lags: journal.lags(),
+    tail: { failures: journal.failures.drain(), from: tailStart, to: harness.now },
     subscriptions: finalSubscriptions,
     hasLateReader:
       finalSubscriptions.topics.some((topic) => !initialSubscriptions.topics.includes(topic)) ||

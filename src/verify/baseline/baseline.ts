@@ -11,6 +11,8 @@ import { timing, watchTimes } from '../model/timing.js';
 import type { Service } from '../service-file/service.js';
 import { baselineMismatchError, requireExpectations } from './baseline-checks.js';
 import { type BaselineRunOptions, jitterFactor, quietTimeFor, runBaseline } from './baseline-run.js';
+import { requireProcessedInput } from './failed-inputs.js';
+import { findFailingWork } from './failing-work.js';
 import { findHeartbeatTables } from './heartbeats.js';
 import { type IdleRun, runIdle, withoutStrayStatements } from './idle-run.js';
 import { findInputCommitKeys } from './input-commits.js';
@@ -192,6 +194,8 @@ export class BaselineRecorder {
       );
       if (this.#lacksTopic(first, checker) && !isLastAttempt) return null;
       requireExpectations(first, checker);
+      if (this.#mayKeepFailing(first, checker, isLastAttempt)) return null;
+      requireProcessedInput(first, checker.roles);
       return this.#buildBaseline(runs, checker, unstableEntries);
     }
     if (differingPair && !isWaitTooShort && this.#isShifted && !isLastAttempt) {
@@ -272,6 +276,27 @@ export class BaselineRecorder {
       shifted: runs.length > 0 ? this.#observations.shifted : null,
       ...overrides,
     });
+  }
+
+  /**
+   * Whether the next attempt must wait for the recovery timeout, to see if the service stops retrying a failing request.
+   * @throws CannotVerify if this run has waited that long.
+   */
+  #mayKeepFailing(run: BaselineRun, { roles }: StateChecker, isLastAttempt: boolean): boolean {
+    const { service } = this.resources;
+    const { checkpoints, tail, log } = run;
+    const period = { ...run, start: present(checkpoints[0], 'checkpoint').state, polled: this.#observations.polled };
+    if (tail.to - tail.from >= service.recoveryTimeout) {
+      const failingWork = findFailingWork(period, service, roles);
+      if (failingWork) throw new CannotVerify(failingWork, log);
+      return false;
+    }
+    // A repeated attempt may skip the observation after the last input. Its retries then show only during that input.
+    const failures = [...(checkpoints.at(-1)?.failures ?? []), ...tail.failures];
+    if (isLastAttempt || !findFailingWork({ ...period, tail: { failures, from: 0, to: 0 } }, service, roles))
+      return false;
+    this.#tailTimes = { first: service.recoveryTimeout, second: 0 };
+    return true;
   }
 
   /** Whether a relay may be waiting for a missing topic that the next attempt will create. */

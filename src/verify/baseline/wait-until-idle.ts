@@ -5,9 +5,11 @@ import type { Harness } from '../harness/harness.js';
 import type { Lag } from '../harness/kafka-view.js';
 import { beforeFirstInput, type Checkpoint, extractCommits, isBaselineLag } from '../model/checkpoint.js';
 import { CannotVerify } from '../model/setup-error.js';
+import type { State } from '../model/state.js';
 import { referencedTables } from '../model/statement.js';
 import { timing } from '../model/timing.js';
 import { neverIdleError } from './baseline-checks.js';
+import { findFailingWork } from './failing-work.js';
 
 /** Thrown when the service keeps changing these tables without any input. */
 export class BackgroundWritesError extends Error {
@@ -26,6 +28,8 @@ interface CheckpointWait {
   readonly quietTime: number;
   readonly isSecondRun: boolean;
   readonly previousLags?: readonly Lag[];
+  /** The state before the first input, once it is known. */
+  readonly start?: State | undefined;
 }
 
 /**
@@ -66,6 +70,7 @@ export async function waitForCheckpoint(harness: Harness, input: number, wait: C
         state,
         sideEffects: journal.drainSideEffects(),
         ...journal.drainStatements(),
+        failures: journal.failures.drain(),
         status: null,
         milliseconds,
         longestPause,
@@ -81,11 +86,25 @@ export async function waitForCheckpoint(harness: Harness, input: number, wait: C
       const idleEffects = isBeforeInput ? journal.drainSideEffects() : [];
       const tables = tablesWritten(idleEffects, { minCommits: 3 });
       if (tables.length > 0) throw new BackgroundWritesError(tables, extractCommits(idleEffects));
+      if (wait.start) requireNoFailingWork(harness, wait.start, state, startedAt);
       throw neverIdleError(service, input, harness.checker.compare(midwayState, state));
     }
     if (busyTime < timeLimit / 2) midwayState = state;
     await harness.pause();
   }
+}
+
+/** @throws CannotVerify if the service never becomes idle because it retries a request that keeps failing. */
+function requireNoFailingWork(
+  { journal, service, checker, now }: Harness,
+  start: State,
+  end: State,
+  from: number,
+): void {
+  const tail = { failures: journal.failures.all, from, to: now };
+  const period = { start, end, tail, lags: journal.lags(), polled: journal.queriedTables(end.tables) };
+  const failingWork = findFailingWork(period, service, checker.roles);
+  if (failingWork) throw new CannotVerify(failingWork);
 }
 
 /** Observes the service after its last input, and returns the longest pause before a state change or a poll. */

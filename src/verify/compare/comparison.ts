@@ -8,7 +8,8 @@ import { addTo } from './groups.js';
 import { sortMaps } from './map-order.js';
 import { type Matching, matchFacts } from './matching.js';
 import { findMismatches, type Mismatch } from './mismatches.js';
-import { isHeuristic, isIgnoredRole, type Role, type RoleFilter } from './roles/role.js';
+import { findUndoneCalls, type UndoneCalls } from './resources.js';
+import { type IgnoredKind, isHeuristic, isIgnoredRole, type Role, type RoleFilter } from './roles/role.js';
 import type { Roles } from './roles/roles.js';
 import type { Seed } from './seed.js';
 import { matchTimes } from './times.js';
@@ -18,6 +19,16 @@ export interface Comparison {
   readonly found: readonly Fact[];
   readonly matching: Matching;
   readonly mismatches: readonly Mismatch[];
+  /** Whether extra calls were left out, because the service makes them at startup or has undone them. */
+  readonly hasExcusedCalls: boolean;
+}
+
+/** What is known about the found state, beyond the facts that are compared. */
+interface FoundContext {
+  readonly state: State;
+  readonly entries: readonly Entry[];
+  readonly readOnlyCalls: ReadonlySet<Fact>;
+  readonly undoneCalls: UndoneCalls;
 }
 
 /** Identifies a row by its primary key. An entry without one is its own identity. */
@@ -54,22 +65,43 @@ export class StateComparator {
       ),
     );
     const withLabeledTimes = (cell: Cell) => ({ ...cell, parts: cell.parts.map(labelTime) });
-    const [mergedExpected, mergedFound] = factsByState.map((facts) =>
-      this.merge(facts.map((fact) => ({ ...fact, cells: fact.cells.map(withLabeledTimes) }))),
+    const [expectedFacts = [], foundFacts = []] = factsByState.map((facts) =>
+      facts.map((fact) => ({ ...fact, cells: fact.cells.map(withLabeledTimes) })),
     );
-    const expected = mergedExpected?.facts ?? [];
-    const found = mergedFound?.facts ?? [];
+    const undoneCalls = findUndoneCalls(expectedFacts, foundFacts);
+    const expected = this.merge(expectedFacts);
+    const found = this.merge(foundFacts.filter((fact) => !undoneCalls.certain.has(fact)));
+    const [, foundEntries = []] = entries;
+    const context = { state: foundState, entries: foundEntries, readOnlyCalls: found.readOnlyCalls, undoneCalls };
+    const withoutOverwritten = ({ facts, overwrittenCalls }: MergedFacts) =>
+      facts.filter((fact) => !overwrittenCalls.has(fact));
+    const lastWrites = this.compareFacts(withoutOverwritten(expected), withoutOverwritten(found), context);
+    const hasHistory = expected.overwrittenCalls.size + found.overwrittenCalls.size > 0;
+    if (!hasHistory || !this.differsInResource(lastWrites)) return lastWrites;
+    // Only the earlier calls show whether a resource is wrong because a call was lost, or because one was repeated.
+    const allWrites = this.compareFacts(expected.facts, found.facts, context);
+    return this.differsInResource(allWrites) ? allWrites : lastWrites;
+  }
+
+  private differsInResource({ mismatches }: Comparison): boolean {
+    return mismatches.some(({ fact }) => fact.entry.call && this.roles.duplicatesRole(fact).kind === 'replacing');
+  }
+
+  private compareFacts(expected: readonly Fact[], found: readonly Fact[], context: FoundContext): Comparison {
     const matching = matchFacts(expected, found);
     // An inbox may record a duplicate by updating the row of the first delivery.
     const isDuplicateMarker = (entry: Entry) =>
       entry.table !== null &&
       this.roles.placeRole(entry.place, entry.table).kind === 'inbox' &&
       this.isIgnoredEntry(entry);
-    const [, foundEntries] = entries;
-    const markedRowKeys = new Set(foundEntries?.filter(isDuplicateMarker).map(rowKey));
+    const markedRowKeys = new Set(context.entries.filter(isDuplicateMarker).map(rowKey));
     // A deleted row may stand in for an expected one, but is never reported: the database does not hold it.
-    const isDeleted = deletedRowFilter(foundState);
-    const extra = matching.extra.filter((fact) => !mergedFound?.readOnlyCalls.has(fact) && !isDeleted(fact.entry));
+    const isDeleted = deletedRowFilter(context.state);
+    const surplus = matching.extra.filter((fact) => !context.readOnlyCalls.has(fact) && !isDeleted(fact.entry));
+    const extra = surplus.filter(
+      ({ entry }) => !context.undoneCalls.ifUnmatched.has(entry) && !this.isStartupCall(entry),
+    );
+    const hasExcusedCalls = extra.length < surplus.length || context.undoneCalls.certain.size > 0;
     const failedRows = extra.length > 0 ? this.groupFailedRows(found) : new Map<string, Role[]>();
     const isFailedAttempt = (fact: Fact) => {
       const role = failedRows.get(normalizeFact(fact))?.pop();
@@ -81,7 +113,12 @@ export class StateComparator {
       if (kind === 'extra') return !this.isRepeatedRejection(mismatch) && !isFailedAttempt(fact);
       return true;
     });
-    return { expected, found, matching, mismatches };
+    return { expected, found, matching, mismatches, hasExcusedCalls };
+  }
+
+  private isStartupCall(entry: Entry): boolean {
+    const role = this.roles.startupCallRole(entry);
+    return role !== null && this.appliesRole(role, entry.place, null, 'startup');
   }
 
   merge(facts: readonly Fact[]): MergedFacts {
@@ -176,13 +213,9 @@ export class StateComparator {
   }
 
   /** Returns whether this comparison applies the role. If the role is based on evidence, also reports it as ignored. */
-  private appliesRole(
-    role: Role,
-    place: Place,
-    field: string | null,
-    why: IgnoredItem['why'] | 'note' | 'attempts',
-  ): boolean {
-    if (!isHeuristic(role) && why !== 'note' && why !== 'attempts') this.onIgnored({ place, field, why });
+  private appliesRole(role: Role, place: Place, field: string | null, why: IgnoredItem['why'] | IgnoredKind): boolean {
+    const isGuess = isHeuristic(role) || why === 'note' || why === 'attempts' || why === 'new-call';
+    if (!isGuess) this.onIgnored({ place, field, why });
     return this.isTrustedRole(role);
   }
 }

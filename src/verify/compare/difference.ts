@@ -66,6 +66,8 @@ export interface Question {
   readonly isByName: boolean;
   /** Set if the rows are an attempt log, leftover scratch rows or unrelated to any input. The report asks about these together. */
   readonly bookkeeping?: 'attempts' | 'scratch' | 'unrelated';
+  /** Set if the difference is a call of a kind that the baseline never makes. */
+  readonly isNewCall?: true;
   /**
    * Set if the difference appeared in a backlog and may only mean that the service handled several inputs as one batch.
    */
@@ -100,6 +102,7 @@ export interface IgnoredItem {
     | 'retries'
     | 'tooling'
     | 'background'
+    | 'startup'
     | 'login'
     | 'read'
     | 'ignored';

@@ -1,6 +1,7 @@
 import { placeKey } from './entries.js';
 import { type Cell, cellIds, type Fact, normalizeCell, normalizeFact, wildcardPart } from './facts.js';
 import { groupBy } from './groups.js';
+import { resourceKey } from './resources.js';
 import type { DuplicatesRole, RoleFilter } from './roles/role.js';
 import type { Roles } from './roles/roles.js';
 
@@ -31,6 +32,8 @@ export interface MergedFacts {
   readonly facts: Fact[];
   /** The reads and logins among `facts`, which change nothing. */
   readonly readOnlyCalls: ReadonlySet<Fact>;
+  /** The PUT and DELETE calls among `facts` that a later one to the same URL overwrites. */
+  readonly overwrittenCalls: ReadonlySet<Fact>;
 }
 
 /** Merges the duplicates of rows, events and calls that their roles allow. */
@@ -47,16 +50,18 @@ export function mergeDuplicates(allFacts: readonly Fact[], roles: Roles, isTrust
   const keyedCalls = lastPerKey(withRole('keyed'), (fact) =>
     JSON.stringify([roles.idempotencyKeys(fact.entry), normalizeFact(fact)]),
   );
+  const callsByResource = mergeOverwritingCalls(withRole('replacing'), roles);
   const positions = new Map(allFacts.map(({ entry }, index) => [entry, index]));
   const facts = [
     ...withRole('each'),
     ...mergeEqual(withRole('once'), roles),
     ...readOnlyCalls,
     ...keyedCalls,
-    ...mergeOverwritingCalls(withRole('replacing'), roles),
+    ...callsByResource.flat(),
   ];
   facts.sort((one, other) => (positions.get(one.entry) ?? 0) - (positions.get(other.entry) ?? 0));
-  return { facts, readOnlyCalls: new Set(readOnlyCalls) };
+  const overwrittenCalls = new Set(callsByResource.flatMap((calls) => calls.slice(0, -1)));
+  return { facts, readOnlyCalls: new Set(readOnlyCalls), overwrittenCalls };
 }
 
 function mergeEqual(facts: readonly Fact[], roles: Roles): Fact[] {
@@ -79,9 +84,10 @@ function mergeEqual(facts: readonly Fact[], roles: Roles): Fact[] {
   });
 }
 
-function mergeOverwritingCalls(calls: readonly Fact[], roles: Roles): Fact[] {
-  const resources = groupBy(calls, ({ entry }) => `${placeKey(entry.place)} ${entry.call?.path}`);
-  return [...resources.values()].flatMap((facts) => {
+/** Returns the distinct calls of each URL. The last one in each list is the one that took effect last. */
+function mergeOverwritingCalls(calls: readonly Fact[], roles: Roles): Fact[][] {
+  const resources = groupBy(calls, ({ entry }) => resourceKey(entry));
+  return [...resources.values()].map((facts) => {
     const keyOf = (fact: Fact) =>
       JSON.stringify([
         normalizeFact(fact),
@@ -90,6 +96,6 @@ function mergeOverwritingCalls(calls: readonly Fact[], roles: Roles): Fact[] {
     const distinct = lastPerKey(facts, keyOf);
     const last = facts.at(-1);
     // If an old PUT is repeated after a newer one, it overwrites the newer one.
-    return last === undefined || last === distinct.at(-1) ? distinct : [...distinct, last];
+    return last === undefined || last === distinct.at(-1) ? distinct : [...distinct, { ...last }];
   });
 }

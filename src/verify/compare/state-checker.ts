@@ -6,7 +6,7 @@ import type { Input } from '../service-file/service.js';
 import { type Comparison, StateComparator } from './comparison.js';
 import { diagnose } from './diagnose.js';
 import type { Diagnosis, Difference, IgnoredItem, Place, Question } from './difference.js';
-import { type Entry, placeKey, rowEntry } from './entries.js';
+import { type Entry, type Leaf, placeKey, rowEntry } from './entries.js';
 import { type Fact, normalizeFact } from './facts.js';
 import { groupBy } from './groups.js';
 import { KnownValues } from './known-values.js';
@@ -17,6 +17,7 @@ import { ignoreEntriesFor } from './roles/comparison-rules.js';
 import { isInputData } from './roles/input-data.js';
 import { isHeuristic, type Role, type RoleFilter } from './roles/role.js';
 import { Roles } from './roles/roles.js';
+import { scanTokens } from './scan.js';
 import { Seed } from './seed.js';
 
 export interface StateCheckerOptions extends Observations {
@@ -106,6 +107,7 @@ export class StateChecker {
         entry,
         isByName: source === 'name',
         ...((kind === 'attempts' || kind === 'unrelated') && { bookkeeping: kind }),
+        ...(kind === 'new-call' && { isNewCall: true }),
         differences: toDifferences({ ...withoutRole, mismatches }, expected),
       };
     });
@@ -213,6 +215,11 @@ export class StateChecker {
     });
   }
 
+  /** Whether the found state has extra calls that count as no difference, although earlier releases counted them. */
+  hasExcusedCalls(expected: State, found: State): boolean {
+    return found.calls.length > 0 && this.compareLeniently(expected, found).hasExcusedCalls;
+  }
+
   /** Whether the input changes this table, topic or stub in the baseline. */
   isTouched(place: Place): boolean {
     const first = this.runs[0]?.[0];
@@ -237,13 +244,21 @@ export class StateChecker {
     return isUnset ? [...new Set(toDifferences(comparison, expected).flatMap(ignoreEntriesFor))] : [];
   }
 
-  /** Whether only tables differ, no input updates them, and they hold no value from an input in these states. */
+  /**
+   * Whether only tables differ, no input updates them, and they hold no value from an input in these states. A row that
+   * refers to another one counts as holding its values.
+   */
   lacksInputData(differences: readonly Difference[], states: readonly State[]): boolean {
     const { observed } = this.roles.evidence;
     const names = new Set(differences.map(({ place }) => place.name));
+    const { knownValues } = observed;
+    const isInputTime = (text: string) =>
+      scanTokens(text).some((token) => token.kind === 'time' && knownValues.hasInstant(token.instant));
+    const isFromInput = (leaf: Leaf) =>
+      leaf.text !== null &&
+      (isInputData(knownValues, leaf) || Boolean(leaf.column?.references) || isInputTime(leaf.text));
     const holdsInputData = (table: Table) =>
-      observed.isUpdated(table) ||
-      table.rows.some((row) => rowEntry(table, row).leaves.some((leaf) => isInputData(observed.knownValues, leaf)));
+      observed.isUpdated(table) || table.rows.some((row) => rowEntry(table, row).leaves.some(isFromInput));
     return (
       differences.every(({ place }) => place.kind === 'table') &&
       !states.some(({ tables }) => tables.some((table) => names.has(table.name) && holdsInputData(table)))

@@ -15,3 +15,18 @@ export const fatalPostgresRejections: readonly ProxyRefusal['reason'][] = [
   'slot-name',
   'unknown-database',
 ];
+
+/** A consumer in a group sends each of these requests before it gets its first record. */
+const requestsBeforeRead = [
+  'Metadata',
+  'FindCoordinator',
+  'JoinGroup',
+  'SyncGroup',
+  'OffsetFetch',
+  'ListOffsets',
+  'Fetch',
+];
+
+/** Such a rejection is not fatal at once, because a client may retry with another version. */
+export const preventsReading = (refusal: Refusal): boolean =>
+  refusal.reason === 'unsupported-request' && requestsBeforeRead.includes(refusal.api);

@@ -6,18 +6,19 @@ import { localName, splitStatement } from '../model/database-names.js';
 import type { Observations } from '../model/observations.js';
 import { PeriodicRows } from '../model/periodic-rows.js';
 import type { SideEffect } from '../model/schedule.js';
+import type { RejectedRequest } from '../model/setup-error.js';
 import type { Call, State } from '../model/state.js';
 import { normalizeStatement, referencedTables } from '../model/statement.js';
-import type { TimelineEvent } from '../model/timeline.js';
+import { isFaultEvent, type TimelineEvent, type UntimedEvent } from '../model/timeline.js';
 import { timing } from '../model/timing.js';
 import { ConnectionLog } from './connection-log.js';
+import { FailureLog } from './failure-log.js';
 import { FaultLog } from './fault-log.js';
 import { KafkaView, type Lag } from './kafka-view.js';
 import { NewRequests } from './new-requests.js';
+import { RewriteLog } from './rewrite-log.js';
 import { SlotView } from './slot-view.js';
 import type { Exit } from './supervisor.js';
-
-type WithoutTimestamp<Event> = Event extends unknown ? Omit<Event, 'at'> : never;
 
 /** These limits bound memory use if a service never becomes idle. */
 const journalLimits = { timeline: 10_000, statements: 1000, statementLength: 20_000, parameterBytes: 10_000 };
@@ -56,6 +57,8 @@ export class Journal {
   readonly connections = new ConnectionLog();
   readonly faultLog = new FaultLog();
   readonly newRequests = new NewRequests(() => this.observedTime);
+  readonly failures: FailureLog;
+  readonly rewrites: RewriteLog;
   readonly calls: Call[] = [];
   /** The timeline, starting at the first input. */
   readonly timeline: TimelineEvent[] = [];
@@ -84,6 +87,8 @@ export class Journal {
   readonly connectedDatabases = new Set<string>();
   sqlErrors = 0;
   kafkaRequests = 0;
+  /** The latest request that a consumer needs before it can read, and whose version the broker does not support. */
+  rejectedRead: RejectedRequest | null = null;
   /** When the service last sent a statement that it had not sent before. */
   newStatementAt = 0;
   /** The time of the last progress, input, fault or startup. */
@@ -101,17 +106,20 @@ export class Journal {
     readonly clock: Clock,
     readonly periodicRows = new PeriodicRows(),
   ) {
+    this.failures = new FailureLog(clock);
+    this.rewrites = new RewriteLog(clock);
     this.#polledAt = clock.now();
     this.activeAt = this.#polledAt;
   }
 
-  add(timelineEvent: WithoutTimestamp<TimelineEvent>): void {
+  add(timelineEvent: UntimedEvent): void {
     if (['input', 'backlog', 'server'].includes(timelineEvent.kind)) this.#firstInputAt ??= this.clock.now();
     if (timelineEvent.kind === 'service' && timelineEvent.what === 'killed') this.faultLog.onRestart();
     if (timelineEvent.kind === 'service' && timelineEvent.what === 'terminated') this.faultLog.onRestart();
     if (timelineEvent.kind === 'exited' || (timelineEvent.kind === 'service' && timelineEvent.what === 'restarted'))
       this.kafka.positions.onStop();
     if (timelineEvent.kind === 'commit' || timelineEvent.kind === 'call') this.kafka.positions.onWork();
+    this.#trackRewrites(timelineEvent);
     if (timelineEvent.kind === 'fetched') {
       this.#hasFetched = true;
       this.#fetchedOffsets = new Map(this.#fetchedOffsets).set(
@@ -121,6 +129,12 @@ export class Journal {
     }
     if (this.#firstInputAt === null || this.isFull) return;
     this.timeline.push({ ...timelineEvent, at: Math.round(this.clock.now() - this.#firstInputAt) });
+  }
+
+  #trackRewrites(event: UntimedEvent): void {
+    if (isFaultEvent(event) || (event.kind === 'input' && event.isRepeat)) this.rewrites.onFault();
+    else if (event.kind === 'input') this.rewrites.onInput();
+    else if (event.kind === 'commit') this.rewrites.onCommit(event.rows);
   }
 
   recordSideEffect(effect: SideEffect, rows: readonly RowChange[] = [], clientPort?: number): void {
@@ -257,6 +271,8 @@ export class Journal {
     for (const list of [this.calls, this.timeline, this.deleted, this.leftovers, this.exits, this.#sideEffects])
       list.length = 0;
     this.observations = {};
+    this.failures.drain();
+    this.rewrites.clear();
     this.drainStatements();
     this.statementTimes.clear();
     this.#firstInputAt = null;

@@ -4,7 +4,7 @@ import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.j
 import { CannotVerify, type RejectedRequest } from '../model/setup-error.js';
 import { toCommitEffect } from '../model/side-effect.js';
 import type { Call } from '../model/state.js';
-import { fatalKafkaRejections, fatalPostgresRejections } from './fatal-rejections.js';
+import { fatalKafkaRejections, fatalPostgresRejections, preventsReading } from './fatal-rejections.js';
 import type { Journal } from './journal.js';
 
 export const isFromService = ({ clientId }: { readonly clientId: string }): boolean => clientId !== internalClientId;
@@ -59,7 +59,10 @@ export class ServerEvents {
       this.owner.onTablesChanged();
     }
     if (event.kind === 'statement') journal.recordStatementTime(event.text, event.database);
-    if (event.kind === 'error') journal.sqlErrors++;
+    if (event.kind === 'error') {
+      journal.sqlErrors++;
+      journal.failures.record({ kind: 'statement', code: event.code, message: event.message }, event.lastSent);
+    }
     if (event.kind === 'slot') journal.recordSlotEvent(event);
     if (event.kind === 'fault' || event.kind === 'confirm-fault') this.owner.onFired(event.rule, event.code);
     if (event.kind === 'bug') this.owner.fail(event.error);
@@ -71,8 +74,14 @@ export class ServerEvents {
   }
 
   onRejected(refused: RejectedRequest, { isFatal = false } = {}): void {
+    if (refused.server === 'kafka' && preventsReading(refused.refusal)) this.journal.rejectedRead = refused;
     if (isFatal) this.owner.fail(new CannotVerify({ kind: 'refused', ...refused }));
     else this.owner.onRejected(refused);
+  }
+
+  onStubError({ stub, method, path, body }: Call, status: number): void {
+    const failure = { kind: 'call', stub, request: `${method} ${path}`, status } as const;
+    this.journal.failures.record(failure, { text: `${path} ${body}`, parameters: [] });
   }
 
   onStubCall(call: Call, clientPort?: number): void {

@@ -118,6 +118,7 @@ export class Servers {
         faults: this.callFaults,
         onExecuted: (call, clientPort) => this.#events.onStubCall(call, clientPort),
         onFired: (rule) => this.onFired.get(rule)?.(),
+        onError: (call, status) => this.#events.onStubError(call, status),
         onUnrouted: (request) =>
           this.#events.onRejected({ server: 'stub', refusal: { reason: 'no-route', stub: stub.name, request } }),
         lookup: (name) => {
@@ -247,6 +248,7 @@ export class Servers {
       // Ignore errors here: the broker itself rejects an invalid topic name.
       onSubscribe: (topics) => this.#createTopics(topics).catch(() => {}),
       onSideEffect: (effect, clientPort) => journal.recordSideEffect(effect, [], clientPort),
+      onProduceError: (topic, error) => journal.failures.record({ kind: 'produce', topic, error }),
       onFetched(partitions) {
         for (const { topic, partition, offset } of partitions)
           journal.add({ kind: 'fetched', topic, partition, offset: offset ?? 0 });

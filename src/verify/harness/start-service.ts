@@ -143,9 +143,15 @@ async function waitForProcessActivity(harness: Harness, process: string): Promis
 function toSetupError({ journal, first }: Harness, { what, name }: ReadinessProblem): SetupError {
   const exit = journal.exits.at(-1);
   if (what === 'process' && exit) return { kind: 'exits', process: exit.process, status: exit.status };
+  // A consumer that cannot start may also keep its process from connecting to the database.
+  const isWaitingForConsumer = what !== 'listener' && what !== 'slot' && journal.kafka.fetchedTopics().length === 0;
+  if (journal.rejectedRead && isWaitingForConsumer) return { kind: 'refused', ...journal.rejectedRead };
   if (what === 'login') return { kind: 'no-postgres', ...(name !== '' && { database: name }) };
   if (what === 'slot') return { kind: 'slot-not-read', source: name };
   if (what === 'listener') return { kind: 'not-listening', process: name, port: first.instance.portOf(name) };
   if (what !== 'topic' || journal.kafkaRequests === 0) return { kind: 'no-kafka' };
+  const reader = journal.kafka.readers().find(({ topic }) => topic === name);
+  if (reader && !journal.kafka.recentlyFetched.has(name))
+    return { kind: 'never-fetches', ...reader, hasListedOffsets: journal.kafka.inspectedTopics.has(name) };
   return { kind: 'topic-not-read', topic: name, reads: journal.kafka.fetchedTopics() };
 }

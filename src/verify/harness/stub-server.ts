@@ -27,6 +27,8 @@ export interface StubOwner {
   onFired(rule: CallRule): void;
   /** Called with the method and path of a call that matches no route and gets 404. */
   onUnrouted(request: string): void;
+  /** Called if the stub's own response to a call has an error status. */
+  onError(call: Call, status: number): void;
   /** Resolves the stub addresses as the service sees them. */
   readonly lookup: Lookup;
 }
@@ -48,10 +50,12 @@ export async function openStub(stub: Stub, owner: StubOwner): Promise<StubServer
     const outcome = await execute(call, { ...owner, onExecuted: () => owner.onExecuted(call, clientPort) });
     const route = routeFor(stub.routes, call);
     if (!route) owner.onUnrouted(`${call.method} ${pathPattern(call.path)}`);
+    const status = route?.status ?? 404;
+    if (outcome === 'done' && status >= 400) owner.onError(call, status);
     if (outcome === 'broken') request.socket.destroy();
-    else if (outcome === 'error' || !route) response.writeHead(outcome === 'error' ? stubErrorStatus : 404).end();
+    else if (outcome === 'error' || !route) response.writeHead(outcome === 'error' ? stubErrorStatus : status).end();
     else {
-      response.writeHead(route.status, { 'content-type': route.contentType });
+      response.writeHead(status, { 'content-type': route.contentType });
       response.end(contentToBytes(fillTemplate(route.body, owner.lookup), route.isBinary));
     }
   });

@@ -24,6 +24,7 @@ export interface ClusterWatcher {
   onSubscribe(topics: readonly string[]): Promise<void>;
   onFetched(partitions: RequestSummary['partitions']): void;
   onSideEffect(effect: SideEffect, clientPort?: number): void;
+  onProduceError(topic: string, error: string): void;
 }
 
 /** Returns the side effects that a Kafka request has if it succeeds. */
@@ -97,8 +98,11 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     if (request.api === 'Produce' && request.body.acks === 0)
       for (const { topic } of summary?.partitions ?? []) watcher.view.topicsWithoutAcks.add(topic);
     const reply = await connection.send(request);
-    if (sideEffects.length > 0 && findFirstError(reply) === null)
-      for (const effect of sideEffects) watcher.onSideEffect(effect, clientPort);
+    const error = sideEffects.length > 0 ? findFirstError(reply) : null;
+    for (const effect of sideEffects) {
+      if (error === null) watcher.onSideEffect(effect, clientPort);
+      else if (effect.kind === 'produce') watcher.onProduceError(effect.topic, error);
+    }
     return reply;
   }
 

@@ -3,6 +3,7 @@ import type { JournalStatement, RecordedSideEffect } from '../harness/journal.js
 import type { GroupSubscription, Lag } from '../harness/kafka-view.js';
 import type { Subscriptions } from '../harness/subscriptions.js';
 import type { UnmetExpectation } from './expectations.js';
+import type { RecordedFailure } from './failure.js';
 import type { InputStep } from './input-steps.js';
 import type { Shift, State } from './state.js';
 
@@ -14,6 +15,7 @@ export interface Checkpoint {
   readonly state: State;
   readonly sideEffects: readonly RecordedSideEffect[];
   readonly statements: readonly JournalStatement[];
+  readonly failures: readonly RecordedFailure[];
   readonly hasLoggedIn: boolean;
   /** The HTTP status of the response, if the input is a request. */
   readonly status: number | null;
@@ -36,6 +38,8 @@ export interface BaselineRun {
   /** The state at the end of the observation period. `lags` has the records that were still uncommitted then. */
   readonly end: State;
   readonly lags: readonly Lag[];
+  /** The failures after the last checkpoint, and when that period began and ended on the `Clock`. */
+  readonly tail: { readonly failures: readonly RecordedFailure[]; readonly from: number; readonly to: number };
   /** Every commit from the first input on. */
   readonly commits: readonly (readonly RowChange[])[];
   /** Empty for the second run, whose sequences may be shifted. */

@@ -21,3 +21,6 @@ export interface RetentionFault {
 
 export const isConsumerFault = (fault: { readonly kind: string } | undefined): fault is ConsumerFault =>
   fault?.kind === 'fetch' || fault?.kind === 'retention';
+
+/** How the Java client, librdkafka, kafkajs and the Go clients describe OFFSET_OUT_OF_RANGE. */
+export const outOfRangePattern = /out.?of.?range|(?:outside|not within) the range/i;

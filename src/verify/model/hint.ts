@@ -3,8 +3,6 @@ export type Hint =
   /** Neither the input nor the service writes to a topic that the service reads. */
   | { readonly kind: 'topic-without-input'; readonly topic: string }
   | { readonly kind: 'input-changed-nothing'; readonly input: number; readonly status: number | null }
-  /** The inputs write only to tables and topics that are named like a dead-letter queue. */
-  | { readonly kind: 'only-dead-letters'; readonly places: readonly string[] }
   /** No partition has more than one record, so a skipped record cannot be detected. */
   | { readonly kind: 'no-second-record'; readonly topic: string }
   /** The topic did not exist when the service needed it, so we create it in advance. */

@@ -1,6 +1,7 @@
 import type { Diagnosis, Difference, IgnoredItem, Place, Question } from '../compare/difference.js';
 import type { Clock } from './clock.js';
 import type { Bound, UntestedOutcome } from './evidence.js';
+import type { DeadLetteredInput, Failure } from './failure.js';
 import type { Hint } from './hint.js';
 import type { InputEffects } from './input-effects.js';
 import type { PolicyWarning } from './policy.js';
@@ -17,6 +18,8 @@ export type StuckDiagnosis =
   | { readonly name: 'stuck'; readonly how: 'no-start' }
   /** The service is running, but stopped reading the topic after a failed fetch or retention. */
   | { readonly name: 'stuck'; readonly how: 'not-resumed'; readonly topic: string }
+  /** The service still updates one row of the table, although the fault ended a recovery timeout ago. */
+  | { readonly name: 'stuck'; readonly how: 'rewrites'; readonly table: string; readonly count: number }
   | { readonly name: 'stuck'; readonly how: 'slot'; readonly source: string; readonly transactions: number }
   | {
       readonly name: 'stuck';
@@ -43,7 +46,7 @@ export interface Finding {
   readonly startsAtLatest: boolean;
   /** Set if a consumer resumed past a record that it never processed. */
   readonly skipped?: OffsetJump;
-  /** What earlier releases called the result of such a jump. A `known` entry with one of these names accepts it. */
+  /** What earlier releases called this result. A `known` entry with one of these names accepts it. */
   readonly formerNames?: readonly string[];
   /** Whether a consumer received a record from an aborted Kafka transaction. */
   readonly hasReadAborted: boolean;
@@ -51,6 +54,8 @@ export interface Finding {
   readonly mayIgnore: readonly string[];
   /** Set if only tables differ, and none of them holds a value from an input. */
   readonly lacksInputData?: true;
+  /** The latest error that was not injected, if the service got it several times, and never in the baseline. */
+  readonly repeatedFailure?: Failure;
   /** The last lines of the service's output. */
   readonly log: readonly string[];
   /** The first log lines after the fault that never appear in the baseline. */
@@ -118,6 +123,7 @@ export interface BaselineSummary {
   readonly senders?: readonly { readonly outbox: string; readonly to: string }[];
   /** Set if the service may keep state in a helper process, where its writes are not observed. */
   readonly hasHelpers?: true;
+  readonly deadLetteredInputs?: readonly DeadLetteredInput[];
   readonly hints: readonly Hint[];
   readonly warnings: readonly BaselineWarning[];
 }

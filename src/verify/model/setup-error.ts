@@ -1,9 +1,10 @@
 import type { Refusal } from '../../servers/wire/kafka/port-event.js';
 import type { ProxyRefusal } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import type { Difference } from '../compare/difference.js';
+import type { Difference, Place } from '../compare/difference.js';
 import type { Reply } from '../harness/reply.js';
 import type { Service } from '../service-file/service.js';
 import type { UnmetExpectation } from './expectations.js';
+import type { DeadLetteredInput, Failure, WaitingWork } from './failure.js';
 import type { InputEffects } from './input-effects.js';
 
 export type RejectedRequest =
@@ -31,6 +32,13 @@ export type SetupError =
   | { readonly kind: 'not-listening'; readonly process: string; readonly port: number }
   /** No consumer reads the input's topic. `reads` are the topics that the service does read. */
   | { readonly kind: 'topic-not-read'; readonly topic: string; readonly reads: readonly string[] }
+  /** The group assigned the topic to a consumer, which never fetched. `hasListedOffsets` is about that topic. */
+  | {
+      readonly kind: 'never-fetches';
+      readonly topic: string;
+      readonly group: string;
+      readonly hasListedOffsets: boolean;
+    }
   /** The service read this slot in an earlier run, but this time did not read it before the input. */
   | { readonly kind: 'slot-not-read'; readonly source: string }
   /** A helper exited or, if `status` is null, is not listening on its port. */
@@ -55,6 +63,7 @@ export type SetupError =
   | { readonly kind: 'clean-runs-differ' | 'work-varies'; readonly differences: readonly Difference[] }
   /** This input's record had no effect, and is still uncommitted after the recovery timeout. */
   | { readonly kind: 'unhandled'; readonly input: number; readonly group: string; readonly topic: string }
+  | UnworkableBaseline
   | {
       readonly kind: 'unmet-expectations';
       readonly unmet: readonly UnmetExpectation[];
@@ -67,6 +76,14 @@ export type SetupError =
   /** The service requested a feature that our servers do not support. */
   | ({ readonly kind: 'refused' } & RejectedRequest)
   | { readonly kind: 'too-many-rows'; readonly table: string; readonly limit: number };
+
+/** The service runs, but does not do its work. */
+export type UnworkableBaseline =
+  /** Every input got this error, and had no effect other than a dead letter in one of `places`. */
+  | { readonly kind: 'inputs-fail'; readonly failure: Failure; readonly places: readonly Place[] }
+  | { readonly kind: 'inputs-dead-lettered'; readonly inputs: readonly DeadLetteredInput[] }
+  /** The request still failed after the recovery timeout. */
+  | { readonly kind: 'keeps-failing'; readonly failure: Failure; readonly work: WaitingWork };
 
 export type ServerName = 'postgres' | 'kafka';
 

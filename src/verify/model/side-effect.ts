@@ -58,3 +58,14 @@ export function externalTarget(sideEffect: SideEffect): string | null {
   if (sideEffect.kind === 'call') return sideEffect.stub;
   return sideEffect.kind === 'produce' ? sideEffect.topic : null;
 }
+
+export function isSameSideEffect(one: SideEffect | null, other: SideEffect | null): boolean {
+  return one !== null && other !== null && sideEffectKey(one) === sideEffectKey(other);
+}
+
+export const isCommit = (effect: SideEffect) => effect.kind === 'commit';
+export const isOffsetCommit = ({ kind }: SideEffect) => kind === 'offset-commit' || kind === 'commit-transaction';
+export const sideEffectsIn = (timeline: readonly TimelineEvent[]): SideEffect[] =>
+  timeline.flatMap((event) => toSideEffect(event) ?? []);
+export const writesAnyTable = (effect: SideEffect, tables: readonly string[]) =>
+  isCommit(effect) && effect.writes.some(({ table }) => tables.includes(table));

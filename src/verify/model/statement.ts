@@ -1,5 +1,6 @@
 // Inspects the text and parameters of SQL statements.
 
+import type { RowChange } from '../../common/model/sql.js';
 import type { Statement } from '../../servers/wire/postgres-proxy/statements.js';
 import { groupBy } from '../compare/groups.js';
 import { localName, qualifyStatement, splitStatement } from './database-names.js';
@@ -33,6 +34,20 @@ export function referencedTables(texts: string | readonly string[], tables: read
     });
   });
   return tables.filter((name) => referencedNames.includes(name));
+}
+
+/** The verb of a write and the name that follows it. `DO UPDATE SET` updates the table of its INSERT. */
+const writeClause = /\b(insert|update|delete|merge|truncate)\s+(?:(?:into|from|table|only)\s+)*([^\s(]+)/gi;
+
+/** Whether the normalized statement has a write of this kind to the table. A table that it only reads does not count. */
+export function writesTable(shape: string, kind: RowChange['kind'], table: string): boolean {
+  const { database, sql } = splitStatement(shape);
+  let target = '';
+  return [...sql.matchAll(writeClause)].some(([, verb = '', name = '']) => {
+    if (name.toLowerCase() !== 'set') target = name;
+    const hasKind = [kind, 'merge'].includes(verb.toLowerCase());
+    return hasKind && referencedTables(qualifyStatement(database, target), [table]).length > 0;
+  });
 }
 
 /** Whether the value appears in the statement text, as a parameter, or inside a parameter such as JSON or an array. */

@@ -62,3 +62,12 @@ export type TimelineEvent = { readonly at: number } & (
   /** The process exited on its own and will be restarted. */
   | { readonly kind: 'exited'; readonly process: string; readonly status: string }
 );
+
+type WithoutTimestamp<Event> = Event extends unknown ? Omit<Event, 'at'> : never;
+export type UntimedEvent = WithoutTimestamp<TimelineEvent>;
+
+/** Whether the event is the injection of a fault, or the release of a held request. */
+export function isFaultEvent(event: UntimedEvent): boolean {
+  if (event.kind === 'service') return event.what === 'killed';
+  return ['fault', 'statement-fault', 'fetch-fault', 'retention', 'server', 'garbage'].includes(event.kind);
+}

@@ -6,9 +6,7 @@ import { changedTables } from '../baseline/baseline-run.js';
 import { isBinary } from '../compare/binary.js';
 import type { IgnoredItem } from '../compare/difference.js';
 import { recordEntry } from '../compare/entries.js';
-import type { Roles } from '../compare/roles/roles.js';
 import type { Hint } from '../model/hint.js';
-import type { InputEffects } from '../model/input-effects.js';
 import type { FaultPoint } from '../model/schedule.js';
 import { CannotVerify } from '../model/setup-error.js';
 import type { Service } from '../service-file/service.js';
@@ -58,17 +56,6 @@ export function inputHints(
   // An input such as a login changes nothing, and exists only for the values saved from its reply.
   const savesValues = (hint: Hint) => 'input' in hint && 'saves' in (input[hint.input] ?? {});
   return [...noEffectHints.filter((hint) => !savesValues(hint)), ...topicHints];
-}
-
-/** Only the names suggest that the service rejects every input, so this does not stop the verification. */
-export function rejectedInputHints(effects: readonly InputEffects[], roles: Roles): Hint[] {
-  const tables = effects.flatMap(({ rows }) => rows.map(({ table }) => table));
-  const topics = effects.flatMap(({ events }) => events.map(({ topic }) => topic));
-  const places = [...new Set([...tables, ...topics])];
-  const areDeadLetters =
-    tables.every((name) => roles.mayHoldDeadLetters({ kind: 'table', name })) &&
-    topics.every((name) => roles.mayHoldDeadLetters({ kind: 'topic', name }));
-  return places.length > 0 && areDeadLetters ? [{ kind: 'only-dead-letters', places }] : [];
 }
 
 /** Returns a hint for each topic whose values the checker cannot decode. */

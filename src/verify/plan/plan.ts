@@ -1,5 +1,6 @@
 import type { Baseline } from '../baseline/baseline.js';
 import { findBaselineWarnings } from '../baseline/baseline-checks.js';
+import { findDeadLetteredInputs } from '../baseline/failed-inputs.js';
 import { countEffects, findInputChanges } from '../baseline/input-changes.js';
 import { checkKeys } from '../baseline/key-check.js';
 import { kindDefinitions } from '../kinds/kinds.js';
@@ -9,7 +10,7 @@ import { instancesSharePort } from '../service-file/fixed-ports.js';
 import type { Service } from '../service-file/service.js';
 import { findDeferredWork } from './deferred-work.js';
 import { findFaultPoints } from './fault-points.js';
-import { inputHints, opaqueTopicHints, rejectedInputHints, unfaultedCommitHints } from './hints.js';
+import { inputHints, opaqueTopicHints, unfaultedCommitHints } from './hints.js';
 import type { PlanningContext } from './planning.js';
 import { unracedOutboxes } from './races.js';
 import { numberPlan, type Plan, withHeartbeatsAsWork } from './reserved-ids.js';
@@ -85,8 +86,8 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
     directTargets: roles.evidence.messageTables.findDirectTargets(),
     senders: roles.outboxTargets(),
     ...(service.helpers.length > 0 && { hasHelpers: true }),
+    deadLetteredInputs: findDeadLetteredInputs(baseline.runs[0].checkpoints, roles),
     hints: [
-      ...rejectedInputHints(effects, roles),
       ...baseline.runs[0].topicsWithoutAcks.map((topic) => ({ kind: 'no-acks', topic }) as const),
       ...opaqueTopicHints(baseline),
       ...inputHints(service, baseline),

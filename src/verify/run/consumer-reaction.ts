@@ -1,5 +1,5 @@
 import type { Difference } from '../compare/difference.js';
-import type { ConsumerFault } from '../model/consumer-fault.js';
+import { type ConsumerFault, outOfRangePattern } from '../model/consumer-fault.js';
 import { eventsAfterConsumerFault, hasResumed } from '../model/resumption.js';
 import type { TimelineEvent } from '../model/timeline.js';
 
@@ -20,9 +20,6 @@ export type ConsumerReaction =
   | { readonly name: 'stops'; readonly process: string | null }
   /** With `continues`, the consumer did its part, so the difference has another cause. */
   | { readonly name: 'skips' | 'hangs' | 'continues' };
-
-/** How the Java client, librdkafka, kafkajs and the Go clients describe OFFSET_OUT_OF_RANGE. */
-const outOfRangePattern = /out.?of.?range|(?:outside|not within) the range/i;
 
 export function classifyReaction({ fault, timeline, isAtEnd, hasLag, newLogLines }: StalledConsumer): ConsumerReaction {
   const events = eventsAfterConsumerFault(timeline);

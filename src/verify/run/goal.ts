@@ -7,6 +7,7 @@ import { hasSuccessStatus, isSuccess, type Reply } from '../harness/reply.js';
 import { type Checkpoint, isBaselineLag, pausedAfter } from '../model/checkpoint.js';
 import type { State } from '../model/state.js';
 import { timing } from '../model/timing.js';
+import { diagnoseRewrites, findOngoingRewrites } from './endless-work.js';
 
 /**
  * `handled` (the input took effect) and `undone` (a failed request had no effect) are both correct. `stalled` means
@@ -54,6 +55,11 @@ export class Goal {
   /** Whether a surplus in these differences is permanent, rather than the effect of work that is still to come. */
   isSurplusFinal(_differences: readonly Difference[]): boolean {
     return true;
+  }
+
+  /** Whether the service keeps updating a row, which it does not do in the baseline. */
+  get isRewriting(): boolean {
+    return findOngoingRewrites(this.harness, this.baseline) !== undefined;
   }
 
   alsoAccept(isCorrect: (state: State) => boolean): void {
@@ -118,10 +124,11 @@ export class Goal {
       const requiredIdleTime = hasHiddenWork ? Math.max(quietTime, this.baseline.quietTime) : quietTime;
       if (isBusy()) continue;
       const isSettled = isCommitted && !readinessProblem && idleTime >= requiredIdleTime;
-      if (match !== 'stalled' && isSettled) return match;
+      if (match !== 'stalled' && isSettled && !this.isRewriting) return match;
       const hasTimedOut = now - startedAt > service.startTimeout + service.recoveryTimeout;
       const isIdleTooLong = idleTime > this.stallTimeout || journal.idleFor > service.startTimeout;
-      const hasStalled = isIdleTooLong || harness.detectCrashLoop() !== null || hasTimedOut;
+      const isLooping = harness.detectCrashLoop() !== null || diagnoseRewrites(harness, this.baseline) !== null;
+      const hasStalled = isIdleTooLong || isLooping || hasTimedOut;
       if (!hasStalled) continue;
       if (harness.isReused) throw new NeedsFreshStart();
       return 'stalled';

@@ -9,7 +9,9 @@ interface JumpReview {
   readonly diagnosis: Diagnosis | null;
   /** The lags on which a consumer may be stuck. */
   readonly lags: readonly Lag[];
-  readonly evidence: Pick<Finding, 'skipped' | 'formerNames'>;
+  readonly skipped: Finding['skipped'];
+  /** What earlier releases called the result of such a jump. */
+  readonly formerNames: readonly string[];
 }
 
 /**
@@ -17,7 +19,7 @@ interface JumpReview {
  * skipped are not phantoms.
  */
 export function reviewJumps(goal: Goal, diagnosis: Diagnosis | null, differences: readonly Difference[]): JumpReview {
-  if (!diagnosis) return { diagnosis, lags: goal.lags(), evidence: {} };
+  if (!diagnosis) return { diagnosis, lags: goal.lags(), skipped: undefined, formerNames: [] };
   const { kafka } = goal.harness.journal;
   const jumps = kafka.positions.findJumps();
   const skipped = findSkippedRecord(jumps, goal.harness.service);
@@ -33,6 +35,7 @@ export function reviewJumps(goal: Goal, diagnosis: Diagnosis | null, differences
   return {
     diagnosis: isLoss ? { name: 'lost' } : diagnosis,
     lags: goal.lags().filter((lag) => !isPassed(lag)),
-    evidence: { ...(skipped && { skipped }), ...(formerNames.length > 0 && { formerNames }) },
+    skipped,
+    formerNames,
   };
 }

@@ -59,7 +59,10 @@ export async function awaitPoisonHandling(
     }
     const handling = classifyHandling(context, state);
     const hasMovedOn = 'name' in handling && handling.name !== 'blocks';
-    if (hasMovedOn || harness.now >= getDeadline()) return handling;
+    // On a busy machine, a service that we killed may need longer to start than the recovery timeout.
+    const isAwaitingStart = journal.exits.length === 0 && (await harness.readinessProblem()) !== null;
+    const isStarting = isAwaitingStart && journal.idleFor <= service.startTimeout;
+    if (hasMovedOn || (harness.now >= getDeadline() && !isStarting)) return handling;
     if (!isWaitingLong) recoveryWait.onWaitStart(getDeadline);
     isWaitingLong = true;
   }
@@ -136,9 +139,10 @@ function classifyHandling(
   if (!lacksWork) {
     const containsMalformedRecord = ({ item }: Difference) =>
       item.some(([, text]) => text?.includes(malformedRecord.value));
-    const isInUntouchedPlace = (difference: Difference) => !holdsWork(checker, difference.place);
+    const mayBeDeadLetter = ({ place }: Difference) =>
+      !holdsWork(checker, place) || checker.roles.mayHoldDeadLetters(place);
     const deadLetter =
-      storedItems.find(isInUntouchedPlace) ?? storedItems.find(isInInbox) ?? storedItems.find(containsMalformedRecord);
+      storedItems.find(mayBeDeadLetter) ?? storedItems.find(isInInbox) ?? storedItems.find(containsMalformedRecord);
     return deadLetter ? { name: 'parks', place: deadLetter.place } : { name: 'drops' };
   }
   const otherInputs = feed.inputs.filter((input) => poison.kind === 'garbage' || input !== poison.input);

@@ -1,11 +1,13 @@
 import type { Difference } from '../compare/difference.js';
 import type { AgedColumns } from '../model/aging.js';
+import { errorKey, type Failure } from '../model/failure.js';
 import type { Finding, StuckDiagnosis } from '../model/result.js';
 import type { State } from '../model/state.js';
 import { retryLoopErrors } from '../model/timing.js';
 import { hasNoExternalState } from '../service-file/external-state.js';
 import { workQueues } from './aging/waiting-times.js';
 import type { InputOrder } from './control-run.js';
+import { diagnoseRewrites } from './endless-work.js';
 import type { Goal, GoalResult } from './goal.js';
 import { reviewJumps } from './offset-jumps.js';
 
@@ -164,12 +166,12 @@ async function inspectStall(
   const hasTimedOut = harness.now >= getDeadline() && !isStarting;
 
   // A consumer may skip a duplicate without a commit. The next record's commit covers it.
-  const mayBeRetrying = journal.sqlErrors >= (hasTimedOut ? retryLoopErrors : 1);
+  const mayBeRetrying = journal.sqlErrors >= (hasTimedOut ? retryLoopErrors : 1) || goal.isRewriting;
   if (match !== 'stalled' && isIdle && !mayBeRetrying) return { kind: 'settled', result: match };
 
   const finding = buildFinding(goal, before, state, { isDown: !isReady });
   const result = { finding, state, hasWaited: false, mayBeUndone };
-  if (isIdle && goal.lags().length === 0) {
+  if (isIdle && goal.lags().length === 0 && !goal.isRewriting) {
     const wasSilentBefore = recoveryWait.silentSignatures.has(findingSignature(finding));
     if (wasSilentBefore || hasNoPendingWork(goal, before, state)) return { kind: 'settled', result };
   }
@@ -206,12 +208,17 @@ export function buildFinding(goal: Goal, before: State, found: State, { isDown =
   // takes precedence over `stuck`.
   const isDuplicated =
     stateDiagnosis?.name === 'doubled' || (stateDiagnosis?.name === 'half-done' && stateDiagnosis.alias === 'doubled');
-  const mainDiagnosis = stuckDiagnosis && !isDuplicated ? stuckDiagnosis : stateDiagnosis;
+  const rewrites = stuckDiagnosis || isDuplicated ? null : diagnoseRewrites(harness, baseline);
+  const mainDiagnosis = rewrites ?? (stuckDiagnosis && !isDuplicated ? stuckDiagnosis : stateDiagnosis);
+  const formerNames = [...review.formerNames];
+  if (rewrites && stateDiagnosis) formerNames.push(stateDiagnosis.name);
+  if (baseline.checker.hasExcusedCalls(expected, found)) formerNames.push('doubled');
+  const repeatedFailure = findRepeatedFailure(goal);
   const baseDiagnosis = mainDiagnosis ?? { name: 'different' };
   const { startsAtLatest, hasReadAborted } = harness.journal.kafka;
   const isPhantom = hasReadAborted && (baseDiagnosis.name === 'doubled' || baseDiagnosis.name === 'different');
   const diagnosis: Finding['diagnosis'] = isPhantom ? { name: 'half-done', event: 'phantom' } : baseDiagnosis;
-  const mayIgnore = stuckDiagnosis ? [] : baseline.checker.suggestIgnoreEntries(expected, found);
+  const mayIgnore = stuckDiagnosis || rewrites ? [] : baseline.checker.suggestIgnoreEntries(expected, found);
   const { faultLog } = harness.journal;
   const { processes } = harness.service;
   const baselineLog = baseline.runs.flatMap(({ fullLog }) => fullLog);
@@ -224,7 +231,9 @@ export function buildFinding(goal: Goal, before: State, found: State, { isDown =
     input,
     differences,
     startsAtLatest,
-    ...review.evidence,
+    ...(review.skipped && { skipped: review.skipped }),
+    ...(formerNames.length > 0 && { formerNames }),
+    ...(repeatedFailure && { repeatedFailure }),
     hasReadAborted,
     mayIgnore,
     ...(baseline.checker.lacksInputData(differences, [expected, found]) && { lacksInputData: true as const }),
@@ -237,4 +246,15 @@ export function buildFinding(goal: Goal, before: State, found: State, { isDown =
   const { attempts = 0, retryMilliseconds = 0 } = harness.journal.observations.outage ?? {};
   if (diagnosis.name === 'parked' && attempts > 1) return { ...finding, outageMilliseconds: retryMilliseconds };
   return isUnfinished ? { ...finding, pending } : finding;
+}
+
+function findRepeatedFailure({ harness, baseline }: Goal): Failure | undefined {
+  const failures = harness.journal.failures.all.map(({ failure }) => failure);
+  const last = failures.at(-1);
+  if (!last) return undefined;
+  const isSame = (failure: Failure) => errorKey(failure) === errorKey(last);
+  const isInBaseline = baseline.runs[0].checkpoints.some((checkpoint) =>
+    checkpoint.failures.some(({ failure }) => isSame(failure)),
+  );
+  return !isInBaseline && failures.filter(isSame).length >= retryLoopErrors ? last : undefined;
 }

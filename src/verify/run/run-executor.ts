@@ -21,6 +21,8 @@ export interface ExecutionOptions extends QueueOptions {
   readonly isExtended?: boolean;
   /** Called as soon as the run shows a difference, before the recovery timeout and the control runs. */
   onUnconfirmed?(run: TimedRun): void;
+  /** Called when the run starts to wait for the recovery timeout. */
+  onLongWait?(): void;
 }
 
 /**
@@ -123,6 +125,7 @@ export class RunExecutor {
           if (queue.limits.live > 1 && !kindDefinitions[schedule.kind].hasOwnControl)
             this.controls.idleStatesAfter(input, { isLong: true }).catch(() => {});
           permit.markWaiting();
+          options.onLongWait?.();
         },
       });
       const context = {

@@ -117,7 +117,7 @@ export abstract class ScheduleDriver {
     const match = await goal.match();
     const faultTimeout = firedBefore < this.schedule.faults.length ? this.limits.stallTimeout : 0;
     const duration = Math.max(watchTimes(harness.service).schedule, faultTimeout);
-    const hasChanged = async () => (await goal.match()) !== match || countFired() !== firedBefore;
+    const hasChanged = async () => (await goal.match()) !== match || countFired() !== firedBefore || goal.isRewriting;
     if (faultTimeout === 0 && match !== 'stalled') this.context.onWatching();
     await harness.waitWhile(async () => !(await hasChanged()) && harness.journal.idleFor < duration, 2 * duration);
     return (await hasChanged()) ? this.reach(goal) : null;

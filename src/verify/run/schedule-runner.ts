@@ -5,11 +5,12 @@ import { excuseIfOptional } from '../kinds/requirements.js';
 import { notTested } from '../model/evidence.js';
 import { isIntended } from '../model/policy.js';
 import type { Finding, Outcome, ScheduleResult } from '../model/result.js';
-import { firstFaultPoint, type Schedule, scheduleTrigger } from '../model/schedule.js';
+import { firstFaultPoint, isPoison, type Schedule, scheduleTrigger } from '../model/schedule.js';
 import { CannotVerify } from '../model/setup-error.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import { mayRecover } from '../plan/recoveries.js';
 import { selectStressSchedules } from '../stress/selection.js';
+import { BlockedConfirmations, isBlocked } from '../verdict/blocked-confirmations.js';
 import { Confirmations } from '../verdict/confirmations.js';
 import { RepeatedFindings } from '../verdict/repeated-findings.js';
 import { orderByWait } from './durations.js';
@@ -83,6 +84,7 @@ export class ScheduleRunner {
   /** Provisional results by schedule id, reported if the verification ends before a difference is confirmed. */
   readonly unconfirmed = new Map<string, ScheduleResult>();
   readonly #confirmations: Confirmations<TimedRun>;
+  readonly #blockedConfirmations: BlockedConfirmations<TimedRun>;
   readonly #repeats: RepeatedFindings;
   readonly #reportedIds = new Set<string>();
   /** The conditions of each schedule's latest rerun, which its confirmation run must share. */
@@ -97,6 +99,9 @@ export class ScheduleRunner {
     readonly listener: RunnerListener,
   ) {
     this.#repeats = new RepeatedFindings(executor.baseline.resources);
+    this.#blockedConfirmations = new BlockedConfirmations((schedule, signal) =>
+      executor.run(schedule, { ...this.#conditions.get(schedule), priority: 'alone', signal }),
+    );
     this.#confirmations = new Confirmations(
       executor.baseline.resources.service.known.length > 0,
       async (schedule, priority, signal) => {
@@ -187,6 +192,10 @@ export class ScheduleRunner {
     }
     const options = {
       onUnconfirmed: (timedRun: TimedRun) => this.#reportSuspected(schedule, timedRun),
+      onLongWait: () => {
+        if (this.#mayNeedBlockedConfirmation(schedule) && this.executor.queue.limits.live > 1)
+          void this.#blockedConfirmations.confirm(schedule);
+      },
       canBeDeferred: () => this.#confirmedTargets.has(faultTargetKey(schedule)),
     };
     // If the service fails while other schedules run, perhaps because of an undeclared port, retry it alone.
@@ -212,11 +221,18 @@ export class ScheduleRunner {
       this.#confirmations.cancel(schedule);
       this.#repeats.forget(schedule);
     }
-    const run = await this.#rerunUntilConclusive(schedule, firstRun, { priority: 'first' });
+    const conclusiveRun = await this.#rerunUntilConclusive(schedule, firstRun, { priority: 'first' });
+    const needsConfirmation = isBlocked(conclusiveRun) && this.#mayNeedBlockedConfirmation(schedule);
+    const run = needsConfirmation ? await this.#blockedConfirmations.confirm(schedule) : conclusiveRun;
+    this.#blockedConfirmations.cancel(schedule);
     if (run.end === 'same') return this.#report(schedule, run, this.#outcomeWithoutDifference(run));
     if (!run.hasFired) return this.#report(schedule, run, notTested({ name: 'not-fired' }));
     this.#reportSuspected(schedule, run);
     await this.#confirm(schedule, run, run.end.finding);
+  }
+
+  #mayNeedBlockedConfirmation({ faults: [fault] }: Schedule): boolean {
+    return isPoison(fault) && this.executor.baseline.resources.service.poison !== 'blocks';
   }
 
   /** A run with a `signal` is a confirmation run, which may overlap the schedule's own runs and must not affect them. */

@@ -97,3 +97,21 @@ export const hasFired = ({ outcome }: ScheduleResult): boolean => firedByOutcome
 export function isUntested(outcome: Outcome): outcome is UntestedOutcome {
   return outcome.kind === 'not-tested' || outcome.kind === 'no-occasion' || outcome.kind === 'impossible';
 }
+
+/** The severity of a report entry. */
+export type BugSeverity = Exclude<Severity, 'passed' | 'inapplicable'>;
+
+export const severityOrder: readonly BugSeverity[] = ['failed', 'inconclusive', 'warning', 'known'];
+
+export function worstSeverity(reproductions: readonly ScheduleResult[]): BugSeverity {
+  const severities = reproductions.map(scheduleSeverity);
+  if (severities.includes('failed')) return 'failed';
+  return severities.includes('warning') ? 'warning' : 'inconclusive';
+}
+
+/** Whether the schedule fails, or would fail if its difference were confirmed. */
+export function wouldFail(result: ScheduleResult): boolean {
+  const { outcome } = result;
+  const finding = outcome.kind === 'out-of-time' ? outcome.unconfirmed : null;
+  return scheduleSeverity(finding ? { ...result, outcome: { kind: 'finding', finding } } : result) === 'failed';
+}

@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { parseServiceFile } from '../../../src/app/load-service.js';
 import { buildBugEntry } from '../../../src/output/report/verify/bug-entry.js';
-import { groupIntoBugs } from '../../../src/output/report/verify/bugs.js';
 import { ReportView } from '../../../src/output/report/verify/view.js';
+import { groupIntoBugs } from '../../../src/verify/verdict/bugs.js';
 import { ofFile } from '../../support/verify/result-fixtures.js';
 import { timeout, useOwnServer } from './own-server.js';
 
@@ -31,10 +31,10 @@ describe.concurrent('the report on several processes', { timeout, tags: ['slow',
   async function bugsOf(service: ReturnType<typeof createService>, ...replay: string[]) {
     const { baselineSummary, results } = await verify(service, { replay });
     const subject = { ...ofFile, service };
-    return groupIntoBugs(results, baselineSummary, subject).map((bug) => {
+    return groupIntoBugs(results, baselineSummary, service).map((bug) => {
       const { name, facts } = buildBugEntry(bug, baselineSummary!, new ReportView(subject, 'en'));
       const advice = facts.filter(({ key }) => ['origin', 'shownBy', 'ifHarmless', 'accept'].includes(key));
-      return [name, bug.fix, ...advice.flatMap(({ lines }) => lines)];
+      return [name, bug.explanation?.cause, ...advice.flatMap(({ lines }) => lines)];
     });
   }
 
@@ -57,7 +57,7 @@ describe.concurrent('the report on several processes', { timeout, tags: ['slow',
     expect(await bugsOf(createService({ ...oneDatabase, processes }), '2d', 'backlog-2')).toEqual([
       [
         'Half done in orders',
-        'marker-first',
+        'split-transaction',
         'COMMIT (INSERT outbox), in the process orders',
         '2d, backlog-2',
         '- { is: half-done, in: [orders, outbox], after: error }',
@@ -93,14 +93,14 @@ describe.concurrent('the report on several processes', { timeout, tags: ['slow',
     expect(await bugsOf(createService({ databases, processes }), '1a', '4a')).toEqual([
       [
         'Lost in orders/outbox',
-        'marker-first',
+        'split-transaction',
         'COMMIT (INSERT orders/outbox), in the process orders',
         '1a',
         '- { is: lost, origin: orders/outbox, after: kill }',
       ],
       [
         'Half done in payments/payments',
-        'marker-first',
+        'split-transaction',
         'COMMIT (INSERT payments/outbox, payments/payments), in the process payments',
         '4a',
         '- { is: half-done, origin: [payments/outbox, payments/payments], after: kill }',

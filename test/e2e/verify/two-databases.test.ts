@@ -8,7 +8,6 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { parseServiceFile } from '../../../src/app/load-service.js';
 import { buildBugEntry } from '../../../src/output/report/verify/bug-entry.js';
-import { groupIntoBugs } from '../../../src/output/report/verify/bugs.js';
 import { schedulePicture } from '../../../src/output/report/verify/page.js';
 import { scheduleText } from '../../../src/output/report/verify/phrases.js';
 import { setupErrorSentence } from '../../../src/output/report/verify/setup-error.js';
@@ -18,6 +17,7 @@ import { type Databases, openDatabases } from '../../../src/verify/database/data
 import type { PipelineOptions } from '../../../src/verify/model/result.js';
 import type { CannotVerify } from '../../../src/verify/model/setup-error.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
+import { groupIntoBugs } from '../../../src/verify/verdict/bugs.js';
 import { inFolder } from '../../support/cli.js';
 import { type OwnServer, startServer } from '../../support/embedded-server.js';
 import { skipWithoutNamespaces } from '../../support/namespaces.js';
@@ -52,10 +52,15 @@ describe('with one database per service', { tags: 'slow' }, () => {
   async function bugOf(service: Service, id: string) {
     const { baselineSummary, results } = await runTestVerification(service, databases, { replay: [id] });
     const subject = { ...ofFile, service };
-    const [bug] = groupIntoBugs(results, baselineSummary, subject);
+    const [bug] = groupIntoBugs(results, baselineSummary, subject.service);
     const { name, facts } = buildBugEntry(bug!, baselineSummary!, new ReportView(subject, 'en'));
     const lines = Object.fromEntries(facts.map(({ key, lines }) => [key, lines[0]]));
-    return { name, ...lines, fix: bug?.fix, picture: schedulePicture(results[0]!, baselineSummary!, subject) };
+    return {
+      name,
+      ...lines,
+      fix: bug?.explanation?.cause,
+      picture: schedulePicture(results[0]!, baselineSummary!, subject),
+    };
   }
 
   describe.concurrent('a shop and a billing service', { timeout }, () => {

@@ -9,7 +9,7 @@ import type { BaselineSummary, Finding, PoisonHandling, ScheduleResult } from '.
 import type { Fault, FaultPoint, Feed, Schedule, SideEffect } from '../../../src/verify/model/schedule.js';
 import { toCommitEffect } from '../../../src/verify/model/side-effect.js';
 import type { State } from '../../../src/verify/model/state.js';
-import type { TimelineEvent } from '../../../src/verify/model/timeline.js';
+import type { TimelineEvent, UntimedEvent } from '../../../src/verify/model/timeline.js';
 import type { Input, Service } from '../../../src/verify/service-file/service.js';
 
 const record = (value: string): Input => ({
@@ -117,8 +117,7 @@ export const changes = {
   call: { kind: 'call', stub: 'payments', method: 'POST' },
 } satisfies Record<string, SideEffect>;
 
-type Untimed<Each> = Each extends unknown ? Omit<Each, 'at'> : never;
-export type Step = Untimed<TimelineEvent>;
+export type Step = UntimedEvent;
 
 function appended(topic: string, clientId: string, baseOffset: number): Step {
   const batch = { ...createBatch({ key: 'anna', value: `{"id":"e${baseOffset + 1}"}`, headers: [] }, 0), baseOffset };
@@ -219,6 +218,8 @@ export interface Sketch {
   readonly feed?: Feed;
   readonly hints?: BaselineSummary['hints'];
   readonly hasHelpers?: true;
+  /** Whether input 2 has the same side effects in the baseline. */
+  readonly hasSecondInput?: true;
   readonly faults?: (site: FaultPoint) => Fault[];
 }
 
@@ -258,7 +259,7 @@ export function made(sketch: Sketch) {
   };
   const isFedAhead = schedule.feed.way === 'serial' && finding.input !== input;
   const baselineSummary: BaselineSummary = {
-    sites: isFedAhead ? [...sites, ...sitesOf(usual, finding.input)] : sites,
+    sites: isFedAhead || sketch.hasSecondInput ? [...sites, ...sitesOf(usual, isFedAhead ? finding.input : 1)] : sites,
     groups: [{ group: 'stock', topics: ['orders'] }],
     numbered: sites,
     inputs: [

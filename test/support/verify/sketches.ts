@@ -1,4 +1,3 @@
-import type { SuggestedFix } from '../../../src/output/report/verify/fix-lessons.js';
 import { toCommitEffect } from '../../../src/verify/model/side-effect.js';
 import { cdcSketches } from './cdc-sketches.js';
 import { heldWorkSketches } from './held-work-sketches.js';
@@ -20,7 +19,6 @@ const lostEvent = {
 const outboxRow = rows.withOutbox.slice(1);
 const placed = [does.request, does.commit(rows.withOutbox), does.response(201)];
 
-/** For each suggested fix, a finding that must trigger it. */
 export const jump = {
   group: 'stock',
   topic: 'orders',
@@ -33,7 +31,7 @@ export const jump = {
   mayBeProcessed: false,
 };
 
-export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
+const sketchesByPattern = {
   'no-inbox': {
     ...consumer,
     ...doubled,
@@ -396,4 +394,7 @@ export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
     more: { skipped: jump },
     steps: [does.record(), does.fault(work, 'held'), kill, restart],
   },
-};
+} satisfies Record<string, Sketch>;
+
+/** Typical findings. Most are named after the frozen pattern that groups them for `known` entries. */
+export const sketches: Readonly<Record<keyof typeof sketchesByPattern, Sketch>> = sketchesByPattern;

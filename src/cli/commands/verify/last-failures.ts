@@ -4,11 +4,11 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { effectiveSeverity, groupIntoBugs } from '../../../output/report/verify/bugs.js';
 import type { ReportedVerification } from '../../../output/report/verify/verdict.js';
 import type { ReportSubject } from '../../../output/report/verify/view.js';
 import type { Schedule } from '../../../verify/model/schedule.js';
 import { parentScheduleId } from '../../../verify/plan/recoveries.js';
+import { effectiveSeverity, groupIntoBugs } from '../../../verify/verdict/bugs.js';
 import { outcomeName } from '../../../verify/verdict/severity.js';
 import { statePath, writeState } from '../../files/state-folder.js';
 
@@ -62,7 +62,7 @@ export class LastFailures {
   /** Saves the failures. Schedules that did not run this time keep their previous status. */
   remember({ baselineSummary, schedules, results }: ReportedVerification, plan: readonly Schedule[]): void {
     if (!baselineSummary || this.#path === null) return;
-    const bugs = groupIntoBugs(results, baselineSummary, this.reportSubject);
+    const bugs = groupIntoBugs(results, baselineSummary, this.reportSubject.service);
     const finishedResults = results.filter((result) => outcomeName(result) !== 'out-of-time');
     const failingSeverities = ['failed', 'inconclusive', ...(this.reportSubject.isStrict ? ['warning'] : [])];
     // Include the parent, because a recovery schedule is discovered only by running its parent.

@@ -1,27 +1,34 @@
 // The content of one bug's report entry, shared by the text and HTML reports. The text is not escaped yet.
 
+import type { Explanation } from '../../../verify/causes/explain.js';
 import type { Difference } from '../../../verify/compare/difference.js';
 import { groupBy } from '../../../verify/compare/groups.js';
 import { ignoreEntriesFor } from '../../../verify/compare/roles/comparison-rules.js';
 import { databaseCount } from '../../../verify/model/database-names.js';
 import type { UntestedOutcome } from '../../../verify/model/evidence.js';
+import { splitAtFault } from '../../../verify/model/fault-timeline.js';
 import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
-import { faultedInput, isOverlapFeed, replayId, type SideEffect } from '../../../verify/model/schedule.js';
-import { referencedTables } from '../../../verify/model/statement.js';
-import { isUntested, type OutcomeName, type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
+import { faultedInput, isOverlapFeed, replayId, type SideEffect, type Write } from '../../../verify/model/schedule.js';
+import { writesTable } from '../../../verify/model/statement.js';
+import { type BugOrigin, findBugOrigin } from '../../../verify/origin/bug-origin.js';
+import type { FoundBug } from '../../../verify/verdict/bugs.js';
+import {
+  isUntested,
+  type OutcomeName,
+  type Severity,
+  scheduleSeverity,
+  wouldFail,
+} from '../../../verify/verdict/severity.js';
 import { impactName, scheduleFinding } from '../../../verify/verdict/symptoms.js';
-import { type BugOrigin, findBugOrigin } from './bug-origin.js';
 import { type BuggyProcess, findBuggyProcesses, selectLogLines } from './bug-processes.js';
 import { listLine } from './config-suggestion.js';
 import { differenceText } from './differences.js';
-import { lessonByFix } from './fix-lessons.js';
-import { fixText } from './fix-text.js';
 import { presentationOf } from './kinds.js';
-import { knownText, suggestKnownEntry } from './known.js';
+import { knownLines } from './known.js';
 import { explainDiagnosis, reproductionText } from './outcome.js';
-import { scheduleText, sideEffectText, splitAtFault } from './phrases.js';
-import { type FoundBug, wouldFail } from './symptom-groups.js';
+import { scheduleText, sideEffectText } from './phrases.js';
+import { suggestionText } from './suggestion.js';
 import { briefTimeline } from './timeline-summary.js';
 import { ellipsize, type ReportView } from './view.js';
 
@@ -69,7 +76,7 @@ const isPlaceSpecific: Readonly<Record<BugOutcome, boolean>> = {
 const displayLimits = { places: 4, ids: 14, statement: 200, body: 80, log: 200 };
 
 export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, view: ReportView): BugEntry {
-  const { representative, fix } = bug;
+  const { representative, explanation } = bug;
   const { words, subject } = view;
   const { schedule, timeline, outcome } = representative;
   const finding = scheduleFinding(representative);
@@ -94,8 +101,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
     finding?.skipped && words.policies.jump(finding.skipped),
     reproductionText(schedule, view),
   ];
-  const patternFixText = fix && fixText(fix, representative, baselineSummary, view);
-  const suggestion = warning ? words.policies.fixes[warning.name] : patternFixText;
+  const suggestion = explanation ? suggestionText(explanation, view) : warning && words.policies.fixes[warning.name];
   const ignoreEntries = findIgnoreEntries(representative, bug.reproductions);
   const ignoreLine = ignoreEntries.length > 0 ? listLine('ignore', ignoreEntries, view) : null;
   return {
@@ -107,12 +113,12 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
       ...optionalFact('story', 'prose', [finding && briefTimeline(representative, finding.input, view)]),
       ...collectEvidence(representative, baselineSummary, view, processes),
       ...optionalFact('fix', 'prose', [suggestion]),
-      ...optionalFact('lesson', 'code', [fix && subject.lessonCommand(lessonByFix[fix])]),
+      ...optionalFact('lesson', 'code', [explanation && subject.lessonCommand(explanation.lesson)]),
       ...optionalFact('shownBy', 'prose', [listSchedules(bug, displayLimits.ids, view)]),
       ...optionalFact('replay', 'code', [subject.verifyCommand(subject.invocation, replayId(schedule))]),
       ...optionalFact('ifHarmless', 'code', [ignoreLine]),
-      ...optionalFact('ifIntended', 'code', [suggestDeclaration(representative)]),
-      ...optionalFact('accept', 'code', [knownLine(bug, baselineSummary, view)]),
+      ...optionalFact('ifIntended', 'code', [suggestDeclaration(representative, explanation)]),
+      ...optionalFact('accept', 'code', knownLines(bug, baselineSummary, view)),
     ],
   };
 }
@@ -152,7 +158,9 @@ function describeOrigins(origin: BugOrigin | null, processes: readonly BuggyProc
 }
 
 /** Returns the service file line that would declare the behavior as intended. */
-function suggestDeclaration({ outcome }: ScheduleResult): string | null {
+export function suggestDeclaration({ outcome }: ScheduleResult, explanation: Explanation | null): string | null {
+  // The setting is about the fault, which a service that cannot start never gets to handle.
+  if (explanation?.cause === 'cannot-restart') return null;
   if (outcome.kind === 'poison') return `on-poison: ${outcome.poisonHandling.name}`;
   return outcome.kind === 'policy' ? policyLine(outcome.warning) : null;
 }
@@ -215,16 +223,6 @@ function outcomeRemark(result: ScheduleResult, view: ReportView): string | null 
   }
   if (outcome.kind === 'same' || outcome.kind === 'poison' || isUntested(outcome)) return null;
   return view.words.warnings[outcome.kind];
-}
-
-/** The `known` line that would accept the bug. A warning gets one only if warnings fail the run. */
-function knownLine(bug: FoundBug, baselineSummary: BaselineSummary, { subject }: ReportView): string | null {
-  const { severity, reproductions } = bug;
-  const failsRun = severity === 'failed' || (severity === 'warning' && subject.isStrict);
-  if (!failsRun) return null;
-  const results = severity === 'failed' ? reproductions.filter(wouldFail) : reproductions;
-  const knownEntry = suggestKnownEntry(results, bug, baselineSummary, subject.service);
-  return knownEntry && `- ${knownText(knownEntry)}`;
 }
 
 /** Sorts the differences by relevance, starting with those at the origin if they spread to a consumer. */
@@ -311,26 +309,33 @@ function findRelevantStatement(
     faultedEffect?.kind === 'commit' ? faultedEffect.writes.map(({ table }) => table) : differingTables;
   const input = fault ? faultedInput(fault) : finding.input;
   const writeStatements = baselineSummary.inputs[input]?.writes ?? [];
-  const statementsWriting = (table: string) =>
-    writeStatements.filter(
-      (statement) =>
-        referencedTables(statement, [table]).length > 0 && matchesFaultedWrite(statement, table, faultedEffect),
-    );
+  const statementsWriting = (table: string) => {
+    const kinds = listWriteKinds(table, differences, faultedEffect);
+    return writeStatements.filter((statement) => kinds.some((kind) => writesTable(statement, kind, table)));
+  };
   const findWrite = (tables: readonly string[]) => tables.flatMap(statementsWriting)[0];
 
-  const repeatedWrite = finding.diagnosis.name === 'doubled' ? findWrite(differingTables) : undefined;
+  const isDuplicated = finding.diagnosis.name === 'doubled';
+  if (isDuplicated && differingTables.length === 0) return undefined;
+  const repeatedWrite = isDuplicated ? findWrite(differingTables) : undefined;
   if (repeatedWrite !== undefined) return repeatedWrite;
   if (fault && 'shape' in fault && fault.shape !== null) return fault.shape;
   const differingFaultedTables = differingTables.filter((table) => faultedTables.includes(table));
   return findWrite([...differingFaultedTables, ...faultedTables]);
 }
 
-/** If the fault hit a COMMIT that writes to the table, the statement must have the verb of such a write. */
-function matchesFaultedWrite(statement: string, table: string, faultedEffect: SideEffect | null): boolean {
-  if (faultedEffect?.kind !== 'commit') return true;
-  const tableWrites = faultedEffect.writes.filter((write) => write.table === table);
-  const statementWords = statement.toLowerCase().split(/\W/);
-  return tableWrites.length === 0 || tableWrites.some(({ kind }) => statementWords.includes(kind));
+/** Returns the kinds of write that can explain how the table differs, or else those of the faulted COMMIT. */
+function listWriteKinds(
+  table: string,
+  differences: readonly Difference[],
+  faultedEffect: SideEffect | null,
+): Write['kind'][] {
+  const faultedWrites = faultedEffect?.kind === 'commit' ? faultedEffect.writes : [];
+  const faultedKinds = faultedWrites.flatMap((write) => (write.table === table ? write.kind : []));
+  const difference = differences.find(({ place }) => place.kind === 'table' && place.name === table);
+  if (!difference) return faultedKinds;
+  if (difference.kind === 'changed') return faultedKinds.length > 0 ? faultedKinds : ['update'];
+  return difference.kind === 'extra' && faultedKinds.includes('delete') ? ['delete'] : ['insert'];
 }
 
 function requestTexts(

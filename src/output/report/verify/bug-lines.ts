@@ -3,8 +3,8 @@
 import { padEnd, widthOf, wrap, wrapValue } from '../../../common/text/layout.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { BaselineSummary } from '../../../verify/model/result.js';
+import type { FoundBug } from '../../../verify/verdict/bugs.js';
 import { type BugFact, buildBugEntry } from './bug-entry.js';
-import type { FoundBug } from './bugs.js';
 import { severityStyle } from './outcome.js';
 import type { ReportView } from './view.js';
 

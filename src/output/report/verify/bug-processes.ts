@@ -3,11 +3,11 @@
 import { selectProcessLines } from '../../../verify/model/process-log.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
 import type { FaultPoint, SideEffect } from '../../../verify/model/schedule.js';
+import { isSameSideEffect } from '../../../verify/model/side-effect.js';
+import { findBugOrigin } from '../../../verify/origin/bug-origin.js';
+import { sitesOfInput } from '../../../verify/origin/operations.js';
 import type { Service } from '../../../verify/service-file/service.js';
 import { scheduleFinding } from '../../../verify/verdict/symptoms.js';
-import { findBugOrigin } from './bug-origin.js';
-import { sitesOfInput } from './operations.js';
-import { isSameSideEffect } from './phrases.js';
 
 export interface BuggyProcess {
   readonly name: string;

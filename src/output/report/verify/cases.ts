@@ -3,10 +3,10 @@
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { ScheduleResult } from '../../../verify/model/result.js';
 import type { Schedule } from '../../../verify/model/schedule.js';
+import { effectiveSeverity, type FoundBug, groupIntoBugs } from '../../../verify/verdict/bugs.js';
 import { outcomeName, type Severity } from '../../../verify/verdict/severity.js';
 import type { SkippedCase, SuiteSummary } from '../reporters/reporter.js';
 import type { CaseResult, FindingCode } from '../reporters/result.js';
-import { effectiveSeverity, type FoundBug, groupIntoBugs } from './bugs.js';
 import { expectationCases } from './expectations.js';
 import { findInputEffects } from './input-summary.js';
 import { outcomeSentence } from './outcome.js';
@@ -38,7 +38,7 @@ export function toSuiteSummary(verification: ReportedVerification, view: ReportV
   const results: CaseResult[] = expectationCases(verification, view);
   const skipped: SkippedCase[] = [];
   const { isStrict } = view.subject;
-  const bugs = groupIntoBugs(completedResults, baselineSummary, view.subject);
+  const bugs = groupIntoBugs(completedResults, baselineSummary, view.service);
   for (const result of completedResults) {
     const { schedule, milliseconds } = result;
     const code = outcomeName(result);

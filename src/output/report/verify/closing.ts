@@ -3,6 +3,7 @@
 import type { IgnoredItem } from '../../../verify/compare/difference.js';
 import { groupBy } from '../../../verify/compare/groups.js';
 import type { ScheduleResult } from '../../../verify/model/result.js';
+import { effectiveSeverity, type FoundBug, groupIntoBugs } from '../../../verify/verdict/bugs.js';
 import {
   hasFired,
   isUntested,
@@ -13,10 +14,10 @@ import {
 } from '../../../verify/verdict/severity.js';
 import { settingHints } from './bug-entry.js';
 import { bugParagraphs } from './bug-lines.js';
-import { effectiveSeverity, type FoundBug, groupIntoBugs } from './bugs.js';
 import { coverageLines, exitLines } from './coverage.js';
 import { limitLines, untestedText } from './evidence.js';
 import { severityStyle } from './outcome.js';
+import { deadLetterNotes } from './unworkable-baseline.js';
 import {
   countGeneralWarnings,
   explainIncompleteRun,
@@ -32,7 +33,7 @@ const maxListedIds = 24;
 export function closingLines(verification: ReportedVerification, view: ReportView): string[] {
   const { baselineSummary, schedules, results, ignoredItems } = verification;
   const { words, subject, paint } = view;
-  const bugs = groupIntoBugs(results, baselineSummary, subject);
+  const bugs = groupIntoBugs(results, baselineSummary, subject.service);
   const incompleteReason = explainIncompleteRun(verification, view);
   const isReplay = subject.replay !== null;
   const showsTotal = isReplay ? schedules.length > 1 : schedules.length > 0;
@@ -44,6 +45,8 @@ export function closingLines(verification: ReportedVerification, view: ReportVie
 
   const footer: string[] = [];
   if (!isReplay && advice.length > 0) footer.push(...view.prose(advice.join(' '), 0).map(paint.quiet));
+  const notes = baselineSummary ? deadLetterNotes(baselineSummary, view) : [];
+  footer.push(...notes.flatMap((note) => view.item(`${words.note} ${note}`, 0)).map(paint.warning));
   if (incompleteReason !== null) footer.push(...view.prose(incompleteReason, 0).map(paint.warning));
   if (showsTotal && subject.part) footer.push(...view.prose(words.parts[subject.part], 0).map(paint.warning));
   if (showsTotal) footer.push(...totalLines(verification, bugs, view));

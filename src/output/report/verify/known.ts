@@ -1,11 +1,12 @@
-// Formats `known` entries, and handles those that name where a bug starts.
-
-import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
-import { type KnownBug, outcomeAliases, type Service } from '../../../verify/service-file/service.js';
-import { isCoveredBy, matchScore, renameAlias, toKnownBug } from '../../../verify/verdict/known.js';
-import { differingPlaces } from '../../../verify/verdict/symptoms.js';
-import { findBugOrigin } from './bug-origin.js';
+import { suggestKnownEntry } from '../../../verify/known/origin-entries.js';
+import type { BaselineSummary } from '../../../verify/model/result.js';
+import { type KnownBug, outcomeAliases } from '../../../verify/service-file/service.js';
+import type { FoundBug } from '../../../verify/verdict/bugs.js';
+import { scheduleSeverity, wouldFail } from '../../../verify/verdict/severity.js';
 import { yamlText } from './config-suggestion.js';
+import type { ReportView } from './view.js';
+
+const maxListedIds = 3;
 
 /** Formats a `known` entry as it is written in a service file. */
 export function knownText(entry: KnownBug): string {
@@ -20,37 +21,21 @@ export function knownText(entry: KnownBug): string {
 }
 
 /**
- * Returns the narrowest entry that accepts the schedules. It names only their origin if a list of all differences would
- * accept more or less than this bug.
+ * Returns the `known` lines that accept the bug: one for each of its groups. A warning gets one only if warnings fail the
+ * run. A comment names the schedules of another bug that the line accepts too.
  */
-export function suggestKnownEntry(
-  results: readonly ScheduleResult[],
-  { isRegrouped = false }: { readonly isRegrouped?: boolean },
-  summary: BaselineSummary,
-  service: Service,
-): KnownBug | null {
-  const entry = toKnownBug(results);
-  const withDifferences = results.filter((result) => differingPlaces(result).length > 0);
-  const origins = withDifferences.flatMap((result) => findBugOrigin(result, summary, service) ?? []);
-  if (!entry || origins.length === 0 || origins.length < withDifferences.length) return entry;
-  if (!isRegrouped && !origins.some(({ reachesConsumer }) => reachesConsumer)) return entry;
-  return { ...entry, origin: [...new Set(origins.flatMap(({ places }) => places))].sort(), in: [] };
-}
-
-/** Returns an entry with `origin` that accepts the schedule. */
-export function matchByOrigin(result: ScheduleResult, summary: BaselineSummary, service: Service): KnownBug | null {
-  const entries = service.known.filter(({ origin }) => origin);
-  const origin = entries.length > 0 ? findBugOrigin(result, summary, service) : null;
-  const places = differingPlaces(result);
-  if (!origin && places.length > 0) return null;
-  const accepts = ({ origin: acceptedPlaces = [], ...rest }: KnownBug) => {
-    const entry = rest.in.length > 0 ? rest : { ...rest, in: places };
-    const isAccepted = (name: string) => acceptedPlaces.includes(name);
-    if (result.schedule.feed.way !== 'stress')
-      return (origin?.places ?? []).every(isAccepted) && matchScore(entry, [result]) > 0;
-    // A stress run shows only what differs in the end, and a relay may have emptied the outbox.
-    const outboxes = summary.senders?.flatMap(({ outbox, to }) => (places.includes(to) ? outbox : [])) ?? [];
-    return (places.length === 0 || [...places, ...outboxes].some(isAccepted)) && isCoveredBy(entry, result);
-  };
-  return entries.find((entry) => accepts(renameAlias(entry, result) ?? entry)) ?? null;
+export function knownLines(bug: FoundBug, summary: BaselineSummary, view: ReportView): string[] {
+  if (bug.severity !== 'failed' && !(bug.severity === 'warning' && view.subject.isStrict)) return [];
+  return bug.groups.flatMap((group) => {
+    const failures = group.reproductions.filter(wouldFail);
+    const warnings = view.subject.isStrict
+      ? group.reproductions.filter((result) => scheduleSeverity(result) === 'warning')
+      : [];
+    const results = failures.length > 0 ? failures : warnings;
+    const entry = suggestKnownEntry(results, group, summary, view.service);
+    if (!entry) return [];
+    const otherIds = results.flatMap((result) => (bug.reproductions.includes(result) ? [] : result.schedule.id));
+    const comment = view.words.bug.alsoAccepts(view.truncateList(otherIds, maxListedIds).join(', '));
+    return `- ${knownText(entry)}${otherIds.length > 0 ? ` # ${comment}` : ''}`;
+  });
 }

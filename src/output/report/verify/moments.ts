@@ -3,14 +3,14 @@
 import type { Language, LocalText } from '../../../common/model/text.js';
 import type { ScheduleResult } from '../../../verify/model/result.js';
 import type { SideEffect } from '../../../verify/model/schedule.js';
-import { isInput, toSideEffect } from '../../../verify/model/side-effect.js';
+import { isInput, isSameSideEffect, toSideEffect } from '../../../verify/model/side-effect.js';
 import { statementVerb } from '../../../verify/model/statement.js';
 import type { TimelineEvent } from '../../../verify/model/timeline.js';
 import type { Service } from '../../../verify/service-file/service.js';
 import { brokerId, databaseId } from '../../picture/nodes.js';
 import type { Message, Moment, PictureChange } from '../../picture/picture.js';
 import { presentationOf } from './kinds.js';
-import { isSameSideEffect, sideEffectText, statementText } from './phrases.js';
+import { sideEffectText, statementText } from './phrases.js';
 import { databaseOfStatement } from './pictured-databases.js';
 import { pictureLimits, type SideEffectEvent, sceneChanges, targetServerId } from './scene-changes.js';
 import { TimelineNarrator } from './timeline.js';

@@ -122,8 +122,6 @@ export function hintText(hint: Hint, view: ReportView): string {
       return advice.topicWithoutInput(hint.topic);
     case 'input-changed-nothing':
       return advice.changedNothing(inputText(hint.input, view), hint.status);
-    case 'only-dead-letters':
-      return advice.onlyDeadLetters(hint.places.join(', '));
     case 'no-second-record':
       return advice.noSecondRecord(hint.topic);
     case 'topic-created':

@@ -33,7 +33,7 @@ export function outcomeHeading(result: ScheduleResult, view: ReportView, sameAsI
   return view.item(`${sign} ${outcomeSentence(result, view, sameAsId)}`, 0).map(color);
 }
 
-export function poisonHandlingText(poisonHandling: PoisonHandling, { words }: ReportView): string {
+function poisonHandlingText(poisonHandling: PoisonHandling, { words }: ReportView): string {
   return poisonHandling.name === 'parks'
     ? words.poisonHandling.parks(words.place(poisonHandling.place))
     : words.poisonHandling[poisonHandling.name];
@@ -69,6 +69,7 @@ export function explainDiagnosis(
   if (diagnosis.name !== 'stuck') return null;
   if (diagnosis.how === 'crash-loop') return diagnoses.crashLoop(diagnosis.process);
   if (diagnosis.how === 'not-resumed') return diagnoses.notResumed(diagnosis.topic);
+  if (diagnosis.how === 'rewrites') return diagnoses.rewrites(diagnosis.table, diagnosis.count);
   if (diagnosis.how === 'slot') return diagnoses.slotLag(diagnosis.source, diagnosis.transactions);
   return diagnosis.how === 'lag'
     ? diagnoses.lag(diagnosis.group, diagnosis.topic, diagnosis.records)

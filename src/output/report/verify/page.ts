@@ -1,6 +1,7 @@
 // Renders one schedule with the same HTML player as the lessons.
 
 import type { Language, LocalText } from '../../../common/model/text.js';
+import { type Explanation, explain } from '../../../verify/causes/explain.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
 import { replayId } from '../../../verify/model/schedule.js';
 import type { Table } from '../../../verify/model/state.js';
@@ -9,15 +10,13 @@ import type { TraceDocument } from '../../json-trace/document.js';
 import { brokerId, databaseId, externalSystemId } from '../../picture/nodes.js';
 import type { Moment, Picture, PictureChange, PictureEnd, PictureNode } from '../../picture/picture.js';
 import { renderHtml } from '../html/page.js';
-import { findCause } from './cause.js';
 import { differencesByPlace } from './differences.js';
-import { lessonByFix, type SuggestedFix } from './fix-lessons.js';
-import { fixText } from './fix-text.js';
 import { actors, buildMoments, type Localize } from './moments.js';
 import { explainDiagnosis, explainOutcome, outcomeSentence } from './outcome.js';
 import { inputText, scheduleText } from './phrases.js';
 import { picturedDatabases, picturedTable } from './pictured-databases.js';
 import { truncateRow } from './scene-changes.js';
+import { suggestionText } from './suggestion.js';
 import { type ReportSubject, ReportView } from './view.js';
 import { howToAnswerText } from './warnings.js';
 
@@ -58,7 +57,6 @@ export function schedulePicture(
   result: ScheduleResult,
   baselineSummary: BaselineSummary,
   subject: ReportSubject,
-  results: readonly ScheduleResult[] = [],
 ): Picture {
   const views = { en: new ReportView(subject, 'en'), ru: new ReportView(subject, 'ru') };
   const localize: Localize = (render) => ({ en: render(views.en), ru: render(views.ru) });
@@ -96,13 +94,7 @@ export function schedulePicture(
       heading: localize((view) => inputText(index - 1, view)),
     })),
     moments,
-    end: buildPictureEnd(
-      result,
-      findCause(result, baselineSummary, subject, results),
-      baselineSummary,
-      subject,
-      localize,
-    ),
+    end: buildPictureEnd(result, explain(result, baselineSummary, subject.service), subject, localize),
   };
 }
 
@@ -167,8 +159,7 @@ function buildParticipants(
 
 function buildPictureEnd(
   result: ScheduleResult,
-  cause: SuggestedFix | null,
-  baselineSummary: BaselineSummary,
+  cause: Explanation | null,
   subject: ReportSubject,
   localize: Localize,
 ): PictureEnd {
@@ -192,18 +183,17 @@ function buildPictureEnd(
       ({ text }, index): LocalText => ({ en: text, ru: places.ru[placeIndex]?.items[index]?.text ?? '' }),
     ),
   }));
-  const fix = finding || outcome.kind === 'poison' ? cause : null;
   const explanation = finding && localize((view) => explainDiagnosis(finding, view) ?? '');
   const answerHints = finding
     ? []
     : result.questions.map((question) => localize((view) => howToAnswerText(question, view)));
   const problems = [...warnings, ...(explanation?.en ? [explanation] : []), ...answerHints];
-  if (!fix) return { summary, invariants, problems, teaches: null, next: [replayStep] };
-  const lesson = lessonByFix[fix];
+  if (!cause) return { summary, invariants, problems, teaches: null, next: [replayStep] };
+  const { lesson } = cause;
   return {
     // The page shows `teaches` first and largest.
     teaches: summary,
-    summary: localize((view) => fixText(fix, result, baselineSummary, view)),
+    summary: localize((view) => suggestionText(cause, view)),
     problems,
     invariants,
     next: [

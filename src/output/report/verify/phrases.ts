@@ -1,21 +1,19 @@
 // Short descriptions of side effects, inputs and schedules.
 
 import { present } from '../../../common/base/assert.js';
-import { uniqueInputValues } from '../../../verify/model/inputs.js';
+import { commitsOffsetInHold, splitAtFault } from '../../../verify/model/fault-timeline.js';
 import {
   type Fault,
   type FaultPoint,
-  faultedInput,
   isOverlapFeed,
   type OverlapFeed,
   type Schedule,
   type SideEffect,
 } from '../../../verify/model/schedule.js';
 import type { RejectedRequest } from '../../../verify/model/setup-error.js';
-import { sideEffectKey, toSideEffect } from '../../../verify/model/side-effect.js';
+import { isSameSideEffect, toSideEffect } from '../../../verify/model/side-effect.js';
 import type { StressFeed } from '../../../verify/model/stress.js';
 import type { TimelineEvent } from '../../../verify/model/timeline.js';
-import type { Service } from '../../../verify/service-file/service.js';
 import { proxyRefusalText } from '../serve/commit-lines.js';
 import { refusalText, serveWordings } from '../serve/port-narrator.js';
 import { ellipsize, type ReportView } from './view.js';
@@ -61,78 +59,8 @@ export function inputText(index: number, view: ReportView): string {
   return view.words.narration.input(String(index + 1), 1, inputContent(index, view));
 }
 
-export function isSameSideEffect(one: SideEffect | null, other: SideEffect | null): boolean {
-  return one !== null && other !== null && sideEffectKey(one) === sideEffectKey(other);
-}
-
 export function statementText(shape: string | null, view: ReportView): string {
   return shape === null ? view.words.narration.login : ellipsize(shape, displayLimits.statement);
-}
-
-function isFault(event: TimelineEvent): boolean {
-  if (event.kind === 'service') return event.what === 'killed';
-  return ['fault', 'statement-fault', 'fetch-fault', 'retention', 'server', 'garbage'].includes(event.kind);
-}
-
-const isBacklogRelease = (event: TimelineEvent) => event.kind === 'backlog' && event.what === 'is-free';
-
-export const isInputAt =
-  (index: number, { isRepeat }: { isRepeat: boolean }) =>
-  (event: TimelineEvent) =>
-    event.kind === 'input' && event.index === index && event.isRepeat === isRepeat;
-
-/**
- * Splits the timeline into the events from the faulted input up to the first fault, and those after it. In a schedule
- * without faults, the repeated input or the backlog release counts as the fault.
- */
-export function splitAtFault(
-  { feed, faults: [fault] }: Schedule,
-  timeline: readonly TimelineEvent[],
-  lastInput = Infinity,
-) {
-  if (feed.way === 'long-backlog') return splitAtLastRelease(timeline, lastInput);
-  const repeatedInputs = timeline.flatMap((event) => (event.kind === 'input' && event.isRepeat ? event.index : []));
-  const feedInput = isOverlapFeed(feed) ? feed.inputs[0] : repeatedInputs.findLast((index) => index <= lastInput);
-  const input = fault ? faultedInput(fault) : (feedInput ?? 0);
-  const isFaultSubstitute = isOverlapFeed(feed) ? isBacklogRelease : isInputAt(input, { isRepeat: true });
-  const faultIndex = timeline.findIndex(fault ? isFault : isFaultSubstitute);
-  if (faultIndex < 0) return { input, before: [], after: [] };
-  const inputIndex = Math.max(0, timeline.findIndex(isInputAt(input, { isRepeat: false })));
-  return { input, before: timeline.slice(inputIndex, faultIndex), after: timeline.slice(faultIndex + 1) };
-}
-
-function splitAtLastRelease(timeline: readonly TimelineEvent[], lastInput: number) {
-  const inputEvent = timeline.filter((event) => event.kind === 'input').findLast(({ index }) => index <= lastInput);
-  const sinceInput = inputEvent ? timeline.slice(timeline.indexOf(inputEvent)) : [];
-  const releaseIndex = Math.max(0, sinceInput.findIndex(isBacklogRelease));
-  return {
-    input: inputEvent?.index ?? 0,
-    before: sinceInput.slice(0, releaseIndex),
-    after: sinceInput.slice(releaseIndex + 1),
-  };
-}
-
-/** Returns the input whose unique values the commit wrote, or null unless there is exactly one. */
-export function attributeToInput(
-  timelineEvent: TimelineEvent,
-  { inputs }: OverlapFeed,
-  service: Service,
-): number | null {
-  if (timelineEvent.kind !== 'commit') return null;
-  const writtenValues = new Set(timelineEvent.rows.flatMap(({ after }) => after ?? []));
-  const isText = (value: string) => Number.isNaN(Number(value));
-  const matchingInputs = inputs.filter((input) =>
-    uniqueInputValues(service, input).some((value) => isText(value) && writtenValues.has(value)),
-  );
-  return matchingInputs.length === 1 ? (matchingInputs[0] ?? null) : null;
-}
-
-/** Whether an offset was committed while the side effect was held. */
-export function commitsOffsetInHold(after: readonly TimelineEvent[]): boolean {
-  const isOffsetCommit = (event: TimelineEvent) => toSideEffect(event)?.kind === 'offset-commit';
-  // A lifecycle event, such as a kill, ends the hold.
-  const commitOrHoldEnd = after.find((event) => event.kind === 'service' || isOffsetCommit(event));
-  return commitOrHoldEnd?.kind === 'broker';
 }
 
 /** Describes a schedule. If no timeline is passed, the text is the same in every run. */

@@ -21,6 +21,7 @@ import {
 import { differenceLines } from './differences.js';
 import { explainUnmetExpectations } from './expectations.js';
 import { inputText, rejectedRequestText } from './phrases.js';
+import { explainUnworkableBaseline, failureText } from './unworkable-baseline.js';
 import { ellipsize, type ReportView } from './view.js';
 
 interface Explanation {
@@ -62,7 +63,8 @@ function explain(error: CannotVerify, view: ReportView): Explanation {
   const { setupError, log } = error;
   if (setupError.kind === 'unmet-expectations')
     return { ...explainUnmetExpectations(setupError.unmet, view), hasNoLog: true };
-  const lacksTables = log.some((line) => missingTablePattern.test(line));
+  const serverErrors = 'failure' in setupError ? [failureText(setupError.failure, view)] : [];
+  const lacksTables = [...log, ...serverErrors].some((line) => missingTablePattern.test(line));
   const migrationAdvice: Advice[] = lacksTables
     ? [{ text: view.words.advice.needsTables, suggestion: suggestSetup('./migrations', view) }]
     : [];
@@ -81,6 +83,7 @@ const startupErrorKinds = [
   'still-starting',
   'not-listening',
   'topic-not-read',
+  'never-fetches',
 ] as const;
 type StartupError = Extract<SetupError, { kind: (typeof startupErrorKinds)[number] }>;
 
@@ -161,6 +164,11 @@ function explainStartupError(
         ],
       };
     }
+    case 'never-fetches':
+      return {
+        summary: words.neverFetches(setupError.group, setupError.topic),
+        advice: [{ text: setupError.hasListedOffsets ? words.mayBePaused : words.noListOffsets }],
+      };
     case 'topic-not-read': {
       const { topic, reads: consumedTopics } = setupError;
       const [consumedTopic] = consumedTopics;
@@ -282,6 +290,10 @@ function explainRunError(
             ? migrationAdvice
             : [{ text: words.poison(view.subject.lessonCommand('poison-record')) }],
       };
+    case 'inputs-fail':
+    case 'inputs-dead-lettered':
+    case 'keeps-failing':
+      return explainUnworkableBaseline(setupError, migrationAdvice, view);
     case 'sees-triggers':
       return { summary: words.failsOnTriggers, advice: [{ text: words.allowTriggers }] };
     case 'unknown-topic':

@@ -1,9 +1,9 @@
 import type { Question } from '../../../verify/compare/difference.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
 import type { Schedule } from '../../../verify/model/schedule.js';
-import { outcomeName, scheduleSeverity } from '../../../verify/verdict/severity.js';
+import { type FoundBug, groupIntoBugs } from '../../../verify/verdict/bugs.js';
+import { outcomeName, scheduleSeverity, wouldFail } from '../../../verify/verdict/severity.js';
 import { buildBugEntry } from './bug-entry.js';
-import { type FoundBug, groupIntoBugs } from './bugs.js';
 import { closingLines } from './closing.js';
 import { findInputEffects, inputSummaryLines } from './input-summary.js';
 import { baselineLines, listLines } from './opening.js';
@@ -11,7 +11,6 @@ import { outcomeHeading } from './outcome.js';
 import { outcomeDetails } from './outcome-details.js';
 import { scheduleText } from './phrases.js';
 import { setupErrorDetails, setupErrorSentence } from './setup-error.js';
-import { wouldFail } from './symptom-groups.js';
 import { timelineLines } from './timeline.js';
 import type { ReportedVerification } from './verdict.js';
 import { ellipsize, type ReportView } from './view.js';
@@ -100,7 +99,7 @@ export class TextReport {
 
   #recordAndFindBug(result: ScheduleResult, baselineSummary: BaselineSummary): FoundBug | undefined {
     this.#resultsById.set(result.schedule.id, result);
-    return groupIntoBugs([...this.#resultsById.values()], baselineSummary, this.view.subject).find(
+    return groupIntoBugs([...this.#resultsById.values()], baselineSummary, this.view.service).find(
       ({ reproductions }) => reproductions.includes(result),
     );
   }

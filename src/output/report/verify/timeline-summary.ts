@@ -1,12 +1,13 @@
 import { recordText } from '../../../common/model/place-text.js';
 import { recordName } from '../../../common/model/record.js';
 import { qualifyStatement, splitStatement } from '../../../verify/model/database-names.js';
+import { attributeToInput, isInputAt, splitAtFault } from '../../../verify/model/fault-timeline.js';
 import type { ScheduleResult } from '../../../verify/model/result.js';
 import { isOverlapFeed, type OverlapFeed } from '../../../verify/model/schedule.js';
 import { toCommitEffect, toSideEffect } from '../../../verify/model/side-effect.js';
 import { statementVerb } from '../../../verify/model/statement.js';
 import type { TimelineEvent } from '../../../verify/model/timeline.js';
-import { attributeToInput, inputText, isInputAt, serverNames, sideEffectText, splitAtFault } from './phrases.js';
+import { inputText, serverNames, sideEffectText } from './phrases.js';
 import type { ReportView } from './view.js';
 
 /** A link is one event in a chain such as `COMMIT → killed → restarted`. */

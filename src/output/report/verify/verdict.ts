@@ -3,9 +3,9 @@ import type { BaselineSummary, ComparisonSummary, ScheduleResult } from '../../.
 import type { Schedule } from '../../../verify/model/schedule.js';
 import type { CannotVerify } from '../../../verify/model/setup-error.js';
 import type { KnownBug } from '../../../verify/service-file/service.js';
+import { groupIntoBugs } from '../../../verify/verdict/bugs.js';
 import { hasFired, scheduleSeverity } from '../../../verify/verdict/severity.js';
 import { decideVerdict, type Verdict } from '../../../verify/verdict/verdict.js';
-import { groupIntoBugs } from './bugs.js';
 import type { ReportSubject, ReportView } from './view.js';
 
 /** The result of a verification, whether it completed or was stopped. */
@@ -37,7 +37,7 @@ export function findStaleKnownBugs(
   const isPartialRun = subject.replay !== null || subject.part !== null || (subject.shard?.count ?? 1) > 1;
   if (isPartialRun || !baselineSummary || stoppedBy !== null) return [];
   if (results.some((result) => scheduleSeverity(result) === 'inconclusive')) return [];
-  const bugs = groupIntoBugs(results, baselineSummary, subject);
+  const bugs = groupIntoBugs(results, baselineSummary, subject.service);
   // A stress schedule does not show its bug in every run.
   const expectedEntries = subject.service.known.filter(({ after }) => after.some((trigger) => trigger !== 'stress'));
   return expectedEntries.filter((entry) => !bugs.some(({ known }) => known === entry));
@@ -47,7 +47,7 @@ export function verificationStatus(verification: ReportedVerification, subject: 
   const { baselineSummary, results, stoppedBy } = verification;
   return decideVerdict({
     results,
-    accepted: groupIntoBugs(results, baselineSummary, subject).flatMap(({ known, reproductions }) =>
+    accepted: groupIntoBugs(results, baselineSummary, subject.service).flatMap(({ known, reproductions }) =>
       known ? reproductions : [],
     ),
     hasBaseline: baselineSummary !== null,

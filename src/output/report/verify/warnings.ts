@@ -140,7 +140,8 @@ function explainQuestion(parts: readonly Question[], view: ReportView) {
       ifHarmlessLine: 'atomic: false',
       ifBugLine: 'atomic: true',
     };
-  const reasons = parts.map(({ entry, isByName, isOfGrouping, bookkeeping }) => {
+  const reasons = parts.map(({ entry, isByName, isOfGrouping, isNewCall, bookkeeping }) => {
+    if (isNewCall) return question.byNewCall;
     if (bookkeeping) return question.byBookkeeping[bookkeeping];
     if (isOfGrouping) return question.byGrouping;
     if (entry.startsWith(duplicatesEntry(''))) return question.byCopies;

@@ -45,6 +45,11 @@ export const advice = {
     'The service connects to an address where nothing is listening. Only PostgreSQL and Kafka are started for it. In the service file, add other servers, such as Redis, to "processes" with "helper: true", and HTTP dependencies to "stubs".',
   providedPort: 'The port is passed in PORT. If the process reads a different variable, set that variable too.',
   topicNotRead: (topic: string) => `the service does not consume the input topic ${topic}`,
+  neverFetches: (group: string, topic: string) =>
+    `the consumer in group ${group} is assigned the input topic ${topic}, but never fetches from it`,
+  mayBePaused: 'Check that it polls for records, and does not stay paused.',
+  noListOffsets:
+    'It never sent a ListOffsets request to find its first offset. Like Kafka 4, this broker refuses version 0 of that request, the only one that librdkafka 1.5 uses for this. If the log reports an unsupported feature or version, upgrade the client. Otherwise, check that the consumer polls for records.',
   consumesOtherTopics: (topics: string) => `It consumes ${topics}. Send the input there.`,
   consumesNothing: 'It connected to Kafka but consumes no topics. Check that the command starts the consumer.',
   requestFailed: (input: string, status: number | null) =>
@@ -92,7 +97,7 @@ export const advice = {
   recordUncommitted: (group: string, topic: string, recoveryTimeout: string) =>
     `The record had no effect, and group ${group} did not commit its offset within ${recoveryTimeout}. Later records in ${topic} are blocked too.`,
   poison: (lesson: string) =>
-    `Likely cause: a poison record is retried forever. Send it to a dead-letter topic or table and commit its offset. Also commit the offsets of records that you skip. Lesson: ${lesson}`,
+    `If the service cannot process this record, send it to a dead-letter topic or table and commit its offset. If it skips the record on purpose, commit that offset too. Lesson: ${lesson}`,
   unknownTopic: 'the service is waiting for a topic that does not exist',
   missingTopics: 'the service keeps requesting topics that do not exist',
   declareMissingTopics:
@@ -113,7 +118,7 @@ export const advice = {
   sentAgain: (topic: string, sendCount: number) =>
     `In the baseline run, the service sent the same event to ${topic} ${sendCount} times.`,
   relayFailsToMark:
-    'Likely cause: the relay fails to mark the row as sent and resends it on every poll. If the duplicates are intended, ignore them:',
+    'If a relay sends it, check that it marks the row as sent. If the duplicates are intended, ignore them:',
   startRelay:
     'Start the relay in "processes" and declare its topics in "topics". If you left the relay out on purpose, add this setting.',
   uncommitted: (group: string, topic: string, hasCommitted: boolean) =>
@@ -139,8 +144,6 @@ export const advice = {
     `The service consumes ${topic}, but that topic receives no records, so its consumer is not tested.`,
   changedNothing: (input: string, status: number | null) =>
     `No database writes, events or stub calls resulted from ${input}${status === null ? '' : `, which returned status ${status}`}. This is expected for a duplicate or a read; otherwise check the input.`,
-  onlyDeadLetters: (places: string) =>
-    `The inputs wrote only to ${places}. If these are dead letters, the service rejects your input, and the verdict does not apply to its normal work. Fix the input first.`,
   noSecondRecord: (topic: string) =>
     `No partition of ${topic} has more than one record, so verify cannot detect a consumer that skips a failed record.`,
   commitWithoutFault: (table: string) =>

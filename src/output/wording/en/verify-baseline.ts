@@ -40,6 +40,28 @@ export const expectations = {
     `The idle service was watched for ${duration}. If it does this work later, increase "watch-time".`,
 };
 
+/** Messages for inputs and requests that fail even without faults. */
+export const baselineFailures = {
+  statement: (code: string, message: string) => `PostgreSQL error ${code}: ${message}`,
+  call: (request: string, stub: string, status: number) => `${request} to the stub ${stub} gets status ${status}`,
+  produce: (topic: string, error: string) => `a produce to ${topic} gets the error ${error}`,
+  deadLettered: (input: string, place: string, failure: string | null) =>
+    `Even without a fault, ${input} was dead-lettered to ${place}, so its normal work is not tested.${failure === null ? '' : ` Its last error: ${failure}`}`,
+  inputsFail: 'Even without faults, every input gets the same error and does no work',
+  savedTo: (places: string) => `The service wrote only dead letters, to ${places}.`,
+  fixError: 'No faults were injected. Look for the cause of this error in the service, its setup and the inputs.',
+  noInputProcessed: 'the service dead-letters its inputs, and processes none of them',
+  fixInput: 'Add an input that the service accepts. Its output may say why it rejects these.',
+  ifBusinessData:
+    'verify recognizes dead letters by the name of their table or topic. If this is business data, say so.',
+  keepsFailing: 'Even without faults, a request keeps failing while work waits',
+  rowWaits: (table: string, row: string) => `Waiting in table ${table}: ${row}`,
+  recordWaits: (group: string, topic: string) =>
+    `Waiting in topic ${topic}: a record that group ${group} has not committed`,
+  stopRetrying: (recoveryTimeout: string) =>
+    `No faults were injected. If this request should succeed, fix it, the setup or the stub. If the error is permanent, stop retrying it, and dead-letter the work. If the service gives up only after more than ${recoveryTimeout}, increase --recovery-timeout.`,
+};
+
 export const keyCheck = {
   heading: (topic: string) =>
     `Events of one entity can land in different partitions of ${topic}, so a consumer may read them out of order.`,

@@ -54,6 +54,7 @@ export const bug = {
   knownCount: (count: number) => pluralize(count, 'known bug'),
   matchedAfterAll: (id: string) => `Schedule ${id} matched the baseline after all.`,
   verboseHint: 'Use --verbose for details.',
+  alsoAccepts: (ids: string) => `also accepts ${ids}`,
   alsoIn: (places: string) => `also in ${places}`,
   httpResponse: (status: number | null, body: string, baselineStatus: number | null) => {
     const baseline = baselineStatus === null ? '' : `; baseline: ${baselineStatus}`;

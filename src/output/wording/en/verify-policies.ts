@@ -22,12 +22,15 @@ export const policies = {
     }
   },
   jump({ group, topic, partition, offset, resumedAt, committed }: OffsetJump): string {
-    const position = committed === null ? 'had no committed offset, and' : `had committed offset ${committed}, but`;
+    const position =
+      committed === null
+        ? 'had no committed offset that the log still contains, and'
+        : `had committed offset ${committed}, but`;
     return `Group ${group} ${position} resumed at offset ${resumedAt} of ${topic} (partition ${partition}). It never processed the record at offset ${offset}.`;
   },
   fixes: {
     'head-of-line':
-      'Likely cause: a sender holds a lock while it delivers, and the other senders wait for that lock. Select rows with FOR UPDATE SKIP LOCKED, and set a timeout on the delivery.',
+      'If senders share a table, select its rows with FOR UPDATE SKIP LOCKED, and set a timeout on the delivery.',
     'long-session':
       'Lower session.timeout.ms, and allow for slow processing with max.poll.interval.ms or heartbeats. Or set a stable group.instance.id.',
     'skips-records':

@@ -1,10 +1,10 @@
 import type { IgnoredItem, Place } from '../../../verify/compare/difference.js';
 import { pluralize } from './pluralize.js';
 import { advice } from './verify-advice.js';
-import { effects, expectations, keyCheck } from './verify-baseline.js';
+import { baselineFailures, effects, expectations, keyCheck } from './verify-baseline.js';
 import { bug } from './verify-bug.js';
+import { causes } from './verify-causes.js';
 import { evidence } from './verify-evidence.js';
-import { fixes } from './verify-fixes.js';
 import { kinds } from './verify-kinds.js';
 import { policies } from './verify-policies.js';
 import { stress } from './verify-stress.js';
@@ -20,11 +20,12 @@ type Counts = Readonly<
 /** Messages for `verify`. Each line is escaped as a whole, so callers pass names unescaped. */
 export const verify = {
   advice,
+  baselineFailures,
   bug,
+  causes,
   effects,
   evidence,
   expectations,
-  fixes,
   keyCheck,
   kinds,
   policies,
@@ -111,6 +112,8 @@ export const verify = {
     crashLoop: (process: string) => `The process ${process} is in a crash loop.`,
     notResumed: (topic: string) => `The service keeps running, but no longer consumes ${topic}.`,
     noStart: 'The service fails to restart.',
+    rewrites: (table: string, count: number) =>
+      `After the fault had ended, the service updated one row of ${table} ${count} times, and had not stopped by the recovery timeout. In the baseline, it becomes idle.`,
     slotLag: (source: string, transactions: number) =>
       `Even after a restart, the relay leaves ${pluralize(transactions, 'transaction')} unconfirmed in its slot (${source}).`,
     lag: (group: string, topic: string, records: number) =>
@@ -130,6 +133,8 @@ export const verify = {
     byName: 'Judging by its name, this is internal metadata, but verify could not confirm that.',
     bySimilarity: 'It looks like a harmless duplicate or internal metadata, but it could be business data.',
     byCopies: 'This looks like a duplicate. It is harmless only if the receiver is idempotent.',
+    byNewCall:
+      'The baseline never makes such a call. It is harmless if it only reports the failure, or undoes earlier work.',
     byOrder:
       'Only the order of key-value pairs differs. That is harmless in a Protobuf map, but may matter in a repeated field.',
     byBookkeeping: {
@@ -179,6 +184,7 @@ export const verify = {
     retries: 'redeliveries through a retry topic',
     tooling: 'internal data of a known library or PostgreSQL',
     background: 'background writes',
+    startup: 'calls that are repeated at every start',
     login: 'repeated logins',
     read: 'repeated reads',
     ignored: 'listed in "ignore"',

@@ -38,6 +38,25 @@ export const expectations: typeof en.expectations = {
   lateWork: (duration) => `Отложенную работу ждали ${duration}. Если сервис делает её позже, увеличьте "watch-time".`,
 };
 
+export const baselineFailures: typeof en.baselineFailures = {
+  statement: (code, message) => `ошибка PostgreSQL ${code}: ${message}`,
+  call: (request, stub, status) => `${request} к заглушке ${stub} получает статус ${status}`,
+  produce: (topic, error) => `отправка в ${topic} получает ошибку ${error}`,
+  deadLettered: (input, place, failure) =>
+    `Даже без сбоев ${input} попал в DLQ (${place}), поэтому его обычная обработка не проверяется.${failure === null ? '' : ` Последняя ошибка: ${failure}`}`,
+  inputsFail: 'Даже без сбоев каждый вход получает одну и ту же ошибку и не обрабатывается',
+  savedTo: (places) => `Сервис писал только в DLQ: ${places}.`,
+  fixError: 'Сбои не вносились. Ищите причину этой ошибки в сервисе, в setup и во входных данных.',
+  noInputProcessed: 'сервис отправляет входы в DLQ и не обрабатывает ни одного',
+  fixInput: 'Добавьте вход, который сервис примет. Почему он отклоняет эти, может быть видно в его логе.',
+  ifBusinessData: 'verify узнаёт DLQ по имени таблицы или топика. Если это бизнес-данные, укажите это.',
+  keepsFailing: 'Даже без сбоев запрос раз за разом получает ошибку, а работа стоит',
+  rowWaits: (table, row) => `Ждёт в таблице ${table}: ${row}`,
+  recordWaits: (group, topic) => `Ждёт в топике ${topic}: запись, которую группа ${group} не закоммитила`,
+  stopRetrying: (recoveryTimeout) =>
+    `Сбои не вносились. Если этот запрос должен проходить, исправьте его, setup или заглушку. Если ошибка постоянная, не ретрайте её, а отправьте работу в DLQ. Если сервис сдаётся позже, чем через ${recoveryTimeout}, увеличьте --recovery-timeout.`,
+};
+
 export const keyCheck: typeof en.keyCheck = {
   heading: (topic) =>
     `События одной сущности могут попасть в разные партиции ${topic}, и консьюмер может прочитать их не по порядку.`,

@@ -49,6 +49,7 @@ export const bug: typeof en = {
   knownCount: (count) => pluralize(count, 'известный баг', 'известных бага', 'известных багов'),
   matchedAfterAll: (id) => `Расписание ${id} в итоге совпало с эталоном.`,
   verboseHint: 'Подробности покажет --verbose.',
+  alsoAccepts: (ids) => `принимает также ${ids}`,
   alsoIn: (places) => `а также в ${places}`,
   httpResponse: (status, body, baselineStatus) => {
     const baseline = baselineStatus === null ? '' : `; без сбоев — ${baselineStatus}`;

@@ -20,12 +20,15 @@ export const policies: typeof en = {
     }
   },
   jump({ group, topic, partition, offset, resumedAt, committed }) {
-    const position = committed === null ? 'не имела закоммиченного offset и' : `закоммитила offset ${committed}, но`;
+    const position =
+      committed === null
+        ? 'не имела закоммиченного offset, который ещё есть в логе, и'
+        : `закоммитила offset ${committed}, но`;
     return `Группа ${group} ${position} продолжила читать ${topic} (партиция ${partition}) с offset ${resumedAt}. Запись с offset ${offset} она так и не обработала.`;
   },
   fixes: {
     'head-of-line':
-      'Вероятная причина: воркер держит блокировку на время отправки, а остальные её ждут. Выбирайте строки через FOR UPDATE SKIP LOCKED и поставьте таймаут на отправку.',
+      'Если воркеры берут работу из одной таблицы, выбирайте строки через FOR UPDATE SKIP LOCKED и поставьте таймаут на отправку.',
     'long-session':
       'Уменьшите session.timeout.ms, а долгую обработку покройте через max.poll.interval.ms или heartbeat. Или задайте постоянный group.instance.id.',
     'skips-records':

@@ -1,10 +1,10 @@
 import type { VerifyWording } from '../en/verify.js';
 import { pluralize } from './pluralize.js';
 import { advice } from './verify-advice.js';
-import { effects, expectations, keyCheck } from './verify-baseline.js';
+import { baselineFailures, effects, expectations, keyCheck } from './verify-baseline.js';
 import { bug } from './verify-bug.js';
+import { causes } from './verify-causes.js';
 import { evidence } from './verify-evidence.js';
-import { fixes } from './verify-fixes.js';
 import { kinds } from './verify-kinds.js';
 import { policies } from './verify-policies.js';
 import { stress } from './verify-stress.js';
@@ -20,11 +20,12 @@ const items = {
 
 export const verify = {
   advice,
+  baselineFailures,
   bug,
+  causes,
   effects,
   evidence,
   expectations,
-  fixes,
   keyCheck,
   kinds,
   policies,
@@ -112,6 +113,8 @@ export const verify = {
     crashLoop: (process) => `Процесс ${process} падает снова и снова.`,
     notResumed: (topic) => `Сервис работает, но больше не читает ${topic}.`,
     noStart: 'Сервис больше не поднимается.',
+    rewrites: (table, count) =>
+      `Сбой уже закончился, а сервис обновил одну строку в ${table} ${pluralize(count, 'раз', 'раза', 'раз')} и не остановился за время на восстановление. В эталонном прогоне он затихает.`,
     slotLag: (source, transactions) =>
       `Даже после перезапуска relay не подтверждает позицию в слоте (${source}): лаг ${pluralize(transactions, 'транзакция', 'транзакции', 'транзакций')}.`,
     lag: (group, topic, records) =>
@@ -130,6 +133,8 @@ export const verify = {
     byName: 'Судя по названию, это служебные данные, но verify не смог это подтвердить.',
     bySimilarity: 'Похоже на безвредный дубль или служебные данные, но это могут быть и бизнес-данные.',
     byCopies: 'Похоже на дубль. Он безвреден, только если получатель идемпотентен.',
+    byNewCall:
+      'В эталонном прогоне такого вызова нет. Он безвреден, если только сообщает о сбое или отменяет сделанное раньше.',
     byOrder:
       'Отличается только порядок пар «ключ — значение». Для map в Protobuf он не важен, а для repeated-поля может быть важен.',
     byBookkeeping: {
@@ -181,6 +186,7 @@ export const verify = {
     retries: 'повторы через retry-топик',
     tooling: 'данные известных библиотек и PostgreSQL',
     background: 'пишутся в фоне',
+    startup: 'вызовы при каждом старте',
     login: 'повторный логин',
     read: 'повторное чтение',
     ignored: 'указаны в "ignore"',

@@ -38,6 +38,12 @@ export interface SlotEvent {
   readonly slot: SlotState;
 }
 
+/** The SQL of a statement, and its non-NULL parameter values. */
+export interface SentStatement {
+  readonly text: string;
+  readonly parameters: readonly Buffer[];
+}
+
 export type ProxyEvent =
   | SlotEvent
   | { readonly kind: 'confirm-fault'; readonly rule: ConfirmRule; readonly code?: string }
@@ -45,8 +51,11 @@ export type ProxyEvent =
   | { readonly kind: 'login'; readonly database?: string; readonly clientPort?: number | undefined }
   /** A prepared statement is reported on every execution. Long text is truncated. */
   | { readonly kind: 'statement'; readonly text: string; readonly database?: string }
-  /** A real server error, not an injected one. */
-  | { readonly kind: 'error'; readonly code: string; readonly message: string }
+  /**
+   * A real server error, not an injected one. `lastSent` is the session's latest statement. In a pipeline, an earlier one
+   * may have caused the error.
+   */
+  | { readonly kind: 'error'; readonly code: string; readonly message: string; readonly lastSent: SentStatement }
   /**
    * A commit that wrote rows. It is reported before the reply is forwarded, and before any fault on that reply. A
    * prepared transaction has no `clientPort`.

@@ -283,7 +283,13 @@ export class Session {
     // A commit inside a procedure may have succeeded even if an error follows.
     if (endsCommit) await this.#commits.end({ isSuccessCertain: !isError });
 
-    if (isError && !injectedError && !this.#isTerminating) this.host.report({ kind: 'error', code, message: text });
+    if (isError && !injectedError && !this.#isTerminating)
+      this.host.report({
+        kind: 'error',
+        code,
+        message: text,
+        lastSent: this.#statements.withParameters(this.#lastText),
+      });
     if (isTag) await this.#onTag(message.toString('latin1', headerBytes));
     if (type === replyType.readyForQuery) {
       this.#tagCount = 0;

@@ -4,6 +4,7 @@ import { classifyTransactionControl } from '../../postgres/sql/statement.js';
 import { requestType } from '../postgres-framing/message-types.js';
 import { sqlState } from '../postgres-framing/sql-state.js';
 import { buildFailingRequest, failingRequestMarker } from './prepared-transactions.js';
+import type { SentStatement } from './proxy-event.js';
 import type { InjectedError } from './real-errors.js';
 
 /** A Query or Execute that is about to be forwarded to the server. */
@@ -45,6 +46,8 @@ const mayControlTransaction = /\b(?:begin|start|commit|end|abort|prepare|rollbac
 export class StatementTracker {
   #writeCount: number | null = null;
   #lastBind: Buffer | null = null;
+  /** Whether the latest SQL has been bound, so that `#lastBind` holds its parameters. */
+  #isBound = false;
   #error: InjectedError | null = null;
 
   /**
@@ -54,6 +57,8 @@ export class StatementTracker {
   read(request: Buffer, sql: string): Statement | null {
     const type = messageType(request);
     if (type === requestType.bind) this.#lastBind = request;
+    if (type === requestType.bind || type === requestType.parse || type === requestType.query)
+      this.#isBound = type === requestType.bind;
     if (type !== requestType.query && type !== requestType.execute) return null;
     const text = sql.replace(leadingComments, '');
     const parameters = type === requestType.execute && this.#lastBind ? parseParameters(this.#lastBind) : [];
@@ -61,6 +66,11 @@ export class StatementTracker {
     if (statement.kind === 'write' && this.#writeCount !== null) this.#writeCount++;
     if (mayControlTransaction.test(sql)) this.#trackTransactionBlock(sql);
     return statement;
+  }
+
+  /** Returns the session's most recent SQL with its parameters. */
+  withParameters(text: string): SentStatement {
+    return { text, parameters: this.#isBound && this.#lastBind ? parseParameters(this.#lastBind) : [] };
   }
 
   #trackTransactionBlock(sql: string): void {

@@ -1,4 +1,4 @@
-import type { Entry } from '../entries.js';
+import type { Entry, Leaf } from '../entries.js';
 import { isIdempotencyKey, isTokenRequest } from './libraries.js';
 import { isKeyName, isLoginPath } from './names.js';
 import type { DuplicatesRole, InferredRole } from './role.js';
@@ -18,10 +18,13 @@ export function callSignature({ place, call }: Entry): string {
   return `${place.name} ${call?.method.toUpperCase()} ${pathPattern(call?.path ?? '')}`;
 }
 
+/** RFC 9110 says which methods are safe, and which are idempotent. */
+export const isReadMethod = (method: string): boolean => ['GET', 'HEAD', 'OPTIONS'].includes(method.toUpperCase());
+export const isDelete = ({ call }: Entry): boolean => call?.method.toUpperCase() === 'DELETE';
+
 export function inferCallRole(entry: Entry, evidence: RoleEvidence): InferredRole<DuplicatesRole> {
   const method = entry.call?.method.toUpperCase() ?? '';
-  // RFC 9110 says which methods are safe, and which are idempotent.
-  if (['GET', 'HEAD', 'OPTIONS'].includes(method)) return { kind: 'read', source: 'library' };
+  if (isReadMethod(method)) return { kind: 'read', source: 'library' };
   if (['PUT', 'DELETE'].includes(method)) return { kind: 'replacing', source: 'library' };
   const fieldNames = entry.leaves.flatMap(({ name, text }) => (text ? name : []));
   if (fieldNames.some(isIdempotencyKey)) return { kind: 'keyed', source: 'library' };
@@ -38,21 +41,20 @@ export function inferCallRole(entry: Entry, evidence: RoleEvidence): InferredRol
   return fieldNames.some(isKeyName) ? { kind: 'keyed', source: 'name' } : { kind: 'each', source: 'observation' };
 }
 
-/**
- * Whether the call contains no value from the inputs or tables. In the path only ids count, because its words just name
- * the operation.
- */
 function hasNoBusinessData(call: Entry, evidence: RoleEvidence): boolean {
-  const { messages, observed } = evidence;
-  const isFromInput = (text: string) =>
-    observed.knownValues.isInput(text) && !observed.knownValues.isStubResponse(text);
-  return call.leaves.every((leaf) => {
-    const words = (leaf.text ?? '')
-      .split(/[\s/,.;:!"']+/)
-      .filter((word) => leaf.field !== 'request' || /\d/.test(word));
-    const isLinked = messages.leafLinks(call, leaf).some((link) => evidence.isStored(link));
-    return !isLinked && ![leaf.text ?? '', ...words].some((text) => text.length > 1 && isFromInput(text));
-  });
+  return !call.leaves.some((leaf) => holdsInput(leaf, evidence) || holdsStoredValue(call, leaf, evidence));
+}
+
+/** In the path only ids count, because its words just name the operation. */
+export function holdsInput({ field, text }: Leaf, { observed: { knownValues } }: RoleEvidence): boolean {
+  const words = (text ?? '').split(/[\s/,.;:!"']+/).filter((word) => field !== 'request' || /\d/.test(word));
+  return [text ?? '', ...words].some(
+    (value) => value.length > 1 && knownValues.isInput(value) && !knownValues.isStubResponse(value),
+  );
+}
+
+export function holdsStoredValue(call: Entry, leaf: Leaf, evidence: RoleEvidence): boolean {
+  return evidence.messages.leafLinks(call, leaf).some((link) => evidence.isStored(link));
 }
 
 /**

@@ -8,6 +8,9 @@ export const anyValue = '*';
 
 export const duplicatesEntry = (what: string): string => `copies of ${what}`;
 
+/** Whether the entry names one kind of call, such as `bank POST /refunds/*`. */
+export const isCallRule = (entry: string): boolean => /^\S+ [A-Z]+ \//.test(entry);
+
 /** Starts an entry for the order of the key-value pairs in a Protobuf field. */
 export const orderPrefix = 'order of ';
 export const valueEntry = ({ name }: Place, { field, text }: Leaf): string => `${name}.${field}=${text}`;

@@ -28,6 +28,21 @@ export function valueWithoutFault(entry: Entry, leaf: Leaf, observed: BaselineAn
   return isMark ? (values[0] ?? null) : null;
 }
 
+/**
+ * Whether the leaf is a status that no baseline row ever has, such as that of a job which was undone. A status column is
+ * one in which all baseline rows start with one word, and end with another.
+ */
+export function isUnseenStatus(entry: Entry, leaf: Leaf, observed: BaselineAnalysis): boolean {
+  const isWord = (text: string | null | undefined) => /^\p{L}[\p{L}_-]+$/u.test(text ?? '');
+  const textIn = ({ leaves }: Entry) => leaves.find(({ path }) => path === leaf.path)?.text;
+  const rows = observed.newRows.get(entry.place.name) ?? [];
+  const [initial, ...otherInitials] = new Set(rows.map(({ first }) => textIn(first)));
+  const [final, ...otherFinals] = new Set(rows.map(({ last }) => textIn(last)));
+  const isStatus = otherInitials.length + otherFinals.length === 0 && initial !== final && isWord(initial);
+  if (!isStatus || !isWord(final) || !isWord(leaf.text) || leaf.text === final) return false;
+  return !observed.isIntermediateValue(entry, leaf) && !observed.knownValues.isFromInput(leaf);
+}
+
 const isTime = ({ column }: Leaf): boolean => column?.type.startsWith('timestamp') ?? false;
 
 /** Whether a text column holds several words, as an error message does. */

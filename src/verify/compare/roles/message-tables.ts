@@ -8,7 +8,7 @@ import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
 import { allRowsWrapSentMessages, groupByColumn, isDocument } from './documents.js';
 import type { GeneratedValues } from './generated.js';
 import { isInputLink, type MessageIndex, payloadLeaves } from './messages.js';
-import { isOutboxName } from './names.js';
+import { isDeadLetterName, isOutboxName } from './names.js';
 import type { RoleSource } from './role.js';
 
 export interface MessageTable {
@@ -54,6 +54,7 @@ export class MessageTables {
       const payloads = payloadsByTable[index]?.map((matches) =>
         matches.find(({ message, size }) => size === largestSizes.get(message)),
       );
+      if (this.holdsDeadLetters(table, rows)) continue;
       const detected =
         this.detectOutbox(table, rows, payloads ?? [], largestSizes) ?? this.detectOtherKind(table, rows, largestSizes);
       const targets = [...new Set(payloads?.flatMap((payload) => payload?.message.place.name ?? []))];
@@ -75,6 +76,13 @@ export class MessageTables {
     const isUnpublished = ({ kind, rows }: MessageTable) =>
       kind === 'unsent-outbox' && !allRowsWrapSentMessages(rows, this.messages);
     return [...this.tables].flatMap(([name, table]) => (isUnpublished(table) ? name : []));
+  }
+
+  /** A dead letter holds the input, as an inbox row does, and so may a call that preceded it. But nothing reads it. */
+  private holdsDeadLetters({ name }: Table, rows: readonly NewRow[]): boolean {
+    const { observed } = this;
+    const isRead = observed.observations.polled.includes(name) || rows.some((row) => row.isMarked);
+    return !isRead && isDeadLetterName(observed.unqualifiedName({ kind: 'table', name }));
   }
 
   /**

@@ -18,7 +18,7 @@ interface Evidence {
 
 /**
  * The inputs that the service dead-letters even without faults. A name such as `parked_cars` is no proof, so the place
- * must hold only whole inputs that have no other effect, while another input does have one.
+ * must hold only whole inputs that change no other table or topic, while another input does some work.
  */
 export class RejectedInputs {
   /** For each dead-letter table or topic, the contents of the inputs in it. */
@@ -38,7 +38,8 @@ export class RejectedInputs {
 
     for (const [input, places] of placesByInput.entries()) {
       const content = observed.knownValues.messages[input]?.content;
-      if (content === undefined || places.some(isWork)) continue;
+      // A call may have preceded the error that made the service give up.
+      if (content === undefined || places.some((place) => place.kind !== 'stub' && isWork(place))) continue;
       for (const key of new Set(places.map(placeKey))) {
         if (candidates.has(key)) addTo(this.contentsByPlace, key, content);
       }
@@ -56,11 +57,7 @@ export class RejectedInputs {
   hasEntry(entry: Entry): boolean {
     const contents = this.contentsByPlace.get(placeKey(entry.place));
     if (contents === undefined) return false;
-    // A row with a column for each field is business data. Without its name, a column matches only an unparsed input.
-    const payload = entry.table
-      ? entry.leaves.map((leaf) => (isWholeColumn(leaf) ? { ...leaf, name: '' } : leaf))
-      : payloadLeaves(entry);
-    return this.evidence.messages.containsOneOf(payload, contents);
+    return this.evidence.messages.containsOneOf(wholeMessageLeaves(entry), contents);
   }
 
   private isBookkeeping({ kind, name }: Place): boolean {
@@ -69,6 +66,15 @@ export class RejectedInputs {
     if (table === undefined) return false;
     return background.hasTable(table) || messageTables.tables.get(name)?.holdsOnlyMessages === true;
   }
+}
+
+/**
+ * Returns the leaves that may hold a whole message. A row with a column for each field is business data, so a column
+ * loses its name, and matches only an unparsed input.
+ */
+export function wholeMessageLeaves(entry: Entry): readonly Leaf[] {
+  if (!entry.table) return payloadLeaves(entry);
+  return entry.leaves.map((leaf) => (isWholeColumn(leaf) ? { ...leaf, name: '' } : leaf));
 }
 
 /** For each input, the places that it changes. */

@@ -29,6 +29,7 @@ const IGNORED_KINDS = [
   'retries',
   'note',
   'attempts',
+  'new-call',
 ] as const;
 
 /**
@@ -39,7 +40,8 @@ const IGNORED_KINDS = [
  * - `bookkeeping` is processing metadata in a row, such as an attempt count, and `transport` is the same in a record;
  * - `retries` is a record that the service sends itself to retry a message;
  * - `note` is a log entry about a request, a failed attempt or a duplicate;
- * - `attempts` is written when a job is claimed or released, and has no business data.
+ * - `attempts` is written when a job is claimed or released, and has no business data;
+ * - `new-call` is a writing call of a kind that the baseline never makes.
  */
 export type IgnoredKind = (typeof IGNORED_KINDS)[number];
 

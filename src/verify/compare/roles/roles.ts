@@ -3,11 +3,12 @@ import type { Place } from '../difference.js';
 import { type Entry, fieldKey, isWholeColumn, type Leaf, placeKey } from '../entries.js';
 import type { Fact, ValuePart } from '../facts.js';
 import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
-import { callSignature, inferCallRole } from './call-roles.js';
-import { anyValue, ComparisonRules, duplicatesEntry, orderPrefix, valueEntry } from './comparison-rules.js';
+import { BaselineCalls } from './baseline-calls.js';
+import { callSignature, inferCallRole, isDelete } from './call-roles.js';
+import { anyValue, ComparisonRules, duplicatesEntry, isCallRule, orderPrefix, valueEntry } from './comparison-rules.js';
 import { holdsDeadLetter } from './dead-letters.js';
 import { inferEntryRole } from './entry-roles.js';
-import { isSentence, valueWithoutFault } from './fault-marks.js';
+import { isSentence, isUnseenStatus, valueWithoutFault } from './fault-marks.js';
 import { inferFieldRole } from './field-roles.js';
 import { isInputData } from './input-data.js';
 import { mayBeIdempotencyKey } from './libraries.js';
@@ -38,6 +39,7 @@ function getOrCompute<Value>(cache: Map<string, Value>, key: string, compute: ()
 export class Roles {
   readonly evidence: RoleEvidence;
   readonly unrelatedRows: UnrelatedRows;
+  private readonly baselineCalls: BaselineCalls;
   private readonly ignore: ComparisonRules;
   private readonly compare: ComparisonRules;
   private readonly placeRoles = new Map<string, PlaceRole>();
@@ -54,6 +56,7 @@ export class Roles {
     clock: () => number,
   ) {
     this.evidence = new RoleEvidence(observed, clock);
+    this.baselineCalls = new BaselineCalls(this.evidence);
     this.ignore = new ComparisonRules(lists.ignore);
     this.compare = new ComparisonRules(lists.compare);
     this.unrelatedRows = new UnrelatedRows(this, this.compare);
@@ -165,13 +168,15 @@ export class Roles {
   }
 
   /**
-   * The role of a row with an error text. Apply it only to an extra row, because the row may be the business row
-   * itself.
+   * The role of a row with an error text, or with a status that the baseline never reaches. Apply it only to an extra
+   * row, because the row may be the business row itself.
    */
   failedRowRole(entry: Entry): Role<'note'> | null {
     const error = entry.leaves.find((leaf) => isSentence(leaf) && this.faultMarkRole(entry, leaf));
-    if (!error || this.compare.hasPlace(entry.place)) return null;
-    return { kind: 'note', source: 'likeness', entry: valueEntry(entry.place, { ...error, text: anyValue }) };
+    const status = entry.table && entry.leaves.find((leaf) => isUnseenStatus(entry, leaf, this.observed));
+    const mark = error ? { ...error, text: anyValue } : status;
+    if (!mark || this.compare.hasPlace(entry.place) || this.compare.matchesValue(entry)) return null;
+    return { kind: 'note', source: 'likeness', entry: valueEntry(entry.place, mark) };
   }
 
   /**
@@ -207,10 +212,39 @@ export class Roles {
     const { observed, evidence } = this;
     if (this.compare.hasPlace(place) || this.compare.matchesValue(entry)) return null;
     if (this.ignore.matchesValue(entry)) return { kind: 'ignored', source: 'user', entry: place.name };
-    if (observed.entries.length === 0 || entry.call || this.placeRole(place, table).kind === 'dead-letters')
-      return null;
+    if (entry.call) return this.callRole(entry);
+    if (observed.entries.length === 0 || this.placeRole(place, table).kind === 'dead-letters') return null;
     if (evidence.rejectedInputs.hasPlace(place)) return null;
     return inferEntryRole(entry, evidence);
+  }
+
+  /** A call that only a fault brings about may be an alert or a refund, or may be damage. */
+  private callRole(entry: Entry): Role<IgnoredKind> | null {
+    const signature = callSignature(entry);
+    if (this.compare.hasEntry(signature)) return null;
+    if (this.ignore.hasEntry(signature)) return { kind: 'ignored', source: 'user', entry: signature };
+    if (!this.baselineCalls.isOfNewKind(entry)) return null;
+    const changesNothing = ['read', 'login'].includes(this.inferredCallRole(entry).kind);
+    // A DELETE is judged together with the other calls to its URL.
+    return changesNothing || isDelete(entry) ? null : { kind: 'new-call', source: 'likeness', entry: signature };
+  }
+
+  /** The role of a call that the expected state lacks, if the service also makes it when it starts. */
+  startupCallRole(entry: Entry): Role<'background'> | null {
+    const source = entry.call && this.baselineCalls.matchStartupCall(entry);
+    if (!source) return null;
+    const signature = callSignature(entry);
+    const isCounted = this.compare.matchesDuplicates(signature, entry.place.name) || this.compare.hasPlace(entry.place);
+    return isCounted ? null : { kind: 'background', source, entry: duplicatesEntry(signature) };
+  }
+
+  private inferredCallRole(entry: Entry): DuplicatesRole {
+    const signature = callSignature(entry);
+    const key = JSON.stringify([signature, entry.leaves.map(({ field }) => field)]);
+    return getOrCompute(this.callRoles, key, () => ({
+      ...inferCallRole(entry, this.evidence),
+      entry: duplicatesEntry(signature),
+    }));
   }
 
   /** How duplicates of this entry count. The role has no effect on an entry without duplicates. */
@@ -224,13 +258,7 @@ export class Roles {
     });
     if (this.compare.matchesDuplicates(name, place.name)) return role('each', 'user');
     if (this.ignore.matchesDuplicates(name, place.name)) return role('once', 'user');
-    if (entry.call) {
-      const key = JSON.stringify([name, entry.leaves.map(({ field }) => field)]);
-      return getOrCompute(this.callRoles, key, () => {
-        const { kind, source } = inferCallRole(entry, this.evidence);
-        return role(kind, source);
-      });
-    }
+    if (entry.call) return this.inferredCallRole(entry);
     const fieldKinds = cells.map(({ leaf }) => this.fieldRole(entry, leaf).kind);
     if (!table) {
       // Without an id, a consumer cannot distinguish a duplicate from a new event.
@@ -298,6 +326,10 @@ export class Roles {
     return isDeadLetterName(this.observed.unqualifiedName(place));
   }
 
+  isComparedByUser(place: Place): boolean {
+    return this.compare.hasPlace(place);
+  }
+
   /** Whether the baseline has this value as an intermediate state. */
   isUnfinished(entry: Entry, leaf: Leaf): boolean {
     return this.observed.isIntermediateValue(entry, leaf);
@@ -314,10 +346,10 @@ export class Roles {
         for (const column of columns) list.hasField({ kind: 'table', name }, column.name);
       }
       for (const entry of entries[0] ?? []) list.hasPlace(entry.place);
-      // Such rows appear only after a fault, which this verification may not have injected.
+      // Such rows and calls appear only after a fault, which this verification may not have injected.
       const isValueRule = (entry: string) =>
         tables.some(({ name, columns }) => columns.some((column) => entry.startsWith(`${name}.${column.name}=`)));
-      return list.unusedEntries().filter((entry) => !isValueRule(entry));
+      return list.unusedEntries().filter((entry) => !isValueRule(entry) && !isCallRule(entry));
     };
     return (['ignore', 'compare'] as const).flatMap((list) => findUnused(this[list]).map((entry) => ({ list, entry })));
   }

@@ -5,6 +5,7 @@ import { pg } from '../drivers.cjs';
 import { doubling } from './doubling.mjs';
 import { people, relay, withOrders, withOutbox } from './parts.mjs';
 import { right } from './right.mjs';
+import { troubled } from './troubled.mjs';
 
 /** As kafka-go does, it looks for its topic in the list of all topics, and never names it to the broker. */
 function listing(topic) {
@@ -130,4 +131,4 @@ const others = {
   },
 };
 
-export const cases = { ...doubling, ...right, ...others };
+export const cases = { ...doubling, ...right, ...troubled, ...others };

@@ -22,10 +22,11 @@ function createRun(observed: Pick<BaselineRun, 'polled' | 'longestPause'>): Base
   return {
     ...observed,
     checkpoints: [
-      { state: state(jobs()), sideEffects: [], lagging: [] },
-      { state: end, sideEffects, lagging: [], milliseconds: 10 },
+      { state: state(jobs()), sideEffects: [], lagging: [], failures: [] },
+      { state: end, sideEffects, lagging: [], failures: [], milliseconds: 10 },
     ],
     end,
+    tail: { failures: [], from: 0, to: 0 },
     quietTime: 500,
     startMilliseconds: 100,
     subscriptions: { readers: [], topics: [], slots: [] },

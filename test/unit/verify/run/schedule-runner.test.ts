@@ -77,6 +77,7 @@ interface PreparedRuns {
   readonly known?: readonly KnownBug[];
   readonly intended?: Service['intended'];
   readonly live?: number;
+  readonly faults?: Schedule['faults'];
   readonly recoveries?: RecoveryPlan & { readonly runs: readonly ScheduleRun[] };
 }
 
@@ -90,6 +91,7 @@ async function outcomesOf({
   known = [],
   intended = [],
   live = 2,
+  faults = [],
   recoveries,
 }: PreparedRuns): Promise<string[]> {
   const queues = { usual: [...usual, ...(recoveries?.runs ?? [])], alone: [...alone], first: [...again] };
@@ -107,14 +109,15 @@ async function outcomesOf({
   const turns = { limits: { live }, hasRoom: true, withPermit: take } as unknown as RunQueue;
   const runner = new ScheduleRunner(new RunExecutor(baseline, turns, new InstancePool(baseline, false)), {
     onResult({ schedule, outcome }) {
-      const name = 'finding' in outcome ? [outcome.finding.diagnosis.name] : [];
+      const name: string[] = 'finding' in outcome ? [outcome.finding.diagnosis.name] : [];
+      if (outcome.kind === 'poison') name.push(outcome.poisonHandling.name);
       outcomes.push([`${schedule.id}:`, outcome.kind, ...name].join(' '));
     },
     onSuspected() {},
     fail: (error) => void outcomes.push(error instanceof CannotVerify ? error.setupError.kind : String(error)),
   });
   await runner.run(
-    usual.map((_, at) => scheduleWithId(`${at + 1}`)),
+    usual.map((_, at) => ({ ...scheduleWithId(`${at + 1}`), faults })),
     recoveries,
   );
   expect(queues).toEqual({ usual: [], alone: [], first: [] });
@@ -275,4 +278,15 @@ test.each([
   const runner = new ScheduleRunner(executor, { onResult() {}, onSuspected() {}, fail: () => expect.unreachable() });
   await runner.run(schedules, undefined, schedules.slice(-3));
   expect([started.slice(0, 3).sort(), started.length]).toEqual([['hold', 'poison', 'statement'], kinds.length]);
+});
+
+test('Blocked counts only if it also occurs in a run that is alone', async () => {
+  const faults = [{ kind: 'garbage', input: 0 }] as const;
+  const blocks: ScheduleRun = { ...same, poisonHandling: { name: 'blocks' } };
+  const drops: ScheduleRun = { ...same, poisonHandling: { name: 'drops' } };
+  expect([
+    await outcomesOf({ faults, usual: [blocks], alone: [blocks] }),
+    await outcomesOf({ faults, usual: [blocks], alone: [drops] }),
+    await outcomesOf({ faults, usual: [drops] }),
+  ]).toEqual([['1: poison blocks'], ['1: poison drops'], ['1: poison drops']]);
 });

@@ -1,9 +1,9 @@
 // Renders the bugs in the HTML report.
 
 import type { BaselineSummary } from '../../../../verify/model/result.js';
+import { effectiveSeverity, type FoundBug } from '../../../../verify/verdict/bugs.js';
 import { type Content, html, type Markup } from '../../html/template.js';
 import { type BugFact, buildBugEntry, listSchedules, settingHints } from '../bug-entry.js';
-import { effectiveSeverity, type FoundBug } from '../bugs.js';
 import { outcomeSentence } from '../outcome.js';
 import type { PageView } from './page-view.js';
 import { dataMarkup, signMarkup, timelineLink } from './parts.js';

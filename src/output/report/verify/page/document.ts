@@ -1,11 +1,11 @@
 // The file that `verify --format html` writes.
 
 import { LANGUAGES, type Language } from '../../../../common/model/text.js';
+import { groupIntoBugs } from '../../../../verify/verdict/bugs.js';
 import { htmlDocument } from '../../html/markup.js';
 import { dataElement, inlineCode } from '../../html/page.js';
 import { html } from '../../html/template.js';
 import type { VerificationData } from '../../html/verification-data.js';
-import { groupIntoBugs } from '../bugs.js';
 import { renderSchedulePage } from '../page.js';
 import type { ReportedVerification } from '../verdict.js';
 import type { ReportSubject } from '../view.js';
@@ -31,7 +31,7 @@ export function renderVerificationHtml(
  * The report is static markup. The script adds the interactive timelines, and loads the other language from a template.
  */
 function renderVerificationPage(verification: ReportedVerification, subject: ReportSubject, lang: Language): string {
-  const bugs = groupIntoBugs(verification.results, verification.baselineSummary, subject);
+  const bugs = groupIntoBugs(verification.results, verification.baselineSummary, subject.service);
   const timelines = selectTimelines(verification, bugs, subject);
   const viewIn = (language: Language) => new PageView(subject, language, { verification, bugs, timelines });
   const view = viewIn(lang);

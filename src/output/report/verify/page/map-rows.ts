@@ -3,8 +3,8 @@
 import { groupBy } from '../../../../verify/compare/groups.js';
 import type { BaselineSummary } from '../../../../verify/model/result.js';
 import { type FaultPoint, faultedInput, firstFaultPoint, type Schedule } from '../../../../verify/model/schedule.js';
+import { isSameSideEffect } from '../../../../verify/model/side-effect.js';
 import { byBaselineOrder } from '../fault-point-order.js';
-import { isSameSideEffect } from '../phrases.js';
 
 export interface MapRow {
   /** The faulted input, or null for schedules with no faults or random ones. */

@@ -2,9 +2,9 @@
 
 import type { BaselineSummary, ScheduleResult } from '../../../../verify/model/result.js';
 import { type Schedule, scheduleKinds } from '../../../../verify/model/schedule.js';
+import { effectiveSeverity, type FoundBug } from '../../../../verify/verdict/bugs.js';
 import { outcomeName, type Severity } from '../../../../verify/verdict/severity.js';
 import { type Content, html, type Markup } from '../../html/template.js';
-import { effectiveSeverity, type FoundBug } from '../bugs.js';
 import { boundText } from '../evidence.js';
 import { explainOutcome } from '../outcome.js';
 import { faultPointText, inputText, scheduleText } from '../phrases.js';

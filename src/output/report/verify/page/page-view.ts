@@ -1,7 +1,7 @@
 import type { Language } from '../../../../common/model/text.js';
+import type { FoundBug } from '../../../../verify/verdict/bugs.js';
 import { verifyPage as en, type VerifyPageWording } from '../../../wording/en/verify-page.js';
 import { verifyPage as ru } from '../../../wording/ru/verify-page.js';
-import type { FoundBug } from '../bugs.js';
 import type { ReportedVerification } from '../verdict.js';
 import { ellipsize, type ReportSubject, ReportView } from '../view.js';
 import type { EmbeddedTimelines } from './timelines.js';

@@ -5,6 +5,7 @@ import { html, type Markup } from '../../html/template.js';
 import { overallVerdict } from '../closing.js';
 import { severityStyle } from '../outcome.js';
 import { setupErrorSentence } from '../setup-error.js';
+import { deadLetterNotes } from '../unworkable-baseline.js';
 import { explainIncompleteRun, verificationStatus } from '../verdict.js';
 import { bugCards } from './bug-cards.js';
 import { mapMarkup } from './map.js';
@@ -60,6 +61,7 @@ function verdictMarkup(view: PageView): Markup {
   const verdictName = verificationStatus(verification, subject) === 'invalid' ? 'invalid' : verdictIfValid;
   const caveats = [
     isStopped ? setupErrorSentence(stoppedBy, view) : explainIncompleteRun(verification, view),
+    ...(verification.baselineSummary ? deadLetterNotes(verification.baselineSummary, view) : []),
     subject.part && words.parts[subject.part],
     subject.shard && words.shard(subject.shard.index, subject.shard.count),
     subject.replay && page.replayed(subject.replay.join(', ')),

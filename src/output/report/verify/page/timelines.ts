@@ -1,9 +1,9 @@
 // Chooses the schedules that the reader can step through.
 
+import type { FoundBug } from '../../../../verify/verdict/bugs.js';
 import { scheduleSeverity } from '../../../../verify/verdict/severity.js';
 import { packJson } from '../../../json-trace/packed-json.js';
 import type { Picture } from '../../../picture/picture.js';
-import type { FoundBug } from '../bugs.js';
 import { schedulePicture } from '../page.js';
 import type { ReportedVerification } from '../verdict.js';
 import type { ReportSubject } from '../view.js';
@@ -34,7 +34,7 @@ export function selectTimelines(
   const candidates = [...byPriority].filter(({ start, timeline }) => start !== null && timeline.length > 0);
   let size = 0;
   for (const result of candidates) {
-    const picture = schedulePicture(result, baselineSummary, subject, results);
+    const picture = schedulePicture(result, baselineSummary, subject);
     size += JSON.stringify(packJson(picture)).length;
     if (size > maxTimelinesSize && !representatives.includes(result)) break;
     pictures.set(result.schedule.id, picture);

@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { loadServiceOrFail } from '../../../../../src/app/load-service.js';
 import { LANGUAGES } from '../../../../../src/common/model/text.js';
 import { buildBugEntry, collectEvidence } from '../../../../../src/output/report/verify/bug-entry.js';
-import { groupIntoBugs } from '../../../../../src/output/report/verify/bugs.js';
 import { toSuiteSummary } from '../../../../../src/output/report/verify/cases.js';
 import { knownText } from '../../../../../src/output/report/verify/known.js';
 import { TextReport } from '../../../../../src/output/report/verify/text-report.js';
@@ -16,8 +15,10 @@ import {
 import { type ReportSubject, ReportView } from '../../../../../src/output/report/verify/view.js';
 import { emptyComparisonSummary, type Finding, type ScheduleResult } from '../../../../../src/verify/model/result.js';
 import type { KnownBug } from '../../../../../src/verify/service-file/service.js';
+import { groupIntoBugs } from '../../../../../src/verify/verdict/bugs.js';
 import { toKnownBug } from '../../../../../src/verify/verdict/known.js';
 import { inFolder } from '../../../../support/cli.js';
+import { causeSketches } from '../../../../support/verify/cause-sketches.js';
 import { changes, differs, does, made, ofFile, type Sketch } from '../../../../support/verify/result-fixtures.js';
 import { sketches } from '../../../../support/verify/sketches.js';
 import { stressSummary } from '../../../../support/verify/whole-run.js';
@@ -38,7 +39,7 @@ const endingOf = (results: ScheduleResult[]): ReportedVerification => ({
   ...emptyComparisonSummary,
 });
 const groupsOf = (results: ScheduleResult[], subject = ofFile, summary = baselineSummary) =>
-  groupIntoBugs(results, summary, subject).map(
+  groupIntoBugs(results, summary, subject.service).map(
     (bug) => `${bug.severity}: ${bug.reproductions.map(({ schedule }) => schedule.id).join(' ')}`,
   );
 
@@ -81,7 +82,7 @@ test.each<[string, ScheduleResult[], string[]]>([
 test('a bug is illustrated by a confirmed schedule that needs no second instance', () => {
   const results = [shown('two-copies-1', 'select-then-insert'), suspected(doubled), shown('twice', 'inbox-ignored')];
   expect(
-    groupIntoBugs(results, baselineSummary, ofFile).map(({ representative }) => representative.schedule.id),
+    groupIntoBugs(results, baselineSummary, ofFile.service).map(({ representative }) => representative.schedule.id),
   ).toEqual(['twice']);
 });
 
@@ -100,7 +101,7 @@ test('an entry shows the balance first, then the statement, the reply and the lo
     more: { newLogLines: ['WARN the connection is broken'] },
   });
   const { name, facts } = buildBugEntry(
-    groupIntoBugs([result], baselineSummary, ofFile)[0]!,
+    groupIntoBugs([result], baselineSummary, ofFile.service)[0]!,
     baselineSummary,
     new ReportView(ofFile, 'en'),
   );
@@ -266,7 +267,7 @@ describe('a stress finding', () => {
   const entry = toKnownBug([doubled])!;
 
   test('has the usual entry, which replays the shrunk run and says how often it failed', () => {
-    const [bug] = groupIntoBugs([found], baselineSummary, ofFile);
+    const [bug] = groupIntoBugs([found], baselineSummary, ofFile.service);
     const { sentence, facts } = buildBugEntry(bug!, baselineSummary, new ReportView(ofFile, 'en'));
     expect([sentence, ...facts.map(({ key, lines }) => `${key}: ${lines.join(' ')}`)]).toMatchInlineSnapshot(`
       [
@@ -302,4 +303,63 @@ test('a passing report names a process that exited', () => {
   expect(new TextReport(new ReportView(ofFile, 'en')).end(endingOf([passed]))).toContain(
     'Note: The process worker exited after a fault (1a), and verify restarted it.',
   );
+});
+
+describe('a service that cannot start again', () => {
+  const withExits = (id: string, name: keyof typeof sketches) =>
+    shown(id, name, { steps: [...sketches[name].steps, Array(5).fill(does.exit)] });
+  const crashes = [withExits('2d', 'skipped'), withExits('retention-1', 'offset-not-reset')];
+  const results = [doubled, ...crashes];
+
+  test('is one entry, which comes first', () => {
+    expect(groupsOf(results)).toEqual(['failed: 2d retention-1', 'failed: 1a']);
+  });
+
+  test('has every known line that it needs', () => {
+    const [bug] = groupIntoBugs(results, baselineSummary, ofFile.service);
+    const { facts } = buildBugEntry(bug!, baselineSummary, new ReportView(ofFile, 'en'));
+    const entries = crashes.map((result) => toKnownBug([result])!);
+    expect(facts.find(({ key }) => key === 'accept')?.lines).toEqual(entries.map((entry) => `- ${knownText(entry)}`));
+    expect([entries, entries.slice(0, 1)].map((known) => groupsOf(crashes, knowing(...known)))).toEqual([
+      ['known: 2d', 'known: retention-1'],
+      ['failed: retention-1', 'known: 2d'],
+    ]);
+  });
+});
+
+test('an extra row is shown with the INSERT that wrote it, and an extra call with no SQL', () => {
+  const writes = ['UPDATE orders SET total = $1', 'INSERT INTO orders VALUES ($1)'];
+  const summary = { ...baselineSummary, inputs: baselineSummary.inputs.map((input) => ({ ...input, writes })) };
+  const sqlFor = (difference: Sketch['differences'][number]) => {
+    const result = shown('1a', 'no-inbox', { usual: [changes.order], differences: [difference] });
+    return collectEvidence(result, summary, new ReportView(ofFile, 'en')).flatMap(({ lines }) => lines);
+  };
+  expect([differs.extra('table', 'orders'), differs.extra('stub', 'payments')].map(sqlFor)).toEqual([[writes[1]], []]);
+});
+
+test('the closing summary names an input that was dead-lettered without a fault', () => {
+  const failure = { kind: 'statement', code: '23505', message: 'duplicate key' } as const;
+  const deadLetteredInputs = [{ input: 1, place: { kind: 'table', name: 'dead_letters' }, failure }] as const;
+  const ending = endingOf([{ ...doubled, outcome: { kind: 'same' } }]);
+  const report = new TextReport(new ReportView(ofFile, 'en'));
+  const text = report.end({ ...ending, baselineSummary: { ...baselineSummary, deadLetteredInputs } });
+  expect(text.slice(text.indexOf('Note:'))).toMatchInlineSnapshot(`
+    "Note: Even without a fault, input 2 (record in orders, key anna) was
+      dead-lettered to table dead_letters, so its normal work is not tested. Its
+      last error: PostgreSQL error 23505: duplicate key
+    ✓ 1 schedule: 1 passed, 0 failed.
+    "
+  `);
+});
+
+test('a handler that skips a record after an error is one entry, at whichever step that happens', () => {
+  const { 'skipped-after-commit': atSecondStep, 'stops-after-lost-reply': afterLostReply } = causeSketches;
+  const atFirstStep: Sketch = {
+    ...atSecondStep,
+    at: 0,
+    differences: [differs.missing('table', 'orders')],
+    steps: [does.record(), does.error(changes.order), does.offset()],
+  };
+  const results = [atFirstStep, afterLostReply, { ...atSecondStep, id: '2d' }].map((sketch) => made(sketch).result);
+  expect(groupsOf(results, ofFile, made(atSecondStep).baselineSummary)).toEqual(['failed: 1d 1c 2d']);
 });

@@ -1,13 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { buildBugEntry } from '../../../../../src/output/report/verify/bug-entry.js';
-import { groupIntoBugs } from '../../../../../src/output/report/verify/bugs.js';
-import { findCause } from '../../../../../src/output/report/verify/cause.js';
-import { findOperations } from '../../../../../src/output/report/verify/operations.js';
 import { ReportView } from '../../../../../src/output/report/verify/view.js';
+import { explain } from '../../../../../src/verify/causes/explain.js';
 import type { BaselineSummary, ScheduleResult } from '../../../../../src/verify/model/result.js';
+import { findOperations } from '../../../../../src/verify/origin/operations.js';
 import type { KnownBug } from '../../../../../src/verify/service-file/service.js';
+import { groupIntoBugs } from '../../../../../src/verify/verdict/bugs.js';
 import { toKnownBug } from '../../../../../src/verify/verdict/known.js';
+import { causeSketches } from '../../../../support/verify/cause-sketches.js';
 import { changes, differs, does, made, ofFile, rows, type Sketch } from '../../../../support/verify/result-fixtures.js';
 import { sketches } from '../../../../support/verify/sketches.js';
 
@@ -15,6 +16,7 @@ const { work, marker, marked, order, withOutbox, mark, produce, call, offset } =
 const kill = does.service('killed', 'restarted');
 const ownOffset = { ...offset, topic: 'order-events' };
 const commitsOwnOffset = JSON.parse(JSON.stringify(does.offset()).replace('"orders"', '"order-events"'));
+const readsOwnEvent = { kind: 'fetched', topic: 'order-events', partition: 0, offset: 0 } as const;
 const consumesOwnEvent = { groups: [{ group: 'stock', topics: ['order-events'] }] };
 const published = [does.request, does.commit(rows.withOutbox), does.produce(), does.commit(rows.mark)];
 
@@ -22,11 +24,13 @@ const inProcesses = (summary: BaselineSummary, processes: readonly string[]): Ba
   ...summary,
   sites: summary.sites.map((site, index) => ({ ...site, process: processes[index]! })),
 });
-const passed = (sketch: Sketch): ScheduleResult => ({ ...made(sketch).result, outcome: { kind: 'same' } });
 
-function causeOf(sketch: Sketch, changed: Partial<BaselineSummary> = {}, others: readonly ScheduleResult[] = []) {
+const findCause = (result: ScheduleResult, summary: BaselineSummary) =>
+  explain(result, summary, ofFile.service)?.cause ?? null;
+
+function causeOf(sketch: Sketch, changed: Partial<BaselineSummary> = {}) {
   const { result, baselineSummary } = made(sketch);
-  return findCause(result, { ...baselineSummary, ...changed }, ofFile, others);
+  return findCause(result, { ...baselineSummary, ...changed });
 }
 
 describe('the operations of an input', () => {
@@ -56,7 +60,8 @@ test('a relay is not blamed for a call that another process makes', () => {
     differences: [differs.missing('stub', 'payments')],
     steps: [published, kill, does.response(null)],
   });
-  const causeWith = (...processes: string[]) => findCause(result, inProcesses(baselineSummary, processes), ofFile);
+  const summary = { ...baselineSummary, senders: [{ outbox: 'outbox', to: 'payments' }] };
+  const causeWith = (...processes: string[]) => findCause(result, inProcesses(summary, processes));
   expect([causeWith('api', 'relay', 'relay', 'api'), causeWith('api', 'relay', 'relay', 'relay')]).toEqual([
     'dual-write',
     'marks-first',
@@ -84,41 +89,14 @@ describe('a record that is lost after an error', () => {
       'starts-at-latest',
     ]);
   });
-
-  test('has no cause after an earlier commit, unless the service survives a kill there', () => {
-    const usual = [order, work, offset];
-    const steps = [does.record(), does.commit(rows.order), does.error(work), does.offset()];
-    const sketch = { ...sketches.skipped, more: {}, usual, at: 1, steps };
-    const survivedKill = passed({ ...sketch, kind: 'kill', at: 0 });
-    expect([causeOf(sketch), causeOf(sketch, {}, [survivedKill])]).toEqual([null, 'skipped']);
-  });
 });
 
-test.each(['revoked', 'shutdown'] as const)('%s is not the cause if the record was delivered again', (cause) => {
+test.each(['revoked', 'shutdown'] as const)('%s does not explain a loss if the record was delivered again', (cause) => {
   const sketch = sketches[cause];
   const steps = sketch.steps.flat();
   const commitIndex = steps.findIndex((step) => isDeepStrictEqual(step, does.offset(2)));
   const withFetch = (offset: number) => ({ ...sketch, steps: steps.toSpliced(commitIndex, 0, does.fetch(offset)) });
-  expect([causeOf(withFetch(1)), causeOf(withFetch(2))]).toEqual([null, cause]);
-});
-
-describe('a service that passes duplicates is not told that it lacks deduplication', () => {
-  const twice = passed({ ...sketches['inbox-ignored'], usual: [work, offset] });
-
-  test('if it commits the write first', () => {
-    const sketch = { ...sketches['no-inbox'], usual: [work, order, offset] };
-    expect([causeOf(sketch), causeOf(sketch, {}, [twice])]).toEqual(['no-inbox', 'marker-last']);
-  });
-
-  test('if only two instances duplicate it', () => {
-    const steps = [does.record(), does.fault(work, 'held'), does.commit(rows.work), does.commit(rows.again)];
-    const sketch = { ...sketches['select-then-insert'], usual: [work, offset], steps };
-    expect(causeOf(sketch, {}, [twice, passed(sketches['no-inbox'])])).toBe('select-then-insert');
-  });
-
-  test('if nothing shows why', () => {
-    expect(causeOf(sketches['no-inbox'], {}, [twice])).toBeNull();
-  });
+  expect([causeOf(withFetch(1)), causeOf(withFetch(2))]).toEqual([null, 'commits-unfinished']);
 });
 
 test('a message that a retry sends with other values is no dual write', () => {
@@ -160,7 +138,7 @@ test('a second event with other values is not blamed on its id', () => {
   expect(causeOf(sketch)).toBe('not-repeatable');
 });
 
-test('a handler that goes on after a timeout does not send in the background', () => {
+test('a handler that goes on after a timeout is not told that it commits early', () => {
   const { result, baselineSummary } = made({
     ...sketches['sends-in-background'],
     usual: [order, call, work, offset],
@@ -176,9 +154,9 @@ test('a handler that goes on after a timeout does not send in the background', (
   });
   const causeAfter = (pause: number) => {
     const timeline = result.timeline.map((event, index) => (index > 4 ? { ...event, at: event.at + pause } : event));
-    return findCause({ ...result, timeline }, baselineSummary, ofFile);
+    return findCause({ ...result, timeline }, baselineSummary);
   };
-  expect([causeAfter(0), causeAfter(3000)]).toEqual(['sends-in-background', null]);
+  expect([causeAfter(0), causeAfter(3000)]).toEqual(['auto-commit', 'goes-on']);
 });
 
 test('a known entry with an origin accepts a phantom event under its earlier name', () => {
@@ -186,13 +164,13 @@ test('a known entry with an origin accepts a phantom event under its earlier nam
   const severitiesWith = (name: KnownBug['is'][number]) => {
     const known: KnownBug[] = [{ is: [name], origin: ['orders'], in: [], after: ['kill'] }];
     const subject = { ...ofFile, service: { ...ofFile.service, known } };
-    return groupIntoBugs([result], baselineSummary, subject).map(({ severity }) => severity);
+    return groupIntoBugs([result], baselineSummary, subject.service).map(({ severity }) => severity);
   };
   expect((['lost', 'half-done', 'doubled'] as const).map(severitiesWith)).toEqual([['known'], ['known'], ['failed']]);
 });
 
 test('an update is lost only if two inputs write the same row', () => {
-  const sketch = sketches['lost-update'];
+  const sketch = causeSketches['lost-update'];
   const otherRow = { table: 'stock', kind: 'update', before: ['coffee', '0'], after: ['coffee', '3'] } as const;
   const steps = sketch.steps.with(-2, does.commit([...rows.marker, otherRow]));
   expect([causeOf(sketch), causeOf({ ...sketch, steps })]).toEqual(['lost-update', null]);
@@ -215,7 +193,15 @@ describe('a producer and its consumer that each split a transaction', () => {
     id: '2a',
     at: 4,
     differences: [lostWork],
-    steps: [upstream, does.commit(rows.mark), does.commit(rows.marker), kill, commitsOwnOffset],
+    steps: [
+      upstream,
+      does.commit(rows.mark),
+      readsOwnEvent,
+      does.commit(rows.marker),
+      kill,
+      readsOwnEvent,
+      commitsOwnOffset,
+    ],
   });
   const results = [inProducer.result, inConsumer.result];
   const summary = { ...inProducer.baselineSummary, ...consumesOwnEvent };
@@ -228,30 +214,30 @@ describe('a producer and its consumer that each split a transaction', () => {
 
   function bugsWith(known: KnownBug[], ofResults = results) {
     const subject = { ...ofFile, service: { ...ofFile.service, known } };
-    return groupIntoBugs(ofResults, summary, subject).map((bug) => {
+    return groupIntoBugs(ofResults, summary, subject.service).map((bug) => {
       const { facts } = buildBugEntry(bug, summary, new ReportView(subject, 'en'));
       const line = facts.find(({ key }) => key === 'accept')?.lines[0] ?? bug.severity;
-      return `${bug.reproductions.map(({ schedule }) => schedule.id)} ${bug.fix} ${line}`;
+      return `${bug.reproductions.map(({ schedule }) => schedule.id)} ${bug.explanation?.cause} ${line}`;
     });
   }
 
   test('have two bugs, each with a line that names its origin', () => {
     expect(bugsWith([])).toEqual([
-      '1a marker-first - { is: lost, origin: outbox, after: kill }',
-      '2a marker-first - { is: lost, origin: stock, after: kill }',
+      '1a split-transaction - { is: lost, origin: outbox, after: kill }',
+      '2a split-transaction - { is: lost, origin: stock, after: kill }',
     ]);
   });
 
   test('accept one bug with each line', () => {
     expect([[forProducer], [forConsumer], [forProducer, forConsumer]].map((known) => bugsWith(known))).toEqual([
-      ['2a marker-first - { is: lost, in: stock, after: kill }', '1a marker-first known'],
-      ['1a marker-first - { is: lost, origin: outbox, after: kill }', '2a marker-first known'],
-      ['1a marker-first known', '2a marker-first known'],
+      ['2a split-transaction - { is: lost, in: stock, after: kill }', '1a split-transaction known'],
+      ['1a split-transaction - { is: lost, origin: outbox, after: kill }', '2a split-transaction known'],
+      ['1a split-transaction known', '2a split-transaction known'],
     ]);
   });
 
   test('accept both with the one line that lists every difference', () => {
-    expect(bugsWith([toKnownBug(results)!])).toEqual(['1a,2a marker-first known']);
+    expect(bugsWith([toKnownBug(results)!])).toEqual(['1a,2a split-transaction known']);
   });
 
   test.each<[string, Partial<KnownBug>]>([

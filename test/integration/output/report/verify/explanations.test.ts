@@ -5,11 +5,9 @@ import {
   collectEvidence,
   findIgnoreEntries,
 } from '../../../../../src/output/report/verify/bug-entry.js';
-import { groupIntoBugs } from '../../../../../src/output/report/verify/bugs.js';
 import { listLines } from '../../../../../src/output/report/verify/opening.js';
 import { buildMapRows } from '../../../../../src/output/report/verify/page/map-rows.js';
 import { setupErrorDetails } from '../../../../../src/output/report/verify/setup-error.js';
-import { suggestFix } from '../../../../../src/output/report/verify/suggested-fix.js';
 import { timelineLines } from '../../../../../src/output/report/verify/timeline.js';
 import { briefTimeline } from '../../../../../src/output/report/verify/timeline-summary.js';
 import { ReportView } from '../../../../../src/output/report/verify/view.js';
@@ -17,20 +15,13 @@ import { questionDetails, questionLines } from '../../../../../src/output/report
 import type { Finding } from '../../../../../src/verify/model/result.js';
 import { CannotVerify } from '../../../../../src/verify/model/setup-error.js';
 import { collapseBackgroundCommits } from '../../../../../src/verify/run/background-commits.js';
+import { groupIntoBugs } from '../../../../../src/verify/verdict/bugs.js';
 import { toKnownBug } from '../../../../../src/verify/verdict/known.js';
+import { causeSketches } from '../../../../support/verify/cause-sketches.js';
 import { changes, differs, does, made, ofFile, rows } from '../../../../support/verify/result-fixtures.js';
 import { sketches } from '../../../../support/verify/sketches.js';
 
 const view = new ReportView(ofFile, 'en');
-
-test('the relay is not blamed for an event that bypasses the outbox', () => {
-  const { result, finding, baselineSummary } = made(sketches['marks-first']);
-  const fix = (topic: string) => suggestFix(result, finding, { ...baselineSummary, directTargets: [topic] }, ofFile);
-  expect({ direct: fix('order-events'), relayed: fix('audit') }).toEqual({
-    direct: 'dual-write',
-    relayed: 'marks-first',
-  });
-});
 
 test('duplicated work shows the write that ran twice, not the one that the fault hit', () => {
   const { result, baselineSummary } = made({ ...sketches['no-inbox'], usual: [changes.marker, changes.work] });
@@ -64,10 +55,10 @@ test('heartbeats take one entry in the timeline, and none in its summary', () =>
 
 test('a consumer that skips failed records is one entry, unless it also stops consuming', () => {
   const { result: lost, baselineSummary } = made(sketches.skipped);
-  const { 'not-retried': last, 'stops-trying': stopped } = sketches;
+  const { 'not-retried': last, 'stops-trying': stopped } = causeSketches;
   const group = (sketch: typeof last) =>
-    groupIntoBugs([lost, made(sketch).result], baselineSummary, ofFile).map(
-      ({ fix, reproductions }) => `${fix} ×${reproductions.length}`,
+    groupIntoBugs([lost, made(sketch).result], baselineSummary, ofFile.service).map(
+      ({ explanation, reproductions }) => `${explanation?.cause} ×${reproductions.length}`,
     );
   expect({ last: group(last), stopped: group(stopped) }).toEqual({
     last: ['skipped ×2'],
@@ -80,7 +71,7 @@ test('an unreclaimed lease names its column, and says that a rare sweeper looks 
     ...sketches['claim-stays'],
     more: { unreclaimed: ['outbox.claimed_at'] },
   });
-  const [bug] = groupIntoBugs([result], baselineSummary, ofFile);
+  const [bug] = groupIntoBugs([result], baselineSummary, ofFile.service);
   expect(buildBugEntry(bug!, baselineSummary, view).sentence).toContain(
     view.words.diagnoses.unreclaimed('outbox.claimed_at'),
   );
@@ -113,8 +104,8 @@ test('an early offset commit is one bug wherever the service stops, and earlier 
   });
   const group = (...accepted: (typeof lost)[][]) => {
     const service = { ...ofFile.service, known: accepted.map((results) => toKnownBug(results)!) };
-    return groupIntoBugs([halfDone, lost], baselineSummary, { ...ofFile, service }).map(
-      ({ severity, fix, reproductions }) => `${severity} ${fix} ×${reproductions.length}`,
+    return groupIntoBugs([halfDone, lost], baselineSummary, service).map(
+      ({ severity, explanation, reproductions }) => `${severity} ${explanation?.cause} ×${reproductions.length}`,
     );
   };
   expect([group(), group([lost, halfDone]), group([lost], [halfDone])]).toEqual([
@@ -122,16 +113,6 @@ test('an early offset commit is one bug wherever the service stops, and earlier 
     ['known offset-first ×2'],
     ['known offset-first ×1', 'known offset-first ×1'],
   ]);
-});
-
-test('a request that ran once is not blamed for a duplicate that a later commit may have written', () => {
-  const steps = [does.request, does.commit(rows.order), does.fault(changes.order, 'lost-reply')];
-  const { result, finding, baselineSummary } = made({
-    ...sketches['repeated-request'],
-    usual: [changes.order, changes.withOutbox],
-    steps,
-  });
-  expect(suggestFix(result, finding, baselineSummary, ofFile)).toBeNull();
 });
 
 test('only a failure in one table without data of an input shows how to ignore it', () => {

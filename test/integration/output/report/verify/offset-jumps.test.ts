@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { findCause } from '../../../../../src/output/report/verify/cause.js';
+import { explain } from '../../../../../src/verify/causes/explain.js';
 import { matchAlone, toKnownBug } from '../../../../../src/verify/verdict/known.js';
-import { made, ofFile } from '../../../../support/verify/result-fixtures.js';
+import { made, service } from '../../../../support/verify/result-fixtures.js';
 import { jump, sketches } from '../../../../support/verify/sketches.js';
 
 const sketch = sketches['ignores-offset'];
@@ -9,7 +9,7 @@ const sketch = sketches['ignores-offset'];
 test('a jump is attributed to auto.offset.reset only if the group had no committed offset', () => {
   const fixes = [0, null].map((committed) => {
     const { result, baselineSummary } = made({ ...sketch, more: { skipped: { ...jump, committed } } });
-    return findCause(result, baselineSummary, ofFile);
+    return explain(result, baselineSummary, service)?.cause;
   });
   expect(fixes).toEqual(['ignores-offset', 'starts-at-latest']);
 });
@@ -20,7 +20,7 @@ test('a jump is not blamed for the missing work of another process', () => {
     ...site,
     process: site.change.kind === 'commit' ? 'stock' : 'cache',
   }));
-  expect(findCause(result, { ...baselineSummary, sites }, ofFile)).toBeNull();
+  expect(explain(result, { ...baselineSummary, sites }, service)).toBeNull();
 });
 
 test('a known entry for a stuck consumer accepts only the loss that was reported as stuck', () => {

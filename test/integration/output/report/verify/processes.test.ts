@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { buildBugEntry } from '../../../../../src/output/report/verify/bug-entry.js';
-import { groupIntoBugs } from '../../../../../src/output/report/verify/bugs.js';
 import { ReportView } from '../../../../../src/output/report/verify/view.js';
 import { formatBaselineWarning } from '../../../../../src/output/report/verify/warnings.js';
 import type { KnownBug } from '../../../../../src/verify/service-file/service.js';
+import { groupIntoBugs } from '../../../../../src/verify/verdict/bugs.js';
 import { changes, differs, does, made, ofFile, rows, type Sketch } from '../../../../support/verify/result-fixtures.js';
 import { sketches } from '../../../../support/verify/sketches.js';
 
@@ -26,7 +26,7 @@ function buildEntries(runs: readonly Sketch[], known: KnownBug[] = []) {
   const summary = { ...baselineSummary, sites };
   const subject = { ...ofFile, service: { ...ofFile.service, processes, known } };
   const results = runs.map((sketch) => made(sketch).result);
-  return groupIntoBugs(results, summary, subject).map((bug) => {
+  return groupIntoBugs(results, summary, subject.service).map((bug) => {
     const { facts } = buildBugEntry(bug, summary, new ReportView(subject, 'en'));
     return { severity: bug.severity, ...Object.fromEntries(facts.map(({ key, lines }) => [key, lines])) };
   });

@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadServiceOrFail } from '../../../../../src/app/load-service.js';
@@ -9,19 +9,16 @@ import { jsonReporter } from '../../../../../src/output/report/reporters/json.js
 import { junitReporter } from '../../../../../src/output/report/reporters/junit.js';
 import { tapReporter } from '../../../../../src/output/report/reporters/tap.js';
 import { bugParagraphs } from '../../../../../src/output/report/verify/bug-lines.js';
-import { groupIntoBugs } from '../../../../../src/output/report/verify/bugs.js';
 import { toSuiteSummary } from '../../../../../src/output/report/verify/cases.js';
-import { findCause } from '../../../../../src/output/report/verify/cause.js';
 import { suggestIgnore, suggestionLines } from '../../../../../src/output/report/verify/config-suggestion.js';
 import { itemText } from '../../../../../src/output/report/verify/differences.js';
-import { lessonByFix } from '../../../../../src/output/report/verify/fix-lessons.js';
 import { schedulePicture } from '../../../../../src/output/report/verify/page.js';
-import { suggestFix } from '../../../../../src/output/report/verify/suggested-fix.js';
 import { TextReport } from '../../../../../src/output/report/verify/text-report.js';
 import { type ReportedVerification, verificationStatus } from '../../../../../src/output/report/verify/verdict.js';
 import { type ReportSubject, ReportView } from '../../../../../src/output/report/verify/view.js';
 import { questionDetails } from '../../../../../src/output/report/verify/warnings.js';
 import { wordings } from '../../../../../src/output/wording/wordings.js';
+import { type CauseName, causes } from '../../../../../src/verify/causes/causes.js';
 import type { IgnoredItem, Item } from '../../../../../src/verify/compare/difference.js';
 import {
   type BaselineSummary,
@@ -30,19 +27,11 @@ import {
   type ScheduleResult,
 } from '../../../../../src/verify/model/result.js';
 import { CannotVerify, type SetupError } from '../../../../../src/verify/model/setup-error.js';
+import { groupIntoBugs } from '../../../../../src/verify/verdict/bugs.js';
 import { inFolder } from '../../../../support/cli.js';
 import { isWider } from '../../../../support/line-width.js';
-import { root } from '../../../../support/pages.js';
-import {
-  changes,
-  differs,
-  does,
-  made,
-  ofCommand,
-  ofFile,
-  rows,
-  sitesOf,
-} from '../../../../support/verify/result-fixtures.js';
+import { causeSketches } from '../../../../support/verify/cause-sketches.js';
+import { changes, differs, made, ofCommand, ofFile, sitesOf } from '../../../../support/verify/result-fixtures.js';
 import { sketches } from '../../../../support/verify/sketches.js';
 
 const verbose: ReportSubject = { ...ofFile, isVerbose: true };
@@ -152,6 +141,8 @@ const everyOutcome = endingOf(
 );
 
 const noStock = ['error: relation "stock" does not exist'];
+const missingTable = { kind: 'statement', code: '42P01', message: 'relation "stock" does not exist' } as const;
+const deadLetterTopic = { kind: 'topic', name: 'orders.DLT' } as const;
 const obstacles: readonly (readonly [SetupError, string[]?])[] = [
   [{ kind: 'setup-failed', step: '/shop/seed.sql:3', detail: 'syntax error at or near "FORM"\nA hint.' }],
   [{ kind: 'setup-failed', step: './bin/migrate', detail: 'exit 1' }, ['DB_DSN is not set']],
@@ -175,6 +166,26 @@ const obstacles: readonly (readonly [SetupError, string[]?])[] = [
   [{ kind: 'not-listening', process: 'api', port: 12_000 }, ['listening on :8080']],
   [{ kind: 'topic-not-read', topic: 'orders', reads: ['orders.v1'] }],
   [{ kind: 'topic-not-read', topic: 'orders', reads: [] }],
+  [{ kind: 'never-fetches', topic: 'orders', group: 'stock', hasListedOffsets: false }],
+  [{ kind: 'never-fetches', topic: 'orders', group: 'stock', hasListedOffsets: true }],
+  [{ kind: 'inputs-fail', failure: missingTable, places: [] }],
+  [{ kind: 'inputs-fail', failure: missingTable, places: [deadLetterTopic] }],
+  [{ kind: 'inputs-dead-lettered', inputs: [0, 1].map((input) => ({ input, place: deadLetterTopic, failure: null })) }],
+  [
+    {
+      kind: 'keeps-failing',
+      failure: { kind: 'call', stub: 'region', request: 'POST /imports/m1', status: 400 },
+      work: { kind: 'row', table: 'outbox', item: [['move', 'm1']] },
+    },
+    ['region said 400'],
+  ],
+  [
+    {
+      kind: 'keeps-failing',
+      failure: { kind: 'produce', topic: 'order-events', error: 'MESSAGE_TOO_LARGE' },
+      work: { kind: 'record', group: 'stock', topic: 'orders' },
+    },
+  ],
   [{ kind: 'request-failed', input: 2, status: 500, body: '{"error":"no such host"}' }],
   [{ kind: 'command-failed', input: 2, status: 7, body: 'curl: (7) Failed to connect\n', isCommand: true }],
   [{ kind: 'command-failed', input: 2, status: 127, body: 'sh: 1: grpcurl: not found', isCommand: true }],
@@ -249,57 +260,6 @@ async function expectTranscript(name: string, sections: readonly (readonly [stri
   await expect(text).toMatchFileSnapshot(`transcripts/${name}.txt`);
 }
 
-test.each(Object.entries(sketches))('the fix %s is suggested, and its lesson exists', (fix, sketch) => {
-  const { result, baselineSummary: run } = made(sketch);
-  const chosen = findCause(result, run, ofFile)!;
-  expect([chosen, existsSync(join(root, `scenarios/${lessonByFix[chosen]}.yaml`))]).toEqual([fix, true]);
-});
-
-test.each([
-  ['repeated-request', 'orders', { name: 'doubled' }],
-  ['no-inbox', 'stock', { name: 'doubled' }],
-  ['dual-write', 'orders', { name: 'half-done', event: 'phantom' }],
-  ['skipped', 'stock', { name: 'half-done', event: 'phantom' }],
-] as const)(
-  'a service that consumes its own event gets the suggested fix %s if %s differs',
-  (fix, table, diagnosis) => {
-    const usual = [changes.order, changes.produce, changes.work];
-    const differences = [differs[diagnosis.name === 'doubled' ? 'extra' : 'missing']('table', table)];
-    const {
-      result,
-      finding: found,
-      baselineSummary: run,
-    } = made({
-      ...sketches['dual-write'],
-      kind: 'error',
-      usual,
-      diagnosis,
-      differences,
-      steps: [does.request, does.error(changes.work), does.offset()],
-    });
-    expect(suggestFix(result, found, { ...run, groups: [{ group: 'stock', topics: ['order-events'] }] }, ofFile)).toBe(
-      fix,
-    );
-  },
-);
-
-test('a record that is not redelivered after an exit is attributed to the starting offset, not to a helper', () => {
-  const steps = [does.record(), does.error(changes.work), does.exit, does.record(1), does.offset()];
-  const {
-    result,
-    finding: found,
-    baselineSummary: run,
-  } = made({ ...sketches['marker-outside'], kind: 'error', steps });
-  expect(suggestFix(result, found, run, ofFile)).toBe('starts-at-latest');
-});
-
-test('no relay is blamed for a row that is deleted in the transaction that inserts it', () => {
-  const writes = [...changes.withOutbox.writes, { table: 'outbox', kind: 'delete' }] as const;
-  const usual = [{ kind: 'commit', writes }, changes.produce] as const;
-  const { result, finding: found, baselineSummary: run } = made({ ...sketches['marks-first'], usual, at: 0 });
-  expect(suggestFix(result, found, run, ofFile)).toBeNull();
-});
-
 test.each(Object.entries(endings))('the status if %s', (_, [ending, status]) => {
   expect(verificationStatus(ending, ofFile)).toBe(status);
 });
@@ -347,58 +307,6 @@ test('two findings with the same difference are merged only if they have the sam
   expect(reported.map((text) => /\(.*?\)/.exec(text)?.[0])).toEqual(['(0x)', '(1x)', '(2x, like 0x)']);
 });
 
-test.each<[string, Partial<(typeof sketches)['parked']>, string | null]>([
-  [
-    'the transaction has come before the offset',
-    {
-      usual: [changes.work, changes.offset, changes.order],
-      at: 1,
-      steps: [does.record(), does.commit(rows.work), does.offset(), does.service('killed')],
-    },
-    null,
-  ],
-  [
-    'the missing work is two calls',
-    {
-      usual: [changes.marker, changes.call, changes.call, changes.offset],
-      differences: [differs.missing('stub', 'payments')],
-      steps: [does.record(), does.commit(rows.marker), does.service('killed', 'restarted'), does.offset()],
-    },
-    'dual-write',
-  ],
-  [
-    'the handler has an inbox',
-    {
-      usual: [changes.marked],
-      diagnosis: { name: 'doubled' },
-      steps: [does.record(), does.commit(rows.marked), does.service('killed')],
-    },
-    null,
-  ],
-  [
-    'the request has got an error',
-    {
-      ...sketches['false-success'],
-      steps: [does.request, does.fault(changes.order, 'lost-request'), does.response(500)],
-    },
-    null,
-  ],
-  [
-    'the error of a call is swallowed',
-    {
-      kind: 'error',
-      usual: [changes.call, changes.work],
-      diagnosis: { name: 'half-done', event: 'lost' },
-      differences: [differs.missing('stub', 'payments')],
-      steps: [does.record(), does.error(changes.call, '503'), does.commit(rows.work)],
-    },
-    'skipped',
-  ],
-])('no suggested fix contradicts the timeline: %s', (_, changed, fix) => {
-  const { result, finding: found, baselineSummary: run } = made({ ...sketches['offset-first'], ...changed });
-  expect(suggestFix(result, found, run, ofFile)).toBe(fix);
-});
-
 test('Protobuf values are shown as fields, and other binary values as raw bytes', () => {
   const id = Buffer.from('5f0c2d1e-0000-4000-8000-000000000001').toString('hex');
   const item: Item = [
@@ -431,7 +339,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
   const reported = (sketch: (typeof sketches)['parked']) => {
     const { result, baselineSummary: run } = made(sketch);
     const view = new ReportView(ofFile, lang);
-    return `${bugParagraphs(groupIntoBugs([result], run, ofFile), run, view)
+    return `${bugParagraphs(groupIntoBugs([result], run, ofFile.service), run, view)
       .flat()
       .join('\n')}\n`;
   };
@@ -439,7 +347,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
   test('every suggested fix', () =>
     expectTranscript(
       `suggested-fixes.${lang}`,
-      Object.entries(sketches).map(([fix, sketch]) => [fix, reported(sketch)]),
+      Object.entries(causeSketches).map(([cause, sketch]) => [cause, reported(sketch)]),
     ));
 
   test('every ending and hint', () =>
@@ -485,14 +393,14 @@ describe.each(LANGUAGES)('in %s', (lang) => {
       'no-inbox',
       'select-then-insert',
       'repeated-request',
-      'idempotency-key',
+      'no-idempotency-key',
       'no-ack',
       'fails-on-repeat',
     ] as const;
     const replay = (result: ScheduleResult) =>
       whole(endingOf([result]), { ...ofFile, replay: [result.schedule.id] }, lang);
     return expectTranscript(`replays.${lang}`, [
-      ...fixes.map((fix) => [fix, replay(made(sketches[fix]).result)] as const),
+      ...fixes.map((fix) => [fix, replay(made(causeSketches[fix]).result)] as const),
       ['same', replay(same)],
     ]);
   });
@@ -536,17 +444,19 @@ test('the suggested service file is equivalent to the command line', () =>
   }));
 
 describe('the picture', () => {
-  const pictureOf = (fix: keyof typeof sketches) =>
-    schedulePicture(made(sketches[fix]).result, made(sketches[fix]).baselineSummary, ofFile);
+  const pictureOf = (cause: CauseName) => {
+    const { result, baselineSummary: run } = made(causeSketches[cause]);
+    return schedulePicture(result, run, ofFile);
+  };
 
-  test.each(Object.keys(sketches) as (keyof typeof sketches)[])(
+  test.each(Object.keys(causes) as CauseName[])(
     'of %s uses only its participants, and leaves nothing in flight',
-    (fix) => {
-      const picture = pictureOf(fix);
+    (cause) => {
+      const picture = pictureOf(cause);
       const used = picture.moments.flatMap(({ actor, message }) => [actor, message?.to ?? actor]);
       expect(used.filter((id) => !picture.cast.some((member) => member.id === id))).toEqual([]);
       expect([...sceneAt(picture, picture.moments.length).inFlight.keys()]).toEqual([]);
-      expect(picture.end.next[0]?.lesson).toBe(lessonByFix[fix]);
+      expect(picture.end.next[0]?.lesson).toBe(causes[cause].lesson);
     },
   );
 

@@ -1,0 +1,86 @@
+// Finds the inputs that the service does not process even without faults. No schedule would test their work.
+
+import type { Place } from '../compare/difference.js';
+import { type Entry, isWholeColumn, placeKey, recordEntry, rowEntry } from '../compare/entries.js';
+import { isReadMethod } from '../compare/roles/call-roles.js';
+import { isInputData } from '../compare/roles/input-data.js';
+import { wholeMessageLeaves } from '../compare/roles/rejected-inputs.js';
+import type { Roles } from '../compare/roles/roles.js';
+import type { BaselineRun, Checkpoint } from '../model/checkpoint.js';
+import { type DeadLetteredInput, errorKey, type Failure } from '../model/failure.js';
+import { CannotVerify } from '../model/setup-error.js';
+import type { Call } from '../model/state.js';
+import { findInputChanges, type InputChanges } from './input-changes.js';
+
+interface InputOutcome {
+  /** Where the input was dead-lettered, if it was. */
+  readonly place: Place | undefined;
+  readonly didWork: boolean;
+  readonly failures: readonly Failure[];
+}
+
+export function findDeadLetteredInputs(checkpoints: readonly Checkpoint[], roles: Roles): DeadLetteredInput[] {
+  return listDeadLettered(reviewInputs(checkpoints, roles));
+}
+
+/** @throws CannotVerify if no input did any work, because all got the same error or were dead-lettered. */
+export function requireProcessedInput({ checkpoints, log }: BaselineRun, roles: Roles): void {
+  const outcomes = reviewInputs(checkpoints, roles);
+  if (outcomes.some(({ didWork }) => didWork)) return;
+  const inputs = listDeadLettered(outcomes);
+  const hitsEveryInput = (failure: Failure) =>
+    outcomes.every(({ failures }) => failures.some((other) => errorKey(other) === errorKey(failure)));
+  const failure = outcomes[0]?.failures.findLast(hitsEveryInput);
+  const places = [...new Map(inputs.map(({ place }) => [placeKey(place), place])).values()];
+  if (failure) throw new CannotVerify({ kind: 'inputs-fail', failure, places }, log);
+  if (inputs.length > 0) throw new CannotVerify({ kind: 'inputs-dead-lettered', inputs }, log);
+}
+
+function listDeadLettered(outcomes: readonly InputOutcome[]): DeadLetteredInput[] {
+  return outcomes.flatMap(({ place, failures }, input) =>
+    place ? { input, place, failure: failures.at(-1) ?? null } : [],
+  );
+}
+
+function reviewInputs(checkpoints: readonly Checkpoint[], roles: Roles): InputOutcome[] {
+  // An error that the service also gets before any input belongs to its background work.
+  const idleFailures = new Set(checkpoints[0]?.failures.map(({ failure }) => JSON.stringify(failure)));
+  return findInputChanges(checkpoints, roles).map((changes, input) => {
+    const failures = checkpoints[input + 1]?.failures.map(({ failure }) => failure) ?? [];
+    const place = findDeadLetter(changes, roles)?.place;
+    const isWrite = (call: Call) => !isReadMethod(call.method) && !failures.some((failure) => hasFailed(call, failure));
+    const hasEffect = listWrites(changes, roles).length > 0 || changes.calls.some(isWrite);
+    return {
+      place,
+      didWork: place === undefined && hasEffect,
+      failures: failures.filter((failure) => !idleFailures.has(JSON.stringify(failure))),
+    };
+  });
+}
+
+const hasFailed = ({ stub, method, path }: Call, failure: Failure): boolean =>
+  failure.kind === 'call' && failure.stub === stub && failure.request === `${method} ${path}`;
+
+function listWrites({ rows, records }: InputChanges, roles: Roles): Entry[] {
+  const entries = [
+    ...rows.map(({ table, before, after }) => rowEntry(table, after ?? before ?? [])),
+    ...records.map(recordEntry),
+  ];
+  return entries.filter(
+    ({ place }) =>
+      !(roles.kindOf(place) === 'inbox' && roles.holdsOnlyMessages(place)) || roles.mayHoldDeadLetters(place),
+  );
+}
+
+/** An input that also changes business data is not dead-lettered, whatever the names of its tables are. */
+function findDeadLetter(changes: InputChanges, roles: Roles): Entry | undefined {
+  const { messages, observed } = roles.evidence;
+  // A name such as `parked_cars` is no proof. A row that spreads the input over several columns is business data.
+  const isBusinessRow = (entry: Entry) =>
+    entry.leaves.filter((leaf) => isWholeColumn(leaf) && isInputData(observed.knownValues, leaf)).length > 1 &&
+    !messages.containsWholeMessage(wholeMessageLeaves(entry));
+  const isDeadLetter = (entry: Entry) =>
+    roles.mayHoldDeadLetters(entry.place) && !roles.isComparedByUser(entry.place) && !isBusinessRow(entry);
+  const writes = listWrites(changes, roles);
+  return writes.every(isDeadLetter) ? writes[0] : undefined;
+}

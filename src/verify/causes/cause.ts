@@ -1,0 +1,52 @@
+import type { FactName } from './facts/facts.js';
+
+/**
+ * Schedules whose causes have the same bug are one entry of the report, if they also agree in its scope:
+ * - `service`: one process, topic or table. Such a cause explains many schedules, so it is tried before the others;
+ * - `operation`: one handler or relay, wherever it stops;
+ * - `write`: the same tables, topic or stub in one operation.
+ */
+export const bugScopes = {
+  'cannot-restart': 'service',
+  'endless-rewrites': 'service',
+  'starts-at-latest': 'service',
+  'ignores-offset': 'service',
+  'no-acks': 'service',
+  'reads-aborted': 'service',
+  deduplication: 'write',
+  'unrecognizable-copy': 'write',
+  'not-repeatable': 'write',
+  'early-offset': 'operation',
+  'ignored-error': 'operation',
+  'marker-outside': 'operation',
+  'dead-letter-write': 'operation',
+  'taken-for-refusal': 'operation',
+  parked: 'operation',
+  'stops-halfway': 'operation',
+  'early-mark': 'operation',
+  'stale-claim': 'operation',
+  cursor: 'operation',
+  'slot-position': 'operation',
+  race: 'write',
+  disorder: 'operation',
+  overtaking: 'operation',
+  overflow: 'operation',
+  'fails-on-repeat': 'operation',
+  'poison-blocks': 'operation',
+  'poison-drops': 'operation',
+  'poison-spreads': 'operation',
+} as const;
+
+export type BugName = keyof typeof bugScopes;
+
+export interface Cause {
+  /** All of these must hold. Of a nested list, one is enough. The suggestion states them in this order. */
+  readonly shows: readonly (FactName | readonly FactName[])[];
+  /** Any of these rules the cause out. */
+  readonly unless?: readonly FactName[];
+  /** Left out if several bugs look like this. The schedule then stays with those that have similar symptoms. */
+  readonly bug?: BugName;
+  /** Without `bug`: if another schedule shows one of these in the same operation, both are one entry. */
+  readonly resembles?: readonly BugName[];
+  readonly lesson: string;
+}

@@ -1,0 +1,50 @@
+import type { BaselineSummary, ScheduleResult } from '../model/result.js';
+import type { Service } from '../service-file/service.js';
+import { scheduleSeverity } from '../verdict/severity.js';
+import { type BugName, bugScopes, type Cause } from './cause.js';
+import { type CauseName, causes } from './causes.js';
+import { type FactName, facts } from './facts/facts.js';
+import { type Details, type Fact, Scene } from './scene.js';
+
+export interface ShownFact extends Details {
+  readonly fact: FactName;
+}
+
+/** A cause, with the facts that show it. */
+export interface Explanation {
+  readonly cause: CauseName;
+  readonly facts: readonly ShownFact[];
+  readonly lesson: string;
+  readonly bug: BugName | undefined;
+  readonly resembles: readonly BugName[];
+}
+
+export const scopeOf = (explanation: Explanation | null) => explanation?.bug && bugScopes[explanation.bug];
+
+/** Returns the cause that the schedule's timeline shows, or null if it shows none or several. */
+export function explain(result: ScheduleResult, summary: BaselineSummary, service: Service): Explanation | null {
+  const [explanation = null, other] = listFittingCauses(result, summary, service);
+  return other ? null : explanation;
+}
+
+/** If a cause of the whole service fits, the others are only its consequences, and are left out. */
+export function listFittingCauses(result: ScheduleResult, summary: BaselineSummary, service: Service): Explanation[] {
+  if (scheduleSeverity(result) === 'passed') return [];
+  const scene = new Scene(result, summary, service);
+  const shownByName = new Map<FactName, ShownFact | null>();
+  const check = (fact: FactName): ShownFact | null => {
+    if (!shownByName.has(fact)) {
+      const details = (facts[fact] as Fact)(scene);
+      shownByName.set(fact, details ? { fact, ...(details !== true && details) } : null);
+    }
+    return shownByName.get(fact) ?? null;
+  };
+  const explanations = (Object.keys(causes) as CauseName[]).flatMap((cause) => {
+    const { shows, unless = [], lesson, bug, resembles = [] }: Cause = causes[cause];
+    const shownFacts = shows.flatMap((choices) => [choices].flat().map(check).find(Boolean) ?? []);
+    const fits = shownFacts.length === shows.length && !unless.some(check);
+    return fits ? { cause, facts: shownFacts, lesson, bug, resembles } : [];
+  });
+  const general = explanations.filter((explanation) => scopeOf(explanation) === 'service');
+  return general.length > 0 ? general : explanations;
+}

@@ -1,0 +1,207 @@
+// Facts about work that was done twice.
+
+import { callEntry } from '../../compare/entries.js';
+import { mayBeIdempotencyKey } from '../../compare/roles/libraries.js';
+import { firstFaultPoint, type SideEffect } from '../../model/schedule.js';
+import { isCommit, isInput, isSameSideEffect, sideEffectsIn, writesAnyTable } from '../../model/side-effect.js';
+import type { Call } from '../../model/state.js';
+import type { TimelineEvent } from '../../model/timeline.js';
+import { type Fact, hasEffect, type Scene } from '../scene.js';
+
+const isDuplicated = ({ finding }: Scene): boolean => finding?.diagnosis.name === 'doubled' && !finding.replay;
+
+/** Returns a differing table that more commits wrote than in the baseline. */
+function findRewrittenTable(scene: Scene): string | undefined {
+  const { origin, summary, timeline } = scene;
+  const inputs = timeline.flatMap((event) => (event.kind === 'input' ? event.index : []));
+  const expected = summary.sites.flatMap(({ input, change }) => (inputs.includes(input) ? change : []));
+  const countWrites = (effects: readonly SideEffect[], table: string) =>
+    effects.filter((effect) => writesAnyTable(effect, [table])).length;
+  const tables = origin?.differences.flatMap(({ place }) => (place.kind === 'table' ? place.name : [])) ?? [];
+  const rank = (table: string) => Number(summary.bookkeeping?.includes(table) ?? false);
+  return tables
+    .filter((table) => origin?.places.includes(table))
+    .sort((one, other) => rank(one) - rank(other))
+    .find((table) => countWrites(sideEffectsIn(timeline), table) > countWrites(expected, table));
+}
+
+/** A business table may deduplicate like an inbox, but its owner would not call it one. */
+function findInbox({ summary }: Scene, effects: readonly SideEffect[]): string | undefined {
+  const inserts = effects
+    .flatMap((effect) => (isCommit(effect) ? effect.writes : []))
+    .filter(({ kind }) => kind === 'insert');
+  const isInbox = (table: string) => summary.inboxes.includes(table) && (summary.bookkeeping?.includes(table) ?? true);
+  return inserts.find(({ table }) => isInbox(table))?.table;
+}
+
+const ownEffects = ({ earlierEffects, effect, laterEffects }: Scene): SideEffect[] =>
+  effect ? [...earlierEffects, effect, ...laterEffects] : [];
+
+/** Returns the call's idempotency keys, and its other content. */
+function splitCall(call: Call): { keys: string; content: string } {
+  const { leaves } = callEntry(call, mayBeIdempotencyKey);
+  const select = (isKey: boolean) =>
+    leaves.flatMap(({ name, path, text }) => (mayBeIdempotencyKey(name) === isKey ? `${path}=${text}` : [])).join('\n');
+  return { keys: select(true), content: select(false) };
+}
+
+/** Returns each extra POST or PATCH, with the other calls to its stub. A PUT or a DELETE needs no key. */
+function listExtraCalls(scene: Scene) {
+  const { effect, origin, timeline } = scene;
+  if (effect?.kind !== 'call' || ['PUT', 'DELETE'].includes(effect.method) || scene.finding?.replay) return [];
+  const calls = timeline.flatMap((event) =>
+    event.kind === 'call' && event.call.stub === effect.stub ? event.call : [],
+  );
+  return (origin?.differences ?? []).flatMap((difference) => {
+    if (difference.kind !== 'extra' || difference.place.kind !== 'stub') return [];
+    const isThisCall = (call: Call) =>
+      JSON.stringify(callEntry(call, mayBeIdempotencyKey).item) === JSON.stringify(difference.item);
+    const call = calls.findLast(isThisCall);
+    const others = calls.filter((other) => other !== call && other.method === call?.method);
+    return call && others.length > 0 ? { effect, isCopy: difference.isCopy, ...splitCall(call), others } : [];
+  });
+}
+
+function listRecords(timeline: readonly TimelineEvent[], topic: string): string[] {
+  return timeline.flatMap((event) => {
+    if (event.kind !== 'broker' || event.event.kind !== 'batch-appended') return [];
+    if (event.event.topic !== topic || isInput(event.event)) return [];
+    return event.event.batch.records.map(({ key, value, headers }) => JSON.stringify([key, value, headers]));
+  });
+}
+
+export const duplicateFacts = {
+  sentTwice: ({ after, origin }) =>
+    origin?.operation.isDownstream === false && after.some((event) => event.kind === 'input' && event.isRepeat),
+
+  /** A fetch reports only its last offset, so a record came again if a fetch ended no further than an earlier one. */
+  redelivered({ timeline, record }) {
+    const offsets = timeline.flatMap((event) =>
+      event.kind === 'fetched' && event.topic === record?.topic && event.partition === record.partition
+        ? event.offset
+        : [],
+    );
+    return offsets.some((offset, index) => index > 0 && offset <= (offsets[index - 1] ?? 0));
+  },
+
+  /** The service's own event is in the topic twice, which at-least-once delivery allows. */
+  republished({ origin, record }) {
+    const topic = origin?.operation.isDownstream ? record?.topic : undefined;
+    return (
+      topic !== undefined && origin !== null && origin.surplusOf({ kind: 'produce', topic }) > 0 && { name: topic }
+    );
+  },
+
+  replyLost(scene) {
+    const [fault] = scene.after;
+    const isLost = fault?.kind === 'fault' && fault.fault === 'lost-reply';
+    return (
+      isLost && ownEffects(scene).some((effect) => isSameSideEffect(effect, fault.change)) && { effect: fault.change }
+    );
+  },
+
+  /** The first instance was paused before it had finished the write. */
+  twoInstances(scene) {
+    const { faultKind, result, effect, earlierEffects, before } = scene;
+    const held = firstFaultPoint(result.schedule)?.change ?? null;
+    const isUnfinished =
+      [effect, ...earlierEffects].some((own) => isSameSideEffect(own, held)) && !hasEffect(before, effect);
+    return faultKind === 'takeover' && isUnfinished;
+  },
+
+  repeatedWrite(scene) {
+    const name = isDuplicated(scene) && scene.effect && isCommit(scene.effect) && findRewrittenTable(scene);
+    return name ? { name } : false;
+  },
+
+  inboxRowCommitted(scene) {
+    const applied = ownEffects(scene).filter((effect) => hasEffect(scene.before, effect));
+    const name = scene.isSerial && findInbox(scene, applied);
+    return name ? { name } : false;
+  },
+
+  inboxWrittenLater(scene) {
+    const { effect, earlierEffects, laterEffects } = scene;
+    const name = effect && !findInbox(scene, [...earlierEffects, effect]) && findInbox(scene, laterEffects);
+    return name ? { name } : false;
+  },
+
+  writesInbox: (scene) => findInbox(scene, ownEffects(scene)) !== undefined,
+
+  /** The second run made a commit that the baseline never makes, because it left out an INSERT. */
+  skippedInsert({ effect, origin, summary, after }) {
+    if (effect?.kind !== 'commit' || !origin || origin.surplusOf(effect) > 0) return false;
+    const isInBaseline = (commit: SideEffect) => summary.sites.some(({ change }) => isSameSideEffect(change, commit));
+    const retry = sideEffectsIn(after).find((commit) => writesAnyTable(commit, origin.places) && !isInBaseline(commit));
+    const skipped =
+      retry && effect.writes.find(({ table, kind }) => kind === 'insert' && !writesAnyTable(retry, [table]));
+    return skipped && { name: skipped.table };
+  },
+
+  /** The commit finishes a row that an earlier commit stored for later processing. */
+  finishesStoredRow({ effect, summary }) {
+    const queues = [...summary.inboxes, ...summary.outboxes];
+    const writes = effect?.kind === 'commit' ? effect.writes : [];
+    const isInserted = (name: string) => writes.some(({ table, kind }) => table === name && kind === 'insert');
+    const write = writes.find(({ table }) => queues.includes(table) && !isInserted(table));
+    return write && { name: write.table };
+  },
+
+  inKafkaTransaction: ({ laterEffects }) => laterEffects.some(({ kind }) => kind === 'commit-transaction'),
+  readAborted: ({ finding }) => finding?.hasReadAborted && finding.diagnosis.name === 'half-done',
+
+  repeatedCallWithoutKey(scene) {
+    const repeated = listExtraCalls(scene).find(({ isCopy, keys }) => isCopy && keys === '');
+    return isDuplicated(scene) && repeated && { effect: repeated.effect };
+  },
+
+  repeatedCallWithNewKey(scene) {
+    const repeated = listExtraCalls(scene).find(({ isCopy, keys, content, others }) => {
+      const otherCalls = others.map(splitCall);
+      const isRepeat = isCopy || otherCalls.some((other) => other.content === content);
+      return keys !== '' && isRepeat && otherCalls.every((other) => other.keys !== keys);
+    });
+    return isDuplicated(scene) && repeated && { effect: repeated.effect };
+  },
+
+  /** Copies that the checker does not merge are equal only after it has normalized their ids and timestamps. */
+  republishedWithNewId(scene) {
+    const { effect, origin, timeline } = scene;
+    if (effect?.kind !== 'produce' || !isDuplicated(scene)) return false;
+    const records = listRecords(timeline, effect.topic);
+    const hasCopy = origin?.differences.some(
+      (difference) => difference.kind === 'extra' && difference.isCopy && difference.place.name === effect.topic,
+    );
+    return hasCopy && records.length > 1 && new Set(records).size === records.length && { name: effect.topic };
+  },
+
+  /** The side effect was applied after the fault, but not with the baseline's values. */
+  otherValues(scene) {
+    const { finding, origin, effect, after, isSerial, result } = scene;
+    const isOtherValue = origin?.differences.every(
+      (difference) => difference.kind === 'changed' || (difference.kind === 'extra' && !difference.isCopy),
+    );
+    const isUnexplained = finding?.diagnosis.name === 'different' || (effect?.kind !== 'commit' && !scene.isMissing);
+    const isPermanent =
+      result.outcome.kind !== 'needs-restart' && !finding?.replay && finding?.diagnosis.name !== 'stuck';
+    const name = origin?.places[0];
+    const isShown = isSerial && isPermanent && isUnexplained && isOtherValue && hasEffect(after, effect);
+    return isShown && name !== undefined && { name };
+  },
+
+  laterStepFailed({ after: [fault], laterEffects }) {
+    const hasFailed = fault?.kind === 'fault' && (fault.fault === 'error' || fault.fault === 'lost-request');
+    return hasFailed && laterEffects.some((later) => isSameSideEffect(later, fault.change)) && { effect: fault.change };
+  },
+
+  otherKey({ origin, effect, finding }) {
+    const isKey = (field: string) => mayBeIdempotencyKey(field.slice(field.lastIndexOf('.') + 1));
+    const hasOtherKey = origin?.differences.some(
+      (difference) =>
+        difference.kind === 'changed' &&
+        difference.place.kind === 'stub' &&
+        difference.fields.every(({ field, found, expected }) => isKey(field) && found !== null && expected !== null),
+    );
+    return finding?.diagnosis.name === 'different' && effect?.kind === 'call' && hasOtherKey && { effect };
+  },
+} satisfies Record<string, Fact>;

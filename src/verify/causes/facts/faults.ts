@@ -1,0 +1,84 @@
+// Facts about the fault, and about the operation that it hit.
+
+import { isPoison } from '../../model/schedule.js';
+import { isCommit, isSameSideEffect, isSend } from '../../model/side-effect.js';
+import { referencedTables } from '../../model/statement.js';
+import type { TimelineEvent } from '../../model/timeline.js';
+import { eventsUntil, type Fact, hasEffect, isError, type Scene } from '../scene.js';
+
+/** Returns the errors that kept the side effect that went wrong from being applied. */
+export function listFailedAttempts({ after, effect, origin }: Scene): TimelineEvent[] {
+  const tables = effect?.kind === 'commit' ? effect.writes.map(({ table }) => table) : [];
+  return after.filter((event) => {
+    if (event.kind === 'statement-fault') return referencedTables(event.shape ?? '', tables).length > 0;
+    const isNotApplied = event.kind === 'fault' && (event.fault === 'error' || event.fault === 'lost-request');
+    return origin !== null && isNotApplied && isSameSideEffect(event.change, effect);
+  });
+}
+
+/** Returns the events while the side effect that went wrong was held, or null if it was not held. */
+export function eventsDuringHold({ after: [first, ...rest], effect }: Scene): readonly TimelineEvent[] | null {
+  if (first?.kind !== 'fault' || first.fault !== 'held' || !isSameSideEffect(first.change, effect)) return null;
+  return eventsUntil(rest, ({ kind }) => kind === 'fault' || kind === 'service' || kind === 'exited');
+}
+
+const hasPoison = ({ result }: Scene): boolean => isPoison(result.schedule.faults[0]);
+
+export const faultFacts = {
+  inConsumer: ({ role }) => role === 'consumer',
+  inRequest: ({ role }) => role === 'request',
+  inRelay: ({ role }) => role === 'relay',
+  isWrite: ({ effect }) => effect !== null && isCommit(effect),
+  isSend: ({ effect }) => effect !== null && isSend(effect),
+  poisonRecord: hasPoison,
+  secondFault: ({ result }) => result.schedule.faults.length > 1,
+
+  failedOnce: (scene) =>
+    !hasPoison(scene) && listFailedAttempts(scene).length === 1 && scene.effect && { effect: scene.effect },
+  failedRepeatedly(scene) {
+    const { length } = listFailedAttempts(scene);
+    return !hasPoison(scene) && length > 1 && scene.effect && { effect: scene.effect, number: length };
+  },
+  delayed: (scene) => eventsDuringHold(scene) && scene.effect && { effect: scene.effect },
+  temporaryError: (scene) => !hasPoison(scene) && scene.after.some(isError),
+  serverRestarted: ({ after }) => after.some((event) => event.kind === 'server' && event.what === 'back'),
+  streamDropped: ({ after }) => after.some((event) => event.kind === 'server' && event.what === 'silent'),
+  fetchFailed: ({ after }) => after.some(({ kind }) => kind === 'fetch-fault'),
+  offsetExpired: ({ result: { schedule } }) =>
+    schedule.faults.some((fault) => fault.kind === 'retention' && fault.startupTopic === undefined),
+  topicEmptiedAtStart({ result: { schedule } }) {
+    const [fault] = schedule.faults;
+    return fault?.kind === 'retention' && fault.startupTopic !== undefined && { name: fault.startupTopic };
+  },
+  terminated: ({ faultKind }) => faultKind === 'sigterm',
+  rebalanced: ({ faultKind }) => faultKind === 'join' || faultKind === 'leave',
+  longBacklog: ({ result }) => result.schedule.feed.way === 'long-backlog',
+
+  /** Nothing fails: inputs only wait in a backlog, or arrive while another one is delayed. */
+  overlapped({ result: { schedule }, isSerial, timeline }) {
+    const isOnlyDelayed = schedule.faults.every(({ kind }) => kind === 'delay' || kind === 'stall');
+    return (
+      !isSerial && schedule.feed.way !== 'stress' && isOnlyDelayed && !timeline.some(({ kind }) => kind === 'exited')
+    );
+  },
+
+  /** The second fault hit a write that only follows a failure, such as a dead letter. */
+  recoveryWriteFailed({ result, summary, after }) {
+    const [, second] = result.schedule.faults;
+    if (second?.kind !== 'error') return false;
+    const effect = second.site.change;
+    const isInBaseline = summary.sites.some(({ change }) => isSameSideEffect(change, effect));
+    const hasFailed = after.some((event) => event.kind === 'fault' && isSameSideEffect(event.change, effect));
+    return hasFailed && !isInBaseline && !hasEffect(after, effect) && { effect };
+  },
+
+  awaitingResponse: ({ role, before }) => role === 'request' && !before.some(({ kind }) => kind === 'response'),
+
+  /** The input was stored and acknowledged before the fault, and a later commit finishes it: a worker does the rest. */
+  inBackground({ before, earlierEffects, laterEffects, effect, acknowledgesRecord }) {
+    const untilAcknowledged = eventsUntil(before, (event) => event.kind === 'response' || acknowledgesRecord(event));
+    const isStored = earlierEffects.some((earlier) => isCommit(earlier) && hasEffect(untilAcknowledged, earlier));
+    const isFinishedByCommit = effect !== null && [effect, ...laterEffects].some(isCommit);
+    return untilAcknowledged.length < before.length && isStored && isFinishedByCommit;
+  },
+} satisfies Record<string, Fact>;

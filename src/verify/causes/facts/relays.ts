@@ -1,0 +1,103 @@
+// Facts about a relay or a worker, which takes its work from a table or a replication slot.
+
+import type { SideEffect } from '../../model/schedule.js';
+import { externalTarget, isCommit, isSend, sideEffectsIn, writesAnyTable } from '../../model/side-effect.js';
+import { filledOutboxes, sitesOfInput } from '../../origin/operations.js';
+import { eventsUntil, type Fact, hasEffect, isRestart, type Scene } from '../scene.js';
+
+/**
+ * Returns the outbox whose row holds the missing message. A service may send other messages directly, so the order of
+ * the side effects is enough only if the input causes no other send.
+ */
+function findOutbox({ origin, effect, summary, lacksWork, timeline }: Scene): string | undefined {
+  const target = effect && externalTarget(effect);
+  if (origin?.operation.role !== 'relay' || !lacksWork || !target) return undefined;
+  const outbox = origin.operation.source;
+  const sends = sitesOfInput(origin.site.input, summary).filter(({ change }) => isSend(change));
+  const isSender = summary.senders?.some((sender) => sender.outbox === outbox && sender.to === target);
+  const isFilled = sideEffectsIn(timeline).some((commit) => filledOutboxes(commit, summary).includes(outbox));
+  const isMissing = origin.differences.some(({ kind, place }) => kind === 'missing' && place.name === target);
+  return isFilled && isMissing && (isSender || sends.length === 1) ? outbox : undefined;
+}
+
+/** Returns the outbox of the missing message, if its rows end as they do in the baseline. */
+function findFinishedOutbox(scene: Scene): string | undefined {
+  const outbox = findOutbox(scene);
+  return scene.finding?.differences.some(({ place }) => place.name === outbox) ? undefined : outbox;
+}
+
+/** A claim and a mark may be the same kind of commit, so only their number shows that a mark is missing. */
+function lacksMarkAfterClaim({ earlierEffects, laterEffects, origin }: Scene): boolean {
+  const mark = laterEffects.findLast(isCommit);
+  return earlierEffects.some(isCommit) && mark !== undefined && origin !== null && origin.surplusOf(mark) < 0;
+}
+
+const lacksRelayedEvent = ({ role, isMissing, effect }: Scene): boolean =>
+  role === 'relay' && isMissing && effect !== null && isSend(effect);
+
+export const relayFacts = {
+  markedBeforeSend(scene) {
+    const name = findFinishedOutbox(scene);
+    const { earlierEffects, laterEffects, events } = scene;
+    const mark = earlierEffects.findLast(isCommit);
+    return name !== undefined && mark && !laterEffects.some(isCommit) && hasEffect(events, mark) && { name };
+  },
+
+  markedUnsent(scene) {
+    const name = findFinishedOutbox(scene);
+    const mark = scene.laterEffects.findLast(isCommit);
+    return name !== undefined && mark && hasEffect(scene.after, mark) && !lacksMarkAfterClaim(scene) && { name };
+  },
+
+  /** The unfinished row was updated, as a claim does. */
+  updatedUnfinishedRow({ finding, timeline, lacksWork, result }) {
+    const isUpdated = (name: string, key: readonly (readonly [string, string | null])[]) => {
+      const values = key.map(([, value]) => value);
+      const changes = timeline.flatMap((event) => (event.kind === 'commit' ? event.rows : []));
+      return changes.some(
+        ({ table, before, after }) => table === name && before && values.every((value) => after?.includes(value)),
+      );
+    };
+    const row = finding?.differences.find(
+      ({ kind, place, item }) =>
+        kind !== 'missing' && finding.pending?.includes(place.name) && isUpdated(place.name, item),
+    );
+    return lacksWork && result.schedule.feed.way !== 'stress' && row && { name: row.place.name };
+  },
+
+  /** While one input's commit was delayed, a later one filled the outbox, and its message was sent. */
+  committedAfterLaterRow(scene) {
+    const name = findOutbox(scene);
+    const [held, ...rest] = scene.after;
+    if (name === undefined || held?.kind !== 'fault' || held.fault !== 'held') return false;
+    const fillsOutbox = (effect: SideEffect) => filledOutboxes(effect, scene.summary).includes(name);
+    const duringHold = eventsUntil(rest, ({ kind }) => kind === 'fault');
+    const isOvertaken = sideEffectsIn(duringHold).some(fillsOutbox) && hasEffect(duringHold, scene.effect);
+    return fillsOutbox(held.change) && isOvertaken && { name };
+  },
+
+  marksRows: ({ origin, summary }) =>
+    origin?.operation.sites.some(({ change }) => writesAnyTable(change, summary.outboxes)),
+
+  confirmedUnsent(scene) {
+    const { events } = scene;
+    const sinceDecoded = events.slice(eventsUntil(events, ({ kind }) => kind === 'decoded').length);
+    const isConfirmed = eventsUntil(sinceDecoded, isRestart).some(({ kind }) => kind === 'confirm');
+    return lacksRelayedEvent(scene) && isConfirmed;
+  },
+
+  notDecodedAfterRestart(scene) {
+    const { after, summary } = scene;
+    const sinceRestart = after.slice(eventsUntil(after, isRestart).length);
+    const readsSlot = summary.sites.some(({ change }) => change.kind === 'confirm');
+    const hasDecoded = sinceRestart.some(({ kind }) => kind === 'decoded');
+    return readsSlot && lacksRelayedEvent(scene) && sinceRestart.length > 0 && !hasDecoded;
+  },
+
+  /** The relay made the commit that precedes its send in the baseline, but neither the send nor the commit after it. */
+  leftClaim(scene) {
+    const name = findOutbox(scene);
+    const isClaimed = scene.earlierEffects.some((claim) => isCommit(claim) && hasEffect(scene.events, claim));
+    return name !== undefined && scene.isSerial && isClaimed && lacksMarkAfterClaim(scene) && { name };
+  },
+} satisfies Record<string, Fact>;

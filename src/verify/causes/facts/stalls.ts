@@ -1,0 +1,133 @@
+// Facts about a service that stops, and about where its consumers resume.
+
+import { outOfRangePattern } from '../../model/consumer-fault.js';
+import { hasResumed } from '../../model/resumption.js';
+import { isFaultEvent } from '../../model/timeline.js';
+import { crashLoopExits } from '../../model/timing.js';
+import { eventsUntil, type Fact, isRestart, type Scene } from '../scene.js';
+
+const uniqueViolation = '23505';
+
+function findStuckDiagnosis({ finding }: Scene) {
+  return finding?.diagnosis.name === 'stuck' ? finding.diagnosis : undefined;
+}
+
+function findPoisonHandling({ result: { outcome } }: Scene) {
+  return outcome.kind === 'poison' && !outcome.isAccepted ? outcome.poisonHandling.name : undefined;
+}
+
+/** Returns the jump past a record, if it is the finding itself or belongs to the consumer whose work is missing. */
+function findJump(scene: Scene) {
+  const { outcome } = scene.result;
+  if (outcome.kind === 'policy') return outcome.warning.name === 'skips-records' ? outcome.warning.jump : undefined;
+  const jump = scene.lacksWork ? scene.finding?.skipped : undefined;
+  if (!jump || !scene.origin) return jump;
+  return scene.record?.topic === jump.topic && scene.isOwnGroup(jump.group, jump.topic) ? jump : undefined;
+}
+
+export const stallFacts = {
+  /** The timeline ends with exits of one process, and it got neither a record nor a fault between them. */
+  exitsAtEveryStart(scene) {
+    const { timeline, finding, result } = scene;
+    const lastInterruption = timeline.findLastIndex(
+      (event) => isFaultEvent(event) || event.kind === 'fetched' || event.kind === 'decoded',
+    );
+    const exits = timeline
+      .slice(lastInterruption + 1)
+      .flatMap((event) => (event.kind === 'exited' ? event.process : []));
+    const name = exits.find((process) => exits.filter((other) => other === process).length >= crashLoopExits - 1);
+    const isDuplicated = finding?.diagnosis.name === 'doubled';
+    return !isDuplicated && result.outcome.kind !== 'needs-restart' && name !== undefined && { name };
+  },
+
+  neverReady: (scene) =>
+    findStuckDiagnosis(scene)?.how === 'no-start' && !scene.timeline.some(({ kind }) => kind === 'exited'),
+
+  logsOutOfRange({ result: { outcome }, finding }) {
+    const log = outcome.kind === 'policy' && 'log' in outcome.warning ? outcome.warning.log : finding?.log;
+    return log?.some((line) => outOfRangePattern.test(line));
+  },
+
+  keepsRewriting(scene) {
+    const diagnosis = findStuckDiagnosis(scene);
+    return diagnosis?.how === 'rewrites' && { name: diagnosis.table };
+  },
+
+  stoppedReading: (scene) => findStuckDiagnosis(scene)?.how === 'not-resumed',
+
+  /** A group that never commits may keep its position elsewhere, so only a record-level jump counts for it. */
+  resumedWithoutOffset(scene) {
+    const { finding, record, after, laterEffects, earlierEffects } = scene;
+    const jump = findJump(scene);
+    if (jump) return jump.committed === null && { name: jump.topic };
+    const commitsOffsets = [...earlierEffects, ...laterEffects].some(({ kind }) => kind === 'offset-commit');
+    const firstLife = eventsUntil(after, scene.isStop);
+    const isAcknowledged = [...scene.before, ...firstLife].some(scene.acknowledgesRecord);
+    const isReadAgain = after
+      .slice(firstLife.length)
+      .some((event) => event.kind === 'fetched' && event.topic === record?.topic && event.offset === record.offset);
+    const hasStopped = firstLife.length < after.length;
+    const isShown =
+      scene.lacksWork && finding?.startsAtLatest && commitsOffsets && hasStopped && !isAcknowledged && !isReadAgain;
+    return isShown && record && { name: record.topic };
+  },
+
+  resumedPastOffset(scene) {
+    const jump = findJump(scene);
+    return jump && jump.committed !== null && { name: jump.topic };
+  },
+
+  resumedAtEnd({ result, lacksWork, timeline }) {
+    const [fault] = result.schedule.faults;
+    return fault?.kind === 'retention' && lacksWork && !hasResumed(timeline, fault.topic) && { name: fault.topic };
+  },
+
+  /** The service had moved on to later work before it was stopped, so where it resumed did not cause the loss. */
+  readLaterRecordFirst({ after, record, isStop, isSerial }) {
+    const firstLife = eventsUntil(after, (event) => isStop(event) || isRestart(event));
+    return (
+      isSerial &&
+      record &&
+      firstLife.some(
+        (event) => event.kind === 'fetched' && event.topic === record.topic && event.offset > record.offset,
+      )
+    );
+  },
+
+  needsRestart: ({ result }) => result.outcome.kind === 'needs-restart',
+
+  readAgainAfterRestart({ after, timeline, record, result }) {
+    const beforeRestart = eventsUntil(timeline, isRestart);
+    const isDelivery = (event: (typeof timeline)[number]) =>
+      event.kind === 'fetched' && event.topic === record?.topic && event.offset >= record.offset;
+    const sinceRestart = after.slice(eventsUntil(after, isRestart).length);
+    return result.outcome.kind === 'needs-restart' && beforeRestart.some(isDelivery) && sinceRestart.some(isDelivery);
+  },
+
+  /** A fetch reports only its last offset, so this looks at all topics: nothing differs that would name one. */
+  gotInputAgain({ timeline, after }) {
+    const positions = timeline.flatMap((event) =>
+      event.kind === 'fetched' ? `${event.topic} ${event.partition} ${event.offset}` : [],
+    );
+    return (
+      after.some((event) => event.kind === 'input' && event.isRepeat) || new Set(positions).size < positions.length
+    );
+  },
+
+  keepsViolatingUniqueKey(scene) {
+    const failure = findStuckDiagnosis(scene) && scene.finding?.repeatedFailure;
+    return failure?.kind === 'statement' && failure.code === uniqueViolation && { failure };
+  },
+
+  blocked: (scene) => findPoisonHandling(scene) === 'blocks',
+  dropped: (scene) => findPoisonHandling(scene) === 'drops',
+
+  otherRecordsLost: ({ finding }) => finding?.diagnosis.name === 'lost',
+
+  laterRecordHasSameKey({ result, service }) {
+    const [fault] = result.schedule.faults;
+    if (fault?.kind !== 'refusal') return false;
+    const [poison, ...laterRecords] = service.input.slice(fault.input).filter((input) => input.kind === 'send');
+    return laterRecords.some(({ topic, key }) => key !== null && key === poison?.key && topic === poison.topic);
+  },
+} satisfies Record<string, Fact>;

@@ -1,0 +1,53 @@
+import type { RowChange } from '../../common/model/sql.js';
+import type { Clock } from '../model/clock.js';
+
+/** The consecutive updates of one row. Times are on the `Clock`. */
+export interface Rewrites {
+  readonly table: string;
+  readonly count: number;
+  readonly firstAt: number;
+  readonly lastAt: number;
+  /** The latest commit that updated the row. */
+  readonly commit: readonly RowChange[];
+}
+
+const maxRows = 1000;
+
+/** Counts the updates of each row since the latest fault or input. It follows a row by its content, so it needs no key. */
+export class RewriteLog {
+  readonly #byContent = new Map<string, Rewrites>();
+  #hasFault = false;
+
+  constructor(private readonly clock: Clock) {}
+
+  onFault(): void {
+    this.#hasFault = true;
+    this.#byContent.clear();
+  }
+
+  onInput(): void {
+    this.#byContent.clear();
+  }
+
+  onCommit(commit: readonly RowChange[]): void {
+    if (!this.#hasFault) return;
+    const now = this.clock.now();
+    for (const { table, before, after } of commit) {
+      if (!before) continue;
+      const key = JSON.stringify([table, before]);
+      const { count = 0, firstAt = now } = this.#byContent.get(key) ?? {};
+      this.#byContent.delete(key);
+      if (after && this.#byContent.size < maxRows)
+        this.#byContent.set(JSON.stringify([table, after]), { table, count: count + 1, firstAt, lastAt: now, commit });
+    }
+  }
+
+  get rows(): Rewrites[] {
+    return [...this.#byContent.values()];
+  }
+
+  clear(): void {
+    this.#hasFault = false;
+    this.#byContent.clear();
+  }
+}

@@ -1,0 +1,109 @@
+// Finds where a difference starts: the first side effect of the baseline that went wrong, and its operation.
+
+import type { Difference } from '../compare/difference.js';
+import type { BaselineSummary, ScheduleResult } from '../model/result.js';
+import type { FaultPoint, SideEffect } from '../model/schedule.js';
+import { externalTarget, isSameSideEffect, sideEffectKey, sideEffectsIn } from '../model/side-effect.js';
+import { isBusinessEffect } from '../plan/fault-points.js';
+import type { Service } from '../service-file/service.js';
+import { scheduleFinding } from '../verdict/symptoms.js';
+import { causesDifference } from './database-origin.js';
+import { filledOutboxes, findOperations, type Operation, sitesOfInput } from './operations.js';
+
+export interface BugOrigin {
+  readonly site: FaultPoint;
+  readonly operation: Operation;
+  /** Where differences start in the other consumers of the same record. */
+  readonly parallelSites: readonly FaultPoint[];
+  /** The differing tables, or the topic or stub, that the side effect writes. */
+  readonly places: readonly string[];
+  /** The differences in what the operation writes. The others follow from them. */
+  readonly differences: readonly Difference[];
+  /** Whether one of the other differences arises in a consumer of the service's own event. */
+  readonly reachesConsumer: boolean;
+  /** How many more times the side effect occurred than in the baseline; negative if it is missing. */
+  surplusOf(effect: SideEffect): number;
+}
+
+/** Returns null if the schedule has no difference in anything that the baseline writes. */
+export function findBugOrigin(result: ScheduleResult, summary: BaselineSummary, service: Service): BugOrigin | null {
+  const finding = scheduleFinding(result);
+  if (!finding) return null;
+  const { differences } = finding;
+  const surplusOf = countSurplus(result, summary);
+  // With overlapping inputs, the difference may belong to any of them.
+  for (const input of new Set([finding.input, ...sentInputs(result)])) {
+    const sites = sitesOfInput(input, summary);
+    const writers = differences.map((difference) => findWriter(difference, sites, surplusOf));
+    const firstWriter = sites.find((site) => writers.includes(site));
+    if (!firstWriter) continue;
+    const missingSites = sites.filter(({ change }) => isBusinessEffect(change) && surplusOf(change) < 0);
+    // A relay that deletes its rows leaves no difference in the outbox.
+    const isUnwrittenRow = (missing: FaultPoint) =>
+      sites.indexOf(missing) < sites.indexOf(firstWriter) && filledOutboxes(missing.change, summary).length > 0;
+    // A failed request should leave nothing, so only what it did write is a difference.
+    const isPartialWork = finding.diagnosis.name === 'half-done' && differences.every(({ kind }) => kind === 'extra');
+    const site = missingSites.find((missing) => isPartialWork || isUnwrittenRow(missing)) ?? firstWriter;
+    const operations = findOperations(input, summary, service);
+    const operationOf = (writer: FaultPoint | undefined) =>
+      operations.find(({ sites: ownSites }) => writer && ownSites.includes(writer));
+    const operation = operationOf(site);
+    if (!operation) continue;
+    const places = writtenPlaces(site.change);
+    const differingPlaces = places.filter((name) => differences.some(({ place }) => place.name === name));
+    const parallelSites = operations
+      .filter((other) => other !== operation && other.role === 'consumer' && other.source === operation.source)
+      .flatMap((other) => other.sites.find((otherSite) => writers.includes(otherSite)) ?? []);
+    return {
+      site,
+      operation,
+      parallelSites,
+      places: differingPlaces.length > 0 ? differingPlaces : places,
+      differences: differences.filter((_, index) => (operationOf(writers[index]) ?? operation) === operation),
+      reachesConsumer: writers.map(operationOf).some((other) => other !== operation && other?.isDownstream),
+      surplusOf,
+    };
+  }
+  return null;
+}
+
+function writtenPlaces(effect: SideEffect): string[] {
+  if (effect.kind === 'commit') return [...new Set(effect.writes.map(({ table }) => table))];
+  const target = externalTarget(effect);
+  return target === null ? [] : [target];
+}
+
+const sentInputs = ({ timeline }: ScheduleResult): number[] => [
+  ...new Set(timeline.flatMap((event) => (event.kind === 'input' ? event.index : []))),
+];
+
+/** Copies of inputs have no side effects in the baseline to compare with, so nothing counts as a surplus there. */
+function countSurplus(result: ScheduleResult, { sites }: BaselineSummary): BugOrigin['surplusOf'] {
+  const { way } = result.schedule.feed;
+  if (way === 'long-backlog' || way === 'stress') return () => 0;
+  const inputs = sentInputs(result);
+  const surplusByKey = new Map<string, number>();
+  const add = (effect: SideEffect, count: number) =>
+    surplusByKey.set(sideEffectKey(effect), (surplusByKey.get(sideEffectKey(effect)) ?? 0) + count);
+  for (const { input, change } of sites) if (inputs.includes(input)) add(change, -1);
+  for (const effect of sideEffectsIn(result.timeline)) add(effect, 1);
+  return (effect) => surplusByKey.get(sideEffectKey(effect)) ?? 0;
+}
+
+/** Of several side effects that write to the place, prefers one that is missing or repeated. */
+function findWriter(
+  difference: Difference,
+  sites: readonly FaultPoint[],
+  surplusOf: BugOrigin['surplusOf'],
+): FaultPoint | undefined {
+  const { place } = difference;
+  const effects = sites.map(({ change }) => change);
+  const writesPlace = (effect: SideEffect) =>
+    (effect.kind === 'commit') === (place.kind === 'table') && writtenPlaces(effect).includes(place.name);
+  const deviating = sites.find(({ change: effect }, index) => {
+    // Of equal side effects, such as the marks of a relay, the last is the one that is missing.
+    const recurs = effects.slice(index + 1).some((later) => isSameSideEffect(later, effect));
+    return writesPlace(effect) && (surplusOf(effect) > 0 || (surplusOf(effect) < 0 && !recurs));
+  });
+  return deviating ?? sites.find(({ change }) => causesDifference(change, difference, effects));
+}

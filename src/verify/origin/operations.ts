@@ -1,0 +1,107 @@
+// Splits the side effects of an input into operations: the work of one request handler, consumer, job worker or relay.
+
+import { groupBy } from '../compare/groups.js';
+import { inputKindKey, isRequest } from '../model/inputs.js';
+import type { BaselineSummary } from '../model/result.js';
+import type { FaultPoint, SideEffect } from '../model/schedule.js';
+import { externalTarget } from '../model/side-effect.js';
+import { isBusinessEffect } from '../plan/fault-points.js';
+import type { Service } from '../service-file/service.js';
+
+export interface Operation {
+  /** Equal for the same handler on different inputs. */
+  readonly key: string;
+  /** Equal for operations that handle the same input or event. */
+  readonly source: string;
+  readonly role: 'request' | 'consumer' | 'worker' | 'relay';
+  /** Whether it handles an event or a job that the service created, rather than the input. */
+  readonly isDownstream: boolean;
+  /** Its side effects in the baseline, in order. */
+  readonly sites: readonly FaultPoint[];
+}
+
+/** Further equal side effects, as in a fan-out, say nothing new. */
+const maxOccurrences = 3;
+
+export const sitesOfInput = (input: number, { sites }: BaselineSummary): FaultPoint[] =>
+  sites.filter((site) => site.input === input && site.occurrence <= maxOccurrences);
+
+export function findOperations(input: number, baselineSummary: BaselineSummary, service: Service): Operation[] {
+  const sites = sitesOfInput(input, baselineSummary);
+  const commitsOffset = (process: string | undefined) =>
+    sites.some((site) => site.process === process && site.change.kind === 'offset-commit');
+  // Several groups may consume the input.
+  const isWorker = ({ process }: FaultPoint) => areDifferent(process, sites[0]?.process) && !commitsOffset(process);
+  const identify = (site: FaultPoint): Omit<Operation, 'sites'> => {
+    const outbox = findRelayedOutbox(site, sites, baselineSummary);
+    if (outbox !== null) return { key: `relay ${outbox}`, source: outbox, role: 'relay', isDownstream: false };
+    const topic = findConsumedTopic(site, sites, baselineSummary);
+    const source = topic === null ? inputKindKey(service.input[input]) : JSON.stringify(topic);
+    const key = `${source} ${site.process ?? ''}`;
+    if (topic !== null) return { key, source, role: 'consumer', isDownstream: true };
+    if (isWorker(site)) return { key, source, role: 'worker', isDownstream: true };
+    return { key, source, role: isRequest(service.input[input]) ? 'request' : 'consumer', isDownstream: false };
+  };
+  return [...groupBy(sites, (site) => identify(site).key).values()].flatMap((ownSites) =>
+    ownSites.slice(0, 1).map((first) => ({ ...identify(first), sites: ownSites })),
+  );
+}
+
+/** Returns the outboxes into which the side effect inserts a row. */
+export function filledOutboxes(effect: SideEffect, { outboxes }: BaselineSummary): string[] {
+  const writes = effect.kind === 'commit' ? effect.writes : [];
+  return writes.flatMap(({ table, kind }) => (kind === 'insert' && outboxes.includes(table) ? table : []));
+}
+
+/** Returns the outbox whose row the side effect only claims, marks or deletes. */
+function markedOutbox(effect: SideEffect, { outboxes }: BaselineSummary): string | null {
+  const writes = effect.kind === 'commit' ? effect.writes : [];
+  if (writes.some(({ table, kind }) => kind === 'insert' || !outboxes.includes(table))) return null;
+  return writes[0]?.table ?? null;
+}
+
+/** Returns the outbox whose relay causes the side effect, or null if no relay does. */
+function findRelayedOutbox(site: FaultPoint, sites: readonly FaultPoint[], summary: BaselineSummary): string | null {
+  const { change: effect, process } = site;
+  if (effect.kind === 'commit') return markedOutbox(effect, summary);
+  const outboxes = sites.slice(0, sites.indexOf(site)).flatMap(({ change }) => filledOutboxes(change, summary));
+  if (effect.kind === 'confirm') return outboxes.at(-1) ?? effect.source;
+  const target = externalTarget(effect);
+  if (target === null || summary.directTargets?.includes(target)) return null;
+  const feedsTarget = (outbox: string) => {
+    const targets = summary.senders?.flatMap((sender) => (sender.outbox === outbox ? sender.to : [])) ?? [];
+    const relayProcess = sites.find(({ change }) => markedOutbox(change, summary) === outbox)?.process;
+    return (targets.length === 0 || targets.includes(target)) && !areDifferent(process, relayProcess);
+  };
+  return outboxes.findLast(feedsTarget) ?? null;
+}
+
+/**
+ * Returns the topic of the event that the side effect handles, or null if it handles the input. It is the latest event
+ * that the service published and whose consumer has not finished.
+ */
+function findConsumedTopic(site: FaultPoint, sites: readonly FaultPoint[], { groups }: BaselineSummary): string | null {
+  const { change: effect, process } = site;
+  const earlierSites = sites.slice(0, sites.indexOf(site));
+  const isHandledBySite = ({ change }: FaultPoint, index: number) => {
+    if (change.kind !== 'produce' || !groups.some(({ topics }) => topics.includes(change.topic))) return false;
+    if (effect.kind === 'offset-commit') return effect.topic === change.topic;
+    const offsetCommits = sites.filter(
+      ({ change: other }) => other.kind === 'offset-commit' && other.topic === change.topic,
+    );
+    if (offsetCommits.length > 0 && offsetCommits.every((commit) => areDifferent(commit.process, process)))
+      return false;
+    if (areDifferent(process, sites[0]?.process)) return true;
+    // A consumer that commits its offset first has not finished.
+    const sincePublished = earlierSites.slice(index + 1);
+    const workIndex = sincePublished.findIndex((other) => isBusinessEffect(other.change));
+    const isFinished = (commit: FaultPoint) => workIndex >= 0 && sincePublished.indexOf(commit) > workIndex;
+    return offsetCommits.length === 0 ? process === undefined : !offsetCommits.every(isFinished);
+  };
+  const published = earlierSites.findLast(isHandledBySite)?.change;
+  return published?.kind === 'produce' ? published.topic : null;
+}
+
+/** Whether both processes are known, and differ. */
+export const areDifferent = (one: string | undefined, other: string | undefined): boolean =>
+  one !== undefined && other !== undefined && one !== other;

@@ -1,0 +1,144 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { LANGUAGES } from '../../../../../src/common/model/text.js';
+import { suggestionText } from '../../../../../src/output/report/verify/suggestion.js';
+import { ReportView } from '../../../../../src/output/report/verify/view.js';
+import type { Cause } from '../../../../../src/verify/causes/cause.js';
+import { causes } from '../../../../../src/verify/causes/causes.js';
+import { explain, listFittingCauses } from '../../../../../src/verify/causes/explain.js';
+import { facts } from '../../../../../src/verify/causes/facts/facts.js';
+import { root } from '../../../../support/pages.js';
+import { causeSketches } from '../../../../support/verify/cause-sketches.js';
+import { changes, differs, does, made, ofFile, rows, type Sketch } from '../../../../support/verify/result-fixtures.js';
+
+const { work, offset, produce } = changes;
+const allCauses: readonly Cause[] = Object.values(causes);
+
+function fittingCauses(sketch: Sketch): string[] {
+  const { result, baselineSummary } = made(sketch);
+  return listFittingCauses(result, baselineSummary, ofFile.service).map(({ cause }) => cause);
+}
+
+function suggestionFor(sketch: Sketch): string | null {
+  const { result, baselineSummary } = made(sketch);
+  const explanation = explain(result, baselineSummary, ofFile.service);
+  return explanation && suggestionText(explanation, new ReportView(ofFile, 'en'));
+}
+
+test.each(Object.entries(causeSketches))('only %s fits its timeline', (cause, sketch) => {
+  expect(fittingCauses(sketch)).toEqual([cause]);
+});
+
+test('the lesson of each cause exists', () => {
+  expect(allCauses.filter(({ lesson }) => !existsSync(join(root, `scenarios/${lesson}.yaml`)))).toEqual([]);
+});
+
+test('each fact is used, and only the facts that a cause shows have a sentence', () => {
+  const shown: string[] = allCauses.flatMap(({ shows }) => shows.flat());
+  const used = [...shown, ...allCauses.flatMap(({ unless = [] }) => unless)];
+  const [english, russian] = LANGUAGES.map((lang) =>
+    Object.keys(new ReportView(ofFile, lang).words.causes.facts).sort(),
+  );
+  expect({
+    unused: Object.keys(facts).filter((fact) => !used.includes(fact)),
+    neverStated: english?.filter((fact) => !shown.includes(fact)),
+    russian,
+  }).toEqual({ unused: [], neverStated: [], russian: english });
+});
+
+test('no cause is a default: a difference with an empty timeline has none', () => {
+  // These causes state only what the verdict has established.
+  const withoutEvents = Object.values(causeSketches).flatMap((sketch) => fittingCauses({ ...sketch, steps: [] }));
+  expect([...new Set(withoutEvents)]).toMatchInlineSnapshot(`
+    [
+      "read-uncommitted",
+      "acks-0",
+      "missed-wake-up",
+      "unordered",
+      "poison-blocks",
+      "poison-drops",
+      "poison-parks-key",
+      "poison-spreads",
+      "replay-unordered",
+      "replay-drops",
+      "replay-repeats",
+      "offset-not-reset",
+      "resets-to-latest",
+      "awaits-deleted-offset",
+      "batch-boundary",
+      "cannot-restart",
+      "endless-rewrites",
+    ]
+  `);
+});
+
+test('a timeline that two causes fit gets neither', () => {
+  const { 'commits-on-exit': exits } = causeSketches;
+  const sketch: Sketch = { ...exits, usual: [offset, work], at: 1, more: { replay: { isReordered: true } } };
+  const twoCauses = { ...sketch, diagnosis: { name: 'doubled' } } as const;
+  expect([fittingCauses(twoCauses), suggestionFor(twoCauses)]).toEqual([['replay-unordered', 'replay-repeats'], null]);
+});
+
+test('a service that cannot start again has that cause, whatever the fault was', () => {
+  const exits = Array(5).fill(does.exit);
+  const { skipped, 'resets-to-latest': retention, 'poison-blocks': poison } = causeSketches;
+  const fitting = [skipped, retention, poison].map((sketch) =>
+    fittingCauses({ ...sketch, steps: [...sketch.steps, exits] }),
+  );
+  expect(fitting).toEqual(Array(3).fill(['cannot-restart']));
+});
+
+describe('a suggestion states', () => {
+  test('that the service exited, if it did', () => {
+    expect(suggestionFor(causeSketches['commits-on-exit'])).toMatchInlineSnapshot(
+      `"COMMIT (UPDATE stock) failed. The service committed an offset past the record, and then exited. COMMIT (UPDATE stock) never took effect for this input. Commit offsets only for processed records. With auto-commit on, closing a consumer, for example with close(), commits all that it has read, so turn auto-commit off."`,
+    );
+  });
+
+  test('that the idempotency key changes, if the service sends one', () => {
+    expect(suggestionFor(causeSketches['new-idempotency-key'])).toMatchInlineSnapshot(
+      `"The service repeated POST to payments, and the idempotency key changed between the attempts. Keep the key the same across retries: derive it from the input's id, or store it before the first attempt."`,
+    );
+  });
+
+  test('nothing about a transaction or an inbox, if the operation only sends', () => {
+    const sketch: Sketch = {
+      ...causeSketches['offset-first'],
+      usual: [offset, produce],
+      differences: [differs.missing('topic', 'order-events')],
+    };
+    expect(suggestionFor(sketch)).toMatchInlineSnapshot(
+      `"The service committed the record's offset before its work was done. Produce to order-events never took effect for this input. For at-least-once delivery, commit the offset only after the work has succeeded. If auto-commit is on, turn it off."`,
+    );
+  });
+
+  test('nothing about a dead-letter write, if the second fault is a kill', () => {
+    const { 'dead-letter-write': sketch } = causeSketches;
+    const killed: Sketch = {
+      ...sketch,
+      faults: (site) => [...(sketch.faults?.(site).slice(0, 1) ?? []), { kind: 'kill', site }],
+      steps: [...sketch.steps.slice(0, 2), does.service('killed', 'restarted')],
+    };
+    expect(fittingCauses(killed)).toEqual([]);
+  });
+});
+
+test('a business table that deduplicates is not called an inbox', () => {
+  const { result, baselineSummary } = made(causeSketches['partly-deduplicated']);
+  const causeWith = (bookkeeping: string[]) =>
+    explain(result, { ...baselineSummary, inboxes: ['orders'], bookkeeping }, ofFile.service)?.cause;
+  expect([causeWith(['orders']), causeWith([])]).toEqual(['inbox-ignored', 'partly-deduplicated']);
+});
+
+test('a message that the handler sends before its COMMIT is not blamed on the relay', () => {
+  const status = { kind: 'produce', topic: 'status' } as const;
+  const sketch: Sketch = {
+    ...causeSketches['no-ack'],
+    usual: [status, changes.withOutbox, produce, changes.mark],
+    at: 0,
+    differences: [differs.missing('topic', 'status')],
+    steps: [does.record(), does.error(status), does.commit(rows.withOutbox), does.produce(), does.commit(rows.mark)],
+  };
+  expect(fittingCauses(sketch)).toEqual(['goes-on']);
+});
