@@ -18,13 +18,13 @@ export const verify = {
     'half-done':
       'The database and the published events are inconsistent: a write has no event, or an event has no write. The usual cause is a dual write to PostgreSQL and Kafka without a transactional outbox. This is a failure.',
     stuck:
-      'Even after a restart, the service keeps crashing, fails to start, or never clears its lag. Often it fails on a record that it already processed. This is a failure.',
+      'Even after a restart, the service keeps crashing, fails to start, or never clears its lag. Often it fails on a record that it already processed. A service that keeps rewriting a row after the fault has ended is stuck too. This is a failure.',
     different:
       'The final state differs from the baseline, but nothing was lost or duplicated. If the field is allowed to differ, add it to "ignore" in the service file. This is a failure.',
     reordered:
       'Events with the same key arrived in a different order than in the baseline, not counting duplicates. The usual cause is a relay that moves on to the next row after a failed send. This is a warning, or a failure if the topic has "ordered: true".',
     parked:
-      'The service stopped retrying a message but saved it, for example in a dead-letter topic or a row with the status "failed". That is acceptable if an alert fires and the message can be reprocessed. This is a warning.',
+      'The service did not finish a message but saved it, for example in a dead-letter topic or a row with the status "failed". That is acceptable if an alert fires and the message can be reprocessed. This is a warning.',
     blocked:
       'A poison record (one that can never be processed) blocks its partition: the service keeps retrying it or keeps crashing. This is a warning, unless the service file says "on-poison: blocks".',
     dropped:

@@ -99,7 +99,7 @@ export const verify = {
     unreclaimed: (columns: string) =>
       `The work is still stored, but nothing reclaimed it after verify moved ${columns} back. verify cannot tell this from a sweeper that has not run yet. If you have one, run it more often in tests, or set --recovery-timeout above its interval.`,
     aborted: 'A consumer processed a record from an aborted Kafka transaction.',
-    parked: (place: string) => `The service stopped retrying and saved the message in ${place}. This is a warning.`,
+    parked: (place: string) => `The work is not done, but the message is saved in ${place}. This is a warning.`,
     reordered:
       'All inputs were processed, but events with the same key are out of order. This is a warning; "ordered: true" on the topic makes it a failure.',
     inputsReordered:

@@ -1,6 +1,6 @@
 // Facts about work that is missing.
 
-import { isFailureText } from '../../compare/roles/names.js';
+import { reportsFailure } from '../../compare/roles/dead-letters.js';
 import { isSuccess } from '../../harness/reply.js';
 import { firstFaultPoint, type SideEffect } from '../../model/schedule.js';
 import { isCommit, isSend, sideEffectsIn } from '../../model/side-effect.js';
@@ -126,9 +126,7 @@ export const lossFacts = {
   /** A status that reports a failure has replaced the baseline's. */
   storedFailure({ finding, isSerial, result }) {
     if (!isSerial || finding?.diagnosis.name !== 'different' || result.outcome.kind === 'needs-restart') return false;
-    const difference = finding.differences.find(
-      (candidate) => candidate.kind === 'changed' && candidate.fields.some(({ found }) => isFailureText(found ?? '')),
-    );
+    const difference = finding.differences.find(reportsFailure);
     return difference && { name: difference.place.name };
   },
 

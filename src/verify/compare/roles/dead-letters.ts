@@ -1,3 +1,4 @@
+import type { Difference } from '../difference.js';
 import { type Entry, isWholeColumn, type Leaf, placeKey } from '../entries.js';
 import { isTrivialValue } from '../known-values.js';
 import { payloadLeaves } from './messages.js';
@@ -40,6 +41,10 @@ export function holdsDeadLetter(entry: Entry, isWaiting: boolean, evidence: Role
     return isWaiting && isExhaustedAttemptCount(entry, leaf, evidence, roles);
   });
 }
+
+/** Whether a value has changed to one that reports a failure. */
+export const reportsFailure = (difference: Difference): boolean =>
+  difference.kind === 'changed' && difference.fields.some(({ found }) => isFailureText(found ?? ''));
 
 /** Whether a column that the baseline fills now reports a failure, as `status = 'failed'` or `is_dead = true` does. */
 function isFailureStatus(leaf: Leaf, baselineValues: readonly Leaf[]): boolean {
