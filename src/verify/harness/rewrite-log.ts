@@ -1,4 +1,4 @@
-import type { RowChange } from '../../common/model/sql.js';
+import type { Row, RowChange } from '../../common/model/sql.js';
 import type { Clock } from '../model/clock.js';
 
 /** The consecutive updates of one row. Times are on the `Clock`. */
@@ -12,6 +12,10 @@ export interface Rewrites {
 }
 
 const maxRows = 1000;
+
+/** Leaves out timestamps, because `verify` itself changes them when it expires a lease. */
+const contentKey = (table: string, row: Row): string =>
+  JSON.stringify([table, row]).replace(/\d{4}-\d\d-\d\d[ T][\d:.]+/g, '');
 
 /** Counts the updates of each row since the latest fault or input. It follows a row by its content, so it needs no key. */
 export class RewriteLog {
@@ -34,11 +38,11 @@ export class RewriteLog {
     const now = this.clock.now();
     for (const { table, before, after } of commit) {
       if (!before) continue;
-      const key = JSON.stringify([table, before]);
+      const key = contentKey(table, before);
       const { count = 0, firstAt = now } = this.#byContent.get(key) ?? {};
       this.#byContent.delete(key);
       if (after && this.#byContent.size < maxRows)
-        this.#byContent.set(JSON.stringify([table, after]), { table, count: count + 1, firstAt, lastAt: now, commit });
+        this.#byContent.set(contentKey(table, after), { table, count: count + 1, firstAt, lastAt: now, commit });
     }
   }
 

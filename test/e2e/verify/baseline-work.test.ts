@@ -63,6 +63,8 @@ describe.concurrent('after a fault', options, () => {
   });
 
   test('a service that keeps rewriting a row is stuck', async () => {
-    expect(await verdicts(await caseOf('fails-row-forever'), '3d')).toEqual({ 'stuck rewrites': '3d' });
+    expect(await verdicts(await caseOf('fails-row-forever', { watchTime: 3000 }), '3d')).toEqual({
+      'stuck rewrites': '3d',
+    });
   });
 });

@@ -25,6 +25,11 @@ test.each<[string, Step[], number[]]>([
   ['nothing without a fault', [fail, retry, fail], []],
   ['nothing while a fault keeps firing', ['fault', fail, retry, 'fault', fail, retry, 'fault'], []],
   ['from the latest input', ['fault', fail, retry, 'input', fail], [1]],
+  [
+    'a row whose lease was moved back in between',
+    ['fault', ['s1', 'new', '2026-10-15 15:05:00+00'], ['s1', '2026-10-15 14:00:00+00', 'new']],
+    [2],
+  ],
   ['no deleted row', ['fault', fail, retry, ['s1', 'running', null]], []],
 ])('the log counts the updates of %s', (_, steps, counts) => {
   expect(countUpdates(...steps)).toEqual(counts);
