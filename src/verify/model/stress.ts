@@ -12,7 +12,7 @@ export interface StressFeed {
 /** What the reported run of a stress schedule consisted of. Its faults are those of the schedule. */
 export interface StressSummary {
   readonly inputs: number;
-  /** False if copies of the inputs did no new work, so that only the given inputs were sent. */
+  /** False if copies of the inputs did no new work or got new errors, so that only the given inputs were sent. */
   readonly canUseCopies: boolean;
   readonly instances: 1 | 2;
   readonly hasTransactions: boolean;

@@ -88,7 +88,7 @@ const facts: Partial<Record<FactName, (details: FactTexts) => string>> = {
   resumedWithoutOffset: ({ name }) =>
     `The group had no committed offset in ${name}, and after the restart it started past an unfinished record.`,
   resumedPastOffset: ({ name }) => `The group had a committed offset in ${name}, but resumed further on.`,
-  resumedAtEnd: ({ name }) => `It then never read the records that still exist in ${name}.`,
+  resumedAtEnd: ({ name }) => `The consumer then never read the records that still exist in ${name}.`,
   readAgainAfterRestart: () => 'The record was finished only after the restart had delivered it again.',
   gotInputAgain: () => 'An input or a record arrived again.',
   keepsViolatingUniqueKey: ({ failure }) => `The service keeps getting this error: ${failure}.`,
@@ -208,7 +208,7 @@ const advice: Readonly<Record<CauseName, string>> = {
   'missed-wake-up':
     'If a worker waits for a notification, check for pending work before each wait, or wait with a timeout.',
   'poison-blocks':
-    'Send a record that can never be processed to a dead-letter topic or table, and then commit its offset.',
+    'Send a record that can never be processed to a dead-letter topic or table, and then commit its offset. If the client deserializes records before your handler gets them, catch those errors too.',
   'poison-drops':
     'Send a record that can never be processed to a dead-letter topic or table, so that it can be inspected and replayed.',
   'poison-spreads':

@@ -19,10 +19,10 @@ export const stress = {
   reproduced: (times: number, runs: number) => `These inputs and faults failed in ${times} of ${runs} runs.`,
   differs: 'Compared with a run of the same inputs, one at a time and without faults:',
   passed: (seeds: number, inputs: number, faults: number) =>
-    `Stress: ${pluralize(seeds, 'seed')} passed, with ${pluralize(inputs, 'input')} and ${pluralize(faults, 'random fault')}.`,
+    `Stress: ${pluralize(seeds, 'seed')} passed, with ${pluralize(faults, 'random fault')} during ${pluralize(inputs, 'input')}.`,
   tryMore: 'To try more seeds, add --stress 10m.',
   inputCopiesIgnored:
-    'Copies of the inputs did no new work, so stress used only the given inputs. Add "repeat: 200" to a "send" or "http" input in the service file, and put ${n} in its id.',
+    'verify could not copy the inputs so that they do new work without errors, so stress used only the given inputs. Add "repeat: 200" to a "send" or "http" input in the service file, and put ${n} in its id.',
   problems: {
     'stress-no-inputs':
       'Stress needs a "send" or "http" input that follows all commands and saved replies, or one with "repeat".',
