@@ -10,7 +10,7 @@ import type { WireFault } from '../../servers/wire/armed-faults.js';
 import type { FaultRule, PortOperation } from '../../servers/wire/kafka/faults/fault-rule.js';
 
 type RuleMessages = ServeWording['wrongRule'];
-type Condition = Exclude<keyof FaultRule, 'operation' | 'fault' | 'times' | 'shouldInject'>;
+type Condition = Exclude<keyof FaultRule, 'operation' | 'fault' | 'times' | 'shouldInject' | 'readsRecords'>;
 
 export const LINK_FAULTS = ['lost-request', 'lost-reply', 'error', 'delay', 'late-reply'] as const;
 

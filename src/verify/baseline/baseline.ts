@@ -267,7 +267,9 @@ export class BaselineRecorder {
       input,
       ignore,
       compare,
-      answers: stubs.flatMap(({ routes }) => routes.map(({ body }) => body)),
+      answers: stubs.flatMap(({ routes }) =>
+        routes.flatMap(({ body, headers = [] }) => [body, ...headers.map(([, value]) => value)]),
+      ),
       readTopics: this.#subscriptions.topics,
       runs: runs.map(({ checkpoints }) => checkpoints.map(({ state }) => state)),
       commits: extractCommits(sideEffects),

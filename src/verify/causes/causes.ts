@@ -3,7 +3,7 @@
 
 import type { Cause } from './cause.js';
 
-const ranAgain = ['sentTwice', 'republished', 'redelivered', 'replyLost', 'laterStepFailed'] as const;
+const ranAgain = ['sentTwice', 'republished', 'redelivered', 'replyLost', 'timedOut', 'laterStepFailed'] as const;
 const neverFinished = ['skippedOnRedelivery', 'inRequest'] as const;
 const failed = ['failedOnce', 'failedRepeatedly'] as const;
 
@@ -104,6 +104,7 @@ export const causes = {
     unless: [
       'storedFailure',
       'changedResultWithoutRetry',
+      'changedResultAfterTimeout',
       'otherKey',
       'repeatedCallWithNewKey',
       'repeatedCallWithoutKey',
@@ -194,9 +195,18 @@ export const causes = {
     lesson: 'dead-letter-topic',
   },
   'took-for-refusal': {
-    shows: ['temporaryError', ['storedFailure', 'changedResultWithoutRetry']],
+    shows: [
+      ['rateLimited', 'temporaryError'],
+      ['storedFailure', 'changedResultWithoutRetry'],
+    ],
+    unless: ['timedOut'],
     bug: 'taken-for-refusal',
     lesson: 'storage-unavailable',
+  },
+  'timeout-as-failure': {
+    shows: ['timedOut', ['storedFailure', 'changedResultAfterTimeout']],
+    bug: 'taken-for-refusal',
+    lesson: 'payment-provider',
   },
   parked: { shows: ['temporaryError', 'parked'], bug: 'parked', lesson: 'storage-unavailable' },
 
@@ -300,14 +310,22 @@ export const causes = {
   'missed-wake-up': { shows: ['needsRestart', 'overlapped'], unless: ['longBacklog'], lesson: 'missed-notification' },
 
   // Poison records and dead letters
-  'poison-blocks': { shows: ['blocked'], bug: 'poison-blocks', lesson: 'poison-record' },
-  'poison-drops': { shows: ['dropped'], unless: ['secondFault'], bug: 'poison-drops', lesson: 'dead-letter-topic' },
+  'poison-blocks': { shows: ['blocked'], unless: ['refusedSend'], bug: 'poison-blocks', lesson: 'poison-record' },
+  'poison-drops': {
+    shows: ['dropped'],
+    unless: ['secondFault', 'refusedSend'],
+    bug: 'poison-drops',
+    lesson: 'dead-letter-topic',
+  },
   'poison-spreads': {
     shows: ['poisonRecord', 'otherRecordsLost'],
-    unless: ['secondFault'],
+    unless: ['secondFault', 'refusedSend'],
     bug: 'poison-spreads',
     lesson: 'poison-record',
   },
+  'refusal-blocks': { shows: ['refusedSend', 'blocked'], bug: 'poison-blocks', lesson: 'poison-record' },
+  'refusal-drops': { shows: ['refusedSend', 'dropped'], bug: 'poison-drops', lesson: 'dead-letter-topic' },
+  'refusal-spreads': { shows: ['refusedSend', 'otherInputsLost'], bug: 'poison-spreads', lesson: 'poison-record' },
   'poison-parks-key': { shows: ['poisonRecord', 'parked', 'laterRecordHasSameKey'], lesson: 'dead-letter-topic' },
   'replay-unordered': { shows: ['replayReordered'], lesson: 'dead-letter-topic' },
   'replay-drops': { shows: ['replayLost'], lesson: 'dead-letter-topic' },

@@ -163,7 +163,7 @@ export function eventsUntil(
 
 /** Whether an injected error or a dropped connection makes a request fail. */
 export function isError(event: TimelineEvent): boolean {
-  if (event.kind === 'fault') return event.fault !== 'held' && event.fault !== 'released';
+  if (event.kind === 'fault') return ['error', 'lost-request', 'lost-reply', 'timed-out'].includes(event.fault);
   return event.kind === 'statement-fault' || (event.kind === 'server' && event.what === 'away');
 }
 

@@ -119,8 +119,7 @@ export class Servers {
         onExecuted: (call, clientPort) => this.#events.onStubCall(call, clientPort),
         onFired: (rule) => this.onFired.get(rule)?.(),
         onError: (call, status) => this.#events.onStubError(call, status),
-        onUnrouted: (request) =>
-          this.#events.onRejected({ server: 'stub', refusal: { reason: 'no-route', stub: stub.name, request } }),
+        onProblem: (refusal) => this.#events.onRejected({ server: 'stub', refusal }),
         lookup: (name) => {
           const addresses = service.isolate ? planRoutes(service, this.addresses).inside : this.addresses;
           return addressValues(addresses, new Map()).get(name);

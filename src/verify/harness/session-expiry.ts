@@ -15,10 +15,20 @@ export class SessionExpiry {
     this.getCluster().restartSessionTimers?.({ canExpire });
   }
 
-  /** If `work` rejects, the run is over, and expiry stays off. */
-  async disableDuring(work: () => Promise<unknown>): Promise<void> {
+  /** Turns expiry off until `reset`. */
+  disable(): void {
     this.#disableCount++;
     this.renew();
+  }
+
+  reset(): void {
+    this.#disableCount = 0;
+    this.renew();
+  }
+
+  /** If `work` rejects, the run is over, and expiry stays off. */
+  async disableDuring(work: () => Promise<unknown>): Promise<void> {
+    this.disable();
     await work();
     this.#disableCount--;
     this.renew();

@@ -1,23 +1,27 @@
 import { once } from 'node:events';
-import { createServer, type IncomingMessage } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse, STATUS_CODES } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { bytesToText } from '../../servers/kafka/protocol/record-text.js';
 import type { ArmedFaults, WireFault, WireRule } from '../../servers/wire/armed-faults.js';
 import type { Address } from '../../servers/wire/kafka/cluster.js';
 import { pathPattern } from '../compare/roles/call-roles.js';
+import type { StubProblem } from '../model/setup-error.js';
 import type { Call } from '../model/state.js';
-import { contentToBytes } from '../service-file/bytes.js';
 import type { Stub } from '../service-file/service.js';
-import { fillTemplate, type Lookup } from '../service-file/template.js';
+import type { Lookup } from '../service-file/template.js';
+import { StubResponses } from './stub-responses.js';
 import { routeFor } from './stub-routes.js';
 
 /** Longer request bodies are truncated to this size before comparison. */
 const maxBodyBytes = 1024 * 1024;
 
-export const stubErrorStatus = 503;
+/** The statuses of injected errors. */
+export const stubErrors = { unavailable: 503, rateLimited: 429, refused: 400 } as const;
 
 export interface CallRule extends WireRule<Call> {
   readonly fault: WireFault<string>;
+  /** Called if the connection closes before the call is answered. */
+  onClientGone?(): void;
 }
 
 export interface StubOwner {
@@ -25,8 +29,7 @@ export interface StubOwner {
   onExecuted(call: Call, clientPort?: number): void;
   /** Called when a fault fires. If the fault affects only the reply, `onExecuted` is called first. */
   onFired(rule: CallRule): void;
-  /** Called with the method and path of a call that matches no route and gets 404. */
-  onUnrouted(request: string): void;
+  onProblem(problem: StubProblem): void;
   /** Called if the stub's own response to a call has an error status. */
   onError(call: Call, status: number): void;
   /** Resolves the stub addresses as the service sees them. */
@@ -43,20 +46,25 @@ export interface StubServer {
  * @throws Node's error if it cannot listen.
  */
 export async function openStub(stub: Stub, owner: StubOwner): Promise<StubServer> {
+  const responses = new StubResponses(owner.lookup);
   const server = createServer(async (request, response) => {
     const clientPort = request.socket.remotePort;
     const call = await readCall(stub.name, request).catch(() => null);
     if (!call) return;
-    const outcome = await execute(call, { ...owner, onExecuted: () => owner.onExecuted(call, clientPort) });
+    const outcome = await execute(call, response, { ...owner, onExecuted: () => owner.onExecuted(call, clientPort) });
     const route = routeFor(stub.routes, call);
-    if (!route) owner.onUnrouted(`${call.method} ${pathPattern(call.path)}`);
+    const requestName = `${call.method} ${pathPattern(call.path)}`;
+    if (!route) owner.onProblem({ reason: 'no-route', stub: stub.name, request: requestName });
     const status = route?.status ?? 404;
     if (outcome === 'done' && status >= 400) owner.onError(call, status);
     if (outcome === 'broken') request.socket.destroy();
-    else if (outcome === 'error' || !route) response.writeHead(outcome === 'error' ? stubErrorStatus : status).end();
+    else if (outcome !== 'done') sendInjectedError(outcome, response);
+    else if (!route) response.writeHead(status).end();
     else {
-      response.writeHead(status, { 'content-type': route.contentType });
-      response.end(contentToBytes(fillTemplate(route.body, owner.lookup), route.isBinary));
+      const { headers, body, missingNames } = responses.respond(route, call);
+      for (const name of missingNames)
+        owner.onProblem({ reason: 'no-value', stub: stub.name, request: requestName, name });
+      response.writeHead(status, headers).end(body);
     }
   });
   await once(server.listen(stub.port ?? 0, '127.0.0.1'), 'listening');
@@ -66,7 +74,22 @@ export async function openStub(stub: Stub, owner: StubOwner): Promise<StubServer
   };
 }
 
-async function execute(call: Call, { faults, onExecuted, onFired }: StubOwner): Promise<'done' | 'error' | 'broken'> {
+/** A 4xx comes from the API itself, which explains it in JSON. A 503 comes from a gateway. */
+function sendInjectedError(status: number, response: ServerResponse): void {
+  if (status === stubErrors.rateLimited) response.setHeader('retry-after', '1');
+  if (status === stubErrors.unavailable) response.writeHead(status).end();
+  else {
+    response.writeHead(status, { 'content-type': 'application/json' });
+    response.end(JSON.stringify({ error: { message: STATUS_CODES[status] } }));
+  }
+}
+
+/** Returns the status of an injected error, if there is one. */
+async function execute(
+  call: Call,
+  response: ServerResponse,
+  { faults, onExecuted, onFired }: StubOwner,
+): Promise<'done' | 'broken' | number> {
   const rule = faults.take(() => call)?.rule;
   const fault = rule?.fault;
   if (!fault || fault.kind === 'lost-reply' || fault.kind === 'late-reply') onExecuted(call);
@@ -74,7 +97,10 @@ async function execute(call: Call, { faults, onExecuted, onFired }: StubOwner): 
   // Start the hold before notifying the listener, so that the listener can release it.
   const whenReleased = 'milliseconds' in fault && faults.hold(fault.milliseconds);
   onFired(rule);
-  if (fault.kind === 'error') return 'error';
+  if (fault.kind === 'error') return Number(fault.code);
+  response.once('close', () => {
+    if (!response.writableEnded) rule.onClientGone?.();
+  });
   if (!(await whenReleased)) return 'broken';
   if (fault.kind === 'delay') onExecuted(call);
   return 'done';

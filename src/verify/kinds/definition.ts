@@ -3,7 +3,7 @@ import type { Harness } from '../harness/harness.js';
 import type { Evidence, UntestedOutcome } from '../model/evidence.js';
 import type { RunRecord } from '../model/observations.js';
 import type { Fault, FaultPoint, Schedule } from '../model/schedule.js';
-import type { PlanningContext } from '../plan/planning.js';
+import type { PlanningContext, ScheduleDraft } from '../plan/planning.js';
 import type { Injection, InjectionContext } from '../run/faults/injection.js';
 import type { DriverContext, DriverOptions, ScheduleDriver } from '../run/schedule-driver.js';
 import type { Service } from '../service-file/service.js';
@@ -11,9 +11,11 @@ import type { Service } from '../service-file/service.js';
 /** Everything that distinguishes one kind of schedule from the others. */
 export interface KindDefinition<Injected extends Fault = Fault> extends DriverOptions {
   plan(planning: PlanningContext): Schedule<Injected>[];
+  /** Plans further schedules, which are numbered after the others. See `Schedule.isSupplement`. */
+  planSupplements?(planning: PlanningContext): ScheduleDraft<Injected>[];
   /** Arms a planned fault. Its waits record what ended them in `Journal.observations`. */
   inject(fault: Injected, context: InjectionContext): Injection;
-  /** Replaces the serial or overlap driver, for a kind that sends its inputs or checks the state in its own way. */
+  /** Replaces the driver of the feed, for a kind that sends its inputs or checks the state in its own way. */
   createDriver?(harness: Harness, schedule: Schedule, context: DriverContext): ScheduleDriver;
   /** Decides what a run without a difference proves. */
   checkEvidence(run: RunRecord): Evidence;

@@ -3,6 +3,7 @@ import { carriesInput, sharePartition } from '../model/inputs.js';
 import { type FaultPoint, isOverlapFeed, type SideEffectFault } from '../model/schedule.js';
 import { isSend, rowTexts } from '../model/side-effect.js';
 import { timing, watchTimes } from '../model/timing.js';
+import { planAtFurtherPaths } from '../plan/call-targets.js';
 import { findHeldWork, holdingDraft } from '../plan/held-work.js';
 import {
   assignIds,
@@ -24,6 +25,7 @@ export const holdKind: KindDefinition<SideEffectFault> = {
       ...planAtSideEffects(planning, 'hold', ({ site }) => isSend(site.change)),
       ...planWithLaterInputs(planning),
     ]),
+  planSupplements: (planning) => planAtFurtherPaths(planning, 'hold'),
   inject(fault, context) {
     const isUncommitted = trackOffset(fault.site, context);
     const killWhenAcknowledged = async () => {

@@ -6,6 +6,8 @@ import { errorKind } from './error.js';
 import { fetchKind } from './fetch.js';
 import { holdKind } from './hold.js';
 import { killKind } from './kill.js';
+import { lateCopyKind } from './late-copy.js';
+import { lateReplyKind } from './late-reply.js';
 import { longBacklogKind } from './long-backlog.js';
 import { lostReplyKind } from './lost-reply.js';
 import { lostRequestKind } from './lost-request.js';
@@ -13,8 +15,10 @@ import { outageKind } from './outage.js';
 import { poisonKind } from './poison.js';
 import { processKind } from './process.js';
 import { raceKind } from './race.js';
+import { rateLimitKind } from './rate-limit.js';
 import { rebalanceKind } from './rebalance.js';
 import { recoveryKind } from './recovery.js';
+import { refusalKind } from './refusal.js';
 import { restartKind } from './restart.js';
 import { retentionKind } from './retention.js';
 import { slowKind } from './slow.js';
@@ -45,5 +49,9 @@ export const kindDefinitions: Readonly<Record<Schedule['kind'], KindDefinition>>
   fetch: fetchKind,
   retention: retentionKind,
   'long-backlog': longBacklogKind,
+  'rate-limit': rateLimitKind,
+  'late-reply': lateReplyKind,
+  refusal: refusalKind,
+  'late-copy': lateCopyKind,
   stress: stressKind,
 };

@@ -1,13 +1,15 @@
+import { matchesCall } from '../model/call-paths.js';
 import { notTested, tested } from '../model/evidence.js';
 import type { RunRecord } from '../model/observations.js';
 import { firstFaultPoint, type SideEffect, type SideEffectFault } from '../model/schedule.js';
-import { sideEffectKey, toSideEffect } from '../model/side-effect.js';
+import { isSameSideEffect, toSideEffect } from '../model/side-effect.js';
+import type { TimelineEvent } from '../model/timeline.js';
 import { outageAttempts, timing, watchTimes } from '../model/timing.js';
+import { planAtFurtherPaths } from '../plan/call-targets.js';
 import { isBackground } from '../plan/fault-points.js';
 import { assignIds, planAtSideEffects } from '../plan/planning.js';
 import { SideEffectInjection } from '../run/faults/at-side-effect.js';
 import type { InjectionContext } from '../run/faults/injection.js';
-import { trackSideEffects } from '../run/faults/while-held.js';
 import type { KindDefinition } from './definition.js';
 import { requireFaults } from './requirements.js';
 
@@ -26,6 +28,7 @@ export const outageKind: KindDefinition<SideEffectFault> = {
       'outage',
       planAtSideEffects(planning, 'outage', ({ site }) => !acknowledgements.includes(site.change.kind)),
     ),
+  planSupplements: (planning) => planAtFurtherPaths(planning, 'outage'),
   inject: (fault, context) => new OutageInjection(fault, context),
   checkEvidence(run) {
     const { outage } = run.observations;
@@ -50,13 +53,16 @@ export const outageKind: KindDefinition<SideEffectFault> = {
   getsSecondFault: true,
 };
 
+function isAttempt(event: TimelineEvent, { site: { change } }: SideEffectFault): boolean {
+  return event.kind === 'call' ? matchesCall(change, event.call) : isSameSideEffect(toSideEffect(event), change);
+}
+
 /** Whether the service repeated the rejected side effect by itself, before we sent an input, aged a row or restarted it. */
 function hasRetriedAfter({ schedule, timeline }: RunRecord, eventCount: number): boolean {
-  const target = firstFaultPoint(schedule)?.change;
+  const [fault] = schedule.faults;
   for (const event of timeline.slice(eventCount)) {
     if (['input', 'aged', 'service'].includes(event.kind)) break;
-    const effect = toSideEffect(event);
-    if (effect && target && sideEffectKey(effect) === sideEffectKey(target)) return true;
+    if (fault && 'site' in fault && isAttempt(event, fault)) return true;
   }
   return false;
 }
@@ -120,7 +126,7 @@ class OutageInjection extends SideEffectInjection {
     const { harness, limits } = this.context;
     const { journal, service } = harness;
     const startedAt = harness.now;
-    const listSideEffects = trackSideEffects(this.context);
+    const timelineLength = journal.timeline.length;
     const isPending = () => this.context.hasLag() || this.context.isFeeding();
     const wasPending = isPending();
     // Even after it acknowledges the input, a service may retry from memory or from a table.
@@ -150,7 +156,7 @@ class OutageInjection extends SideEffectInjection {
     };
     this.#hasEnded = true;
     // The outage may have stretched an exponential backoff past the recovery timeout, so that timeout starts later.
-    const isBackingOff = () => !listSideEffects().some((effect) => this.isTarget(effect));
+    const isBackingOff = () => !journal.timeline.slice(timelineLength).some((event) => isAttempt(event, this.fault));
     await harness.waitWhile(isBackingOff, estimateNextBackoff(this.#attemptTimes) - this.#sinceLastAttempt);
   }
 }

@@ -2,9 +2,9 @@ import { pausedAfter } from '../model/checkpoint.js';
 import { tested } from '../model/evidence.js';
 import type { PoisonFault } from '../model/schedule.js';
 import { assignIds } from '../plan/planning.js';
-import { planPoisonRecords, rejectsDeadLetter } from '../plan/poison-records.js';
-import { RejectedWriteInjection } from '../run/faults/at-statement.js';
+import { planOddRecords, planPoisonRecords, rejectsDeadLetter } from '../plan/poison-records.js';
 import { MalformedRecordInjection } from '../run/faults/malformed-record.js';
+import { RefusalInjection } from '../run/faults/refusal.js';
 import type { KindDefinition } from './definition.js';
 import { requireAvoidableFaults, requireDelivery, requireFeed } from './requirements.js';
 
@@ -17,12 +17,13 @@ export const poisonKind: KindDefinition<PoisonFault> = {
         (fault) => pausedAfter(planning.baseline, fault.input).length === 0 && !rejectsDeadLetter(fault, planning),
       ),
     ),
+  planSupplements: planOddRecords,
   inject: (fault, context) =>
-    fault.kind === 'garbage'
-      ? new MalformedRecordInjection(context, fault)
-      : new RejectedWriteInjection(context, fault),
+    fault.kind === 'garbage' ? new MalformedRecordInjection(context, fault) : new RefusalInjection(context, fault),
   checkEvidence(run) {
-    const releaseIndex = run.timeline.findLastIndex(({ kind }) => kind === 'backlog');
+    const releaseIndex = run.timeline.findLastIndex(
+      ({ kind }) => kind === (run.schedule.isSupplement ? 'garbage' : 'backlog'),
+    );
     return requireFeed(run) ?? requireDelivery(run, releaseIndex) ?? requireAvoidableFaults(run) ?? tested;
   },
   isLikelyToExposeBug: () => false,

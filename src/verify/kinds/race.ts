@@ -4,7 +4,8 @@ import { timing } from '../model/timing.js';
 import { planBacklogs } from '../plan/backlogs.js';
 import { isBusinessEffect } from '../plan/fault-points.js';
 import { assignIds } from '../plan/planning.js';
-import { planRaces } from '../plan/races.js';
+import { planRaces, planStaleWrites } from '../plan/races.js';
+import { HeldWriteInjection } from '../run/faults/at-statement.js';
 import type { InjectionContext } from '../run/faults/injection.js';
 import { allowTwoPolls, holdSideEffect, isBlocked, trackSideEffects } from '../run/faults/while-held.js';
 import type { KindDefinition } from './definition.js';
@@ -13,7 +14,13 @@ import { cannotApply, requireAvoidableFaults, requireFeed } from './requirements
 /** Holds one input's side effect while the service works on another input. */
 export const raceKind: KindDefinition<SideEffectFault> = {
   plan: (planning) => assignIds('race', [...planBacklogs(planning).race, ...planRaces(planning)]),
-  inject: (fault, context) => holdSideEffect(fault, context, (release) => overlapInputs(context, release)),
+  planSupplements: planStaleWrites,
+  inject(fault, context) {
+    const work = (release: () => void) => overlapInputs(context, release);
+    return fault.shape === undefined
+      ? holdSideEffect(fault, context, work)
+      : new HeldWriteInjection(context, fault.site.change, fault.shape, work);
+  },
   checkEvidence(run) {
     // An input that is sent out of order may be rejected, or cause different writes.
     const missingEvidence = requireFeed(run) ?? requireAvoidableFaults(run);

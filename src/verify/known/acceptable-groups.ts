@@ -1,21 +1,14 @@
 // Splits the findings into the groups that one `known` line can accept.
 
+import type { AcceptableGroup } from '../model/acceptable-group.js';
 import type { BaselineSummary, ScheduleResult } from '../model/result.js';
 import { type BugOrigin, findBugOrigin } from '../origin/bug-origin.js';
-import type { KnownBug, Service } from '../service-file/service.js';
+import type { Service } from '../service-file/service.js';
 import { wouldFail } from '../verdict/severity.js';
 import { differingPlaces } from '../verdict/symptoms.js';
 import { matchByOrigin } from './origin-entries.js';
+import { addSupplements } from './supplements.js';
 import { groupBySymptom, type SymptomGroup } from './symptom-groups.js';
-
-export interface AcceptableGroup {
-  /** In plan order. */
-  readonly reproductions: readonly ScheduleResult[];
-  /** The entry in the service file that accepts the group. */
-  readonly known: KnownBug | null;
-  /** Whether it is only a part of a group with similar symptoms, so that its line must name its origin. */
-  readonly isRegrouped: boolean;
-}
 
 type FindOrigin = (result: ScheduleResult) => BugOrigin | null;
 
@@ -26,12 +19,14 @@ export function findAcceptableGroups(
 ): AcceptableGroup[] {
   const findOrigin = (result: ScheduleResult) => findBugOrigin(result, summary, service);
   const findEntry = (result: ScheduleResult) => matchByOrigin(result, summary, service);
-  return groupBySymptom(results, summary, service, findEntry).flatMap((group) => {
+  const mainResults = results.filter(({ schedule }) => !schedule.isSupplement);
+  const groups = groupBySymptom(mainResults, summary, service, findEntry).flatMap((group) => {
     const parts = mayRegroup(group, findOrigin)
       ? splitByOperation(group.reproductions, findOrigin)
       : [group.reproductions];
     return parts.map((reproductions) => ({ reproductions, known: group.known, isRegrouped: parts.length > 1 }));
   });
+  return addSupplements(groups, results, summary, service);
 }
 
 /** Only a `known` entry with `origin` can accept a regrouped bug, so each of its differences needs an origin. */

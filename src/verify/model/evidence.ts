@@ -55,6 +55,7 @@ export type CannotApplyReason =
 /** The limit at which we ended a fault that a correct service may wait out forever. */
 export type Bound =
   | { readonly name: 'hold'; readonly milliseconds: number }
+  | { readonly name: 'no-timeout'; readonly milliseconds: number }
   | { readonly name: 'outage'; readonly milliseconds: number; readonly attempts: number };
 
 /** The outcomes of a run that found no difference, but is not a pass. */

@@ -1,5 +1,6 @@
-// Behavior under a fault that leaves a correct final state and may be intended. It is a warning unless the service file declares it.
+// Behavior under a fault that may be intended. It is a warning unless the service file declares it.
 
+import type { Difference } from '../compare/difference.js';
 import { hasNoExternalState } from '../service-file/external-state.js';
 import { policies, type Service } from '../service-file/service.js';
 import type { OffsetJump } from './resumption.js';
@@ -13,7 +14,22 @@ export type PolicyWarning =
   | { readonly name: 'skips-records'; readonly jump: OffsetJump }
   /** `process` is the one that exited, or null if the service keeps running without consuming. `log` says why. */
   | { readonly name: 'stops-on-fetch-error'; readonly process: string | null; readonly log?: readonly string[] }
-  | { readonly name: 'stops-after-retention'; readonly process: string | null; readonly log?: readonly string[] };
+  | { readonly name: 'stops-after-retention'; readonly process: string | null; readonly log?: readonly string[] }
+  /** After a temporary failure of a call, a status stays pending, or else only that call is missing. */
+  | { readonly name: 'gives-up'; readonly isPending: boolean; readonly differences: readonly Difference[] }
+  /** A refused call leaves the tables and events as a success does. */
+  | { readonly name: 'ignores-refusal' }
+  /** A bad input changed the result of inputs that may depend on it. */
+  | { readonly name: 'affects-others'; readonly differences: readonly Difference[] }
+  /** A late copy changed what later inputs had left. With `isRestored`, an earlier value or row is back. */
+  | { readonly name: 'overwritten'; readonly isRestored: boolean; readonly differences: readonly Difference[] };
+
+export function isPoisonHandlingAccepted(
+  { poison }: Service,
+  name: 'blocks' | 'drops' | 'parks' | 'contains',
+): boolean {
+  return (name !== 'blocks' && name !== 'drops') || poison === name || poison === 'both';
+}
 
 export function isIntended({ intended = [] }: Service, name: PolicyWarning['name']): boolean {
   return intended.includes(name);

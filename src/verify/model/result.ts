@@ -66,9 +66,11 @@ export interface Finding {
 
 /**
  * What the service did with a poison record, provided that no other record was lost or duplicated.
- * `parks` means that it stored the record as a dead letter.
+ * `parks` means that it stored the record as a dead letter, and `contains` only that the other inputs are right.
  */
-export type PoisonHandling = { readonly name: 'blocks' | 'drops' } | { readonly name: 'parks'; readonly place: Place };
+export type PoisonHandling =
+  | { readonly name: 'blocks' | 'drops' | 'contains' }
+  | { readonly name: 'parks'; readonly place: Place };
 
 export type Outcome =
   | { readonly kind: 'same'; readonly bound?: Bound }

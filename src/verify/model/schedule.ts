@@ -18,7 +18,11 @@ export type SideEffect =
   /** A step of a Kafka transaction. The transaction's records take effect only when it commits. */
   | { readonly kind: 'send-offsets' }
   | { readonly kind: 'commit-transaction' }
-  | { readonly kind: 'call'; readonly stub: string; readonly method: string };
+  /**
+   * `path` is set where only the calls to one path are meant, with `*` for an id. It does not make two side effects
+   * different.
+   */
+  | { readonly kind: 'call'; readonly stub: string; readonly method: string; readonly path?: string };
 
 export interface Write {
   readonly table: string;
@@ -43,7 +47,25 @@ export interface FaultPoint {
  * How inputs are sent. `serial` sends each one after the previous one is handled. `twice` also sends each repeatable
  * input a second time.
  */
-export type Feed = { readonly way: 'serial' | 'twice' } | OverlapFeed | LongBacklogFeed | StressFeed;
+export type Feed =
+  | { readonly way: 'serial' | 'twice' }
+  | LateCopyFeed
+  | BadInputFeed
+  | OverlapFeed
+  | LongBacklogFeed
+  | StressFeed;
+
+/** Sends all inputs one at a time, and then this one again. */
+export interface LateCopyFeed {
+  readonly way: 'late-copy';
+  readonly input: number;
+}
+
+/** Sends the inputs up to `lastInput` one at a time, past one that cannot succeed. Only the others are compared. */
+export interface BadInputFeed {
+  readonly way: 'past-bad-input';
+  readonly lastInput: number;
+}
 
 interface LongBacklogFeed {
   readonly way: 'long-backlog';
@@ -97,6 +119,10 @@ export interface SideEffectFault {
   readonly process?: string;
   /** Set for a stall of a fixed length, which holds either the request or the reply. */
   readonly stall?: { readonly milliseconds: number; readonly holds: 'request' | 'reply' };
+  /** Makes an `error` HTTP 429, and holds a `lost-reply` until the client gives up. */
+  readonly answer?: 'rate-limit' | 'late-reply';
+  /** If set, a `delay` holds the first statement with this normalized text, before PostgreSQL receives it. */
+  readonly shape?: string;
 }
 
 export interface StatementFault {
@@ -117,13 +143,33 @@ export interface ServerRestart {
   readonly isSilent?: true;
 }
 
-/**
- * `garbage` inserts a malformed record before the input. `refusal` makes PostgreSQL reject this write whenever it
- * contains this input value.
- */
-export type PoisonFault =
-  | { readonly kind: 'garbage'; readonly input: number }
-  | { readonly kind: 'refusal'; readonly input: number; readonly shape: string; readonly value: string };
+export type PoisonFault = GarbageFault | RefusalFault;
+
+/** Inserts a record before the input. Its value is malformed, unless `content` says otherwise. */
+export interface GarbageFault {
+  readonly kind: 'garbage';
+  readonly input: number;
+  readonly content?: OddContent;
+}
+
+/** A null value, or `{}`. */
+export type OddContent = 'tombstone' | 'empty';
+
+/** A dependency rejects one of the input's requests every time. */
+export type RefusalFault = { readonly kind: 'refusal'; readonly input: number } & (RefusedWrite | RefusedSend);
+
+/** The write is rejected whenever it contains this input value. */
+export interface RefusedWrite {
+  readonly shape: string;
+  readonly value: string;
+}
+
+export interface RefusedSend {
+  /** A call or a produce. */
+  readonly send: SideEffect;
+  /** Whether the input's values occur in no other input's request, so that they identify a retry that differs. */
+  readonly hasOwnValues: boolean;
+}
 
 /** All schedule kinds, in report order. They are part of stored ids: `two-copies` means two service instances. */
 export const scheduleKinds = [
@@ -148,6 +194,10 @@ export const scheduleKinds = [
   'fetch',
   'retention',
   'long-backlog',
+  'rate-limit',
+  'late-reply',
+  'refusal',
+  'late-copy',
   'stress',
 ] as const;
 
@@ -163,6 +213,8 @@ export interface Schedule<Injected extends Fault = Fault> {
    * instance, it does not apply.
    */
   readonly isOptional?: true;
+  /** Set if the schedule must not affect the ids of the others, their second faults, or how `known` groups them. */
+  readonly isSupplement?: true;
 }
 
 export const serialFeed: Feed = { way: 'serial' };
@@ -170,6 +222,8 @@ export const serialFeed: Feed = { way: 'serial' };
 export const isOverlapFeed = (feed: Feed): feed is OverlapFeed => 'inputs' in feed;
 export const isPoison = (fault: Fault | undefined): fault is PoisonFault =>
   fault?.kind === 'garbage' || fault?.kind === 'refusal';
+export const isRefusedSend = (fault: Fault | undefined): fault is RefusalFault & RefusedSend =>
+  fault?.kind === 'refusal' && 'send' in fault;
 /** Whether the fault only makes inputs overlap, and nothing fails. */
 export const isDelay = ({ kind }: Fault): boolean => kind === 'delay' || kind === 'stall';
 export const faultedInput = (fault: Fault): number => ('site' in fault ? fault.site.input : fault.input);
@@ -204,7 +258,7 @@ export const faultTrigger = ({ kind }: Fault): Trigger => triggerByFault[kind];
 export function scheduleTrigger({ feed, faults: [fault] }: Schedule): Trigger {
   if (feed.way === 'stress') return 'stress';
   if (fault) return faultTrigger(fault);
-  return feed.way === 'twice' ? 'repeat' : 'overlap';
+  return feed.way === 'twice' || feed.way === 'late-copy' ? 'repeat' : 'overlap';
 }
 
 /** Returns the first fault's injection point, or null if that fault does not target a side effect. */

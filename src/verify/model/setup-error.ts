@@ -10,10 +10,13 @@ import type { InputEffects } from './input-effects.js';
 export type RejectedRequest =
   | { readonly server: 'kafka'; readonly refusal: Refusal }
   | { readonly server: 'postgres'; readonly refusal: ProxyRefusal }
-  | {
-      readonly server: 'stub';
-      readonly refusal: { readonly reason: 'no-route'; readonly stub: string; readonly request: string };
-    };
+  | { readonly server: 'stub'; readonly refusal: StubProblem };
+
+/** A call matches no route and gets 404, or lacks the value with this template name. `request` is its method and path. */
+export type StubProblem = { readonly stub: string; readonly request: string } & (
+  | { readonly reason: 'no-route' }
+  | { readonly reason: 'no-value'; readonly name: string }
+);
 
 /**
  * Why no baseline could be established. `isServiceFailure` tells which of these count as failures of the service.

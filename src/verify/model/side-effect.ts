@@ -1,6 +1,8 @@
+import type { LogRecord } from '../../common/model/record.js';
 import type { RowChange } from '../../common/model/sql.js';
 import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
 import type { SideEffect } from './schedule.js';
+import type { Call } from './state.js';
 import type { TimelineEvent } from './timeline.js';
 
 /** Returns a key that is equal for equivalent side effects. Keys sort by kind, then by name. */
@@ -31,11 +33,12 @@ export function toCommitEffect(rows: readonly RowChange[]): SideEffect & { reado
   };
 }
 
+export const toCallEffect = ({ stub, method }: Call): SideEffect => ({ kind: 'call', stub, method });
+
 /** Returns the service's side effect that a timeline event represents, or null if it is none or a background write. */
 export function toSideEffect(timelineEvent: TimelineEvent): SideEffect | null {
   if (timelineEvent.kind === 'commit') return timelineEvent.backgroundCount ? null : toCommitEffect(timelineEvent.rows);
-  if (timelineEvent.kind === 'call')
-    return { kind: 'call', stub: timelineEvent.call.stub, method: timelineEvent.call.method };
+  if (timelineEvent.kind === 'call') return toCallEffect(timelineEvent.call);
   if (timelineEvent.kind === 'confirm') return { kind: 'confirm', source: timelineEvent.source };
   if (timelineEvent.kind !== 'broker') return null;
   const { event } = timelineEvent;
@@ -52,6 +55,12 @@ export const isSend = ({ kind }: SideEffect): boolean => kind === 'produce' || k
 
 export const rowTexts = (rows: readonly RowChange[]): (string | null)[] =>
   rows.flatMap(({ before, after }) => after ?? before ?? []);
+
+/** The parts of a call or a record that may hold an input's values. */
+export type SentTexts = readonly (string | null)[];
+
+export const callTexts = ({ path, body }: Call): SentTexts => [body, ...path.split(/[/?&=]/)];
+export const recordTexts = ({ key, value }: LogRecord): SentTexts => [value, key];
 
 /** The stub that a call goes to, or the topic that a record is produced to. */
 export function externalTarget(sideEffect: SideEffect): string | null {

@@ -1,7 +1,7 @@
 import type { RowChange } from '../../common/model/sql.js';
 import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
 import type { Reply } from '../harness/reply.js';
-import type { ServerRestart, SideEffect } from './schedule.js';
+import type { OddContent, ServerRestart, SideEffect } from './schedule.js';
 import type { Call } from './state.js';
 
 /** An event during a schedule. `at` is the time since the first input, in milliseconds. */
@@ -18,8 +18,8 @@ export type TimelineEvent = { readonly at: number } & (
   | { readonly kind: 'fetch-fault'; readonly topic: string; readonly code: string | null }
   /** We deleted records that the service had yet to read. */
   | { readonly kind: 'retention'; readonly topic: string }
-  /** We produced a malformed record. */
-  | { readonly kind: 'garbage'; readonly topic: string }
+  /** We produced a record that is malformed, or has this content. */
+  | { readonly kind: 'garbage'; readonly topic: string; readonly content?: OddContent }
   /** We started to hold inputs back (`grows`), or released them (`is-free`). */
   | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free' }
   | ({ readonly kind: 'response'; readonly index: number } & Reply)
@@ -40,7 +40,11 @@ export type TimelineEvent = { readonly at: number } & (
       readonly kind: 'fault';
       readonly change: SideEffect;
       readonly fault: 'lost-request' | 'lost-reply' | 'held' | 'released';
+      /** Set if one statement of the commit is held, before PostgreSQL receives it. */
+      readonly shape?: string;
     }
+  /** The reply to a call is `withheld`. Then the client has `timed-out`, or the call is `answered` after all. */
+  | { readonly kind: 'fault'; readonly change: SideEffect; readonly fault: 'withheld' | 'timed-out' | 'answered' }
   | { readonly kind: 'fault'; readonly change: SideEffect; readonly fault: 'error'; readonly code: string }
   /** `shape` is the normalized statement, or null for a login. `code` is null for a dropped connection. */
   | { readonly kind: 'statement-fault'; readonly shape: string | null; readonly code: string | null }

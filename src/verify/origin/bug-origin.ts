@@ -32,7 +32,8 @@ export function findBugOrigin(result: ScheduleResult, summary: BaselineSummary, 
   const { differences } = finding;
   const surplusOf = countSurplus(result, summary);
   // With overlapping inputs, the difference may belong to any of them.
-  for (const input of new Set([finding.input, ...sentInputs(result)])) {
+  const { feed } = result.schedule;
+  for (const input of new Set([feed.way === 'late-copy' ? feed.input : finding.input, ...sentInputs(result)])) {
     const sites = sitesOfInput(input, summary);
     const writers = differences.map((difference) => findWriter(difference, sites, surplusOf));
     const firstWriter = sites.find((site) => writers.includes(site));

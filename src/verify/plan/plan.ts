@@ -13,7 +13,7 @@ import { findFaultPoints } from './fault-points.js';
 import { inputHints, opaqueTopicHints, unfaultedCommitHints } from './hints.js';
 import type { PlanningContext } from './planning.js';
 import { unracedOutboxes } from './races.js';
-import { numberPlan, type Plan, withHeartbeatsAsWork } from './reserved-ids.js';
+import { numberPlan, numberSupplements, type Plan, sortByIds, withHeartbeatsAsWork } from './reserved-ids.js';
 
 /**
  * Summarizes the baseline's side effects and plans the schedules.
@@ -32,7 +32,17 @@ export function planSchedules(
       ? createPlan(createPlanningContext(service, withHeartbeatsAsWork(tableBaseline)))
       : tablePlan;
   const { numbered, schedules } = numberPlan(createPlan(planning), tablePlan, reserved);
-  return { baselineSummary: { ...baselineSummary, numbered }, schedules, planning };
+  const supplements = scheduleKinds.flatMap((kind) =>
+    numberSupplements(kind, kindDefinitions[kind].planSupplements?.(planning) ?? [], [
+      ...reserved.schedules,
+      ...schedules,
+    ]),
+  );
+  return {
+    baselineSummary: { ...baselineSummary, numbered },
+    schedules: sortByIds([...schedules, ...supplements], numbered.length),
+    planning,
+  };
 }
 
 const selectedSites = ({ faultPoints }: PlanningContext) => faultPoints.selected.map(({ site }) => site);

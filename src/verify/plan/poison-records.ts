@@ -1,5 +1,7 @@
+import { groupBy } from '../compare/groups.js';
+import { pausedAfter } from '../model/checkpoint.js';
 import { sharePartition, uniqueInputValues } from '../model/inputs.js';
-import type { PoisonFault } from '../model/schedule.js';
+import type { GarbageFault, PoisonFault } from '../model/schedule.js';
 import { containsValue, referencedTables } from '../model/statement.js';
 import { backlogFeed, splitIntoBacklogs } from './backlogs.js';
 import type { PlanningContext, ScheduleDraft } from './planning.js';
@@ -34,9 +36,22 @@ export function planPoisonRecords(planning: PlanningContext): ScheduleDraft<Pois
   );
 }
 
+/** Plans a tombstone and an empty object for each input topic, before its second record if it has one. */
+export function planOddRecords({ service, baseline }: PlanningContext): ScheduleDraft<GarbageFault>[] {
+  const records = service.input.flatMap((input, index) => (input.kind === 'send' ? { topic: input.topic, index } : []));
+  return [...groupBy(records, ({ topic }) => topic)].flatMap(([topic, [first, second = first]]) => {
+    if (!second || pausedAfter(baseline, second.index).includes(topic)) return [];
+    const input = second.index;
+    return (['tombstone', 'empty'] as const).map((content) => ({
+      feed: { way: 'past-bad-input', lastInput: input },
+      faults: [{ kind: 'garbage', input, content }],
+    }));
+  });
+}
+
 /** Whether the fault rejects the dead letter of an invalid input, which leaves the service nowhere to put that input. */
 export function rejectsDeadLetter(fault: PoisonFault, { baseline }: PlanningContext): boolean {
-  if (fault.kind !== 'refusal') return false;
+  if (!('shape' in fault)) return false;
   const { observed, rejectedInputs } = baseline.checker.roles.evidence;
   const deadLetterTables = observed.tables.flatMap(({ name }) =>
     rejectedInputs.hasPlace({ kind: 'table', name }) ? name : [],

@@ -16,6 +16,8 @@ const coveredEffects: Partial<Record<Schedule['kind'], SideEffect['kind']>> = {
   'lost-reply': 'call',
 };
 
+const quickSupplements: readonly Schedule['kind'][] = ['rate-limit', 'refusal'];
+
 function coverageKey(schedule: Schedule): string | null {
   const effect = firstFaultPoint(schedule)?.change;
   return effect && effect.kind === coveredEffects[schedule.kind] ? `${schedule.kind} ${sideEffectKey(effect)}` : null;
@@ -27,9 +29,11 @@ function racesPairAtCommit(schedule: Schedule): boolean {
 
 /**
  * Returns the first schedule of each kind, and what they lack: the essential kills and SQL errors, the covered effects,
- * a hold with later inputs, and a race of two inputs at a COMMIT.
+ * a hold with later inputs, and a race of two inputs at a COMMIT. Of the supplements, it has a 429 and a refusal.
  */
-export function selectQuickSchedules(prioritized: readonly Schedule[], planning: PlanningContext): Schedule[] {
+export function selectQuickSchedules(schedules: readonly Schedule[], planning: PlanningContext): Schedule[] {
+  const prioritized = schedules.filter(({ isSupplement }) => !isSupplement);
+  const supplements = quickSupplements.flatMap((kind) => schedules.find((schedule) => schedule.kind === kind) ?? []);
   const selected = prioritized.filter(
     (schedule) => prioritized.find(({ kind }) => kind === schedule.kind) === schedule,
   );
@@ -48,5 +52,5 @@ export function selectQuickSchedules(prioritized: readonly Schedule[], planning:
   // A lost update needs two overlapping transactions. The pair that conflicts most has the lowest id.
   const conflictRace = inIdOrder.find(racesPairAtCommit);
   if (conflictRace) selected.push(conflictRace);
-  return [...new Set([...selected, ...findEssentialErrors(inIdOrder, planning)])];
+  return [...new Set([...selected, ...findEssentialErrors(inIdOrder, planning), ...supplements])];
 }

@@ -14,7 +14,8 @@ const maxSideEffects = 3;
 /** Returns the id of the schedule that a recovery schedule extends. Other ids are returned unchanged. */
 export const parentScheduleId = (id: string): string => id.replace(/\+\d+[a-z]$/, '');
 
-export const mayRecover = ({ kind }: Schedule): boolean => kindDefinitions[kind].getsSecondFault === true;
+export const mayRecover = ({ kind, isSupplement }: Schedule): boolean =>
+  !isSupplement && kindDefinitions[kind].getsSecondFault === true;
 
 /**
  * Plans schedules such as `3d+1a`, which is `3d` plus a kill at the first side effect of its recovery. Unless

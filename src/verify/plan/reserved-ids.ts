@@ -3,8 +3,9 @@
 
 import type { Baseline } from '../baseline/baseline.js';
 import type { BaselineRun, Checkpoint } from '../model/checkpoint.js';
-import { type FaultPoint, firstFaultPoint, type Schedule, scheduleKinds } from '../model/schedule.js';
+import { type Fault, type FaultPoint, firstFaultPoint, type Schedule, scheduleKinds } from '../model/schedule.js';
 import { sideEffectKey, toCommitEffect } from '../model/side-effect.js';
+import type { ScheduleDraft } from './planning.js';
 
 /** Leaves out the properties that a neighboring heartbeat or an ignored table changes. */
 const contentKey = (content: FaultPoint | Schedule): string =>
@@ -60,12 +61,33 @@ export function numberPlan(current: Plan, former: Plan, reserved: Plan) {
       ? { ...schedule, id: schedule.id.replace(/^\d+/, String(siteKeys.indexOf(contentKey(site)) + 1)) }
       : schedule;
   });
-  // Ids such as `3a` come first, ordered by fault point.
-  const rank = ({ id, kind }: Schedule) => Number.parseInt(id, 10) || siteKeys.length + 1 + scheduleKinds.indexOf(kind);
   return {
     numbered: siteKeys.map((key) => sitesByKey.get(key) ?? null),
-    schedules: applyReservedIds(renumbered, reserved.schedules).sort((one, other) => rank(one) - rank(other)),
+    schedules: sortByIds(applyReservedIds(renumbered, reserved.schedules), siteKeys.length),
   };
+}
+
+/** Ids such as `3a` come first, ordered by fault point. The others follow by kind. */
+export function sortByIds(schedules: readonly Schedule[], siteCount: number): Schedule[] {
+  const rank = ({ id, kind }: Schedule) => Number.parseInt(id, 10) || siteCount + 1 + scheduleKinds.indexOf(kind);
+  return schedules.toSorted((one, other) => rank(one) - rank(other));
+}
+
+/** Numbers the drafts after the highest id of their kind. One whose fault cannot fire does not apply. */
+export function numberSupplements(
+  kind: Schedule['kind'],
+  drafts: readonly ScheduleDraft<Fault>[],
+  others: readonly Schedule[],
+): Schedule[] {
+  const numbers = others.flatMap(({ id }) => (id.startsWith(`${kind}-`) ? Number(id.slice(kind.length + 1)) || 0 : []));
+  const firstNumber = Math.max(0, ...numbers) + 1;
+  return drafts.map((draft, index) => ({
+    id: `${kind}-${firstNumber + index}`,
+    kind,
+    ...draft,
+    isOptional: true,
+    isSupplement: true,
+  }));
 }
 
 /** Gives each schedule the id of its equal in `reserved`, or else the next free number of its kind. */

@@ -12,14 +12,20 @@ import { mayRecover, parentScheduleId } from './recoveries.js';
 
 export type ScheduleSelection = Pick<PipelineOptions, 'replay' | 'shard' | 'isQuick' | 'scheduleFilter'>;
 
+/** The supplements come last, so that they do not change the order of the others. */
+export function prioritizeSchedules(
+  schedules: readonly Schedule[],
+  summary: BaselineSummary,
+  service: Service,
+): Schedule[] {
+  const mainSchedules = schedules.filter(({ isSupplement }) => !isSupplement);
+  return [...orderByCost(mainSchedules, summary, service), ...schedules.filter(({ isSupplement }) => isSupplement)];
+}
+
 /**
  * Orders the schedules round-robin by kind. Within a kind, the side effect with the fewest faults so far goes first.
  */
-export function prioritizeSchedules(
-  schedules: readonly Schedule[],
-  { sites }: BaselineSummary,
-  { input }: Service,
-): Schedule[] {
+function orderByCost(schedules: readonly Schedule[], { sites }: BaselineSummary, { input }: Service): Schedule[] {
   const remainingSchedules = new Set(schedules);
   const ordered: Schedule[] = [];
   const useCounts = new Map<string, number>();

@@ -162,6 +162,7 @@ export class InstancePool {
     const isPending = journal.kafka.hasOpenTransaction || journal.kafka.lags().some(({ isFetched }) => !isFetched);
     if (isPending || (await servers.database?.restoreRows(rows)) === false) throw new NeedsFreshStart();
     servers.reset(hadCommitted);
+    harness.sessionExpiry.reset();
     journal.clear();
     harness.client.clearSaved();
     await start.reach(0);

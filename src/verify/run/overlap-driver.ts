@@ -79,7 +79,7 @@ export class OverlapDriver extends ScheduleDriver {
       );
       if (!this.faults?.firedCount) return goal.lags().length > 0 ? this.#abandon() : 'same';
       if ('finding' in result) return result;
-      this.poisonHandling = result;
+      this.excuse = result;
       return 'same';
     }
     for (const input of this.#failedInputs)

@@ -104,7 +104,7 @@ function classifyHandling(
   // happened to the other records.
   const affectsOtherRecords = (difference: Difference) =>
     !isInInbox(difference) &&
-    (poison.kind === 'garbage' || referencedTables(poison.shape, [difference.place.name]).length > 0);
+    (!('shape' in poison) || referencedTables(poison.shape, [difference.place.name]).length > 0);
   const changedItems = differences.filter(
     (difference) => difference.kind === 'changed' && affectsOtherRecords(difference),
   );

@@ -5,6 +5,8 @@ import { kindDefinitions } from '../kinds/kinds.js';
 import { columnNames } from '../model/aging.js';
 import { notTested } from '../model/evidence.js';
 import { isOverlapFeed, type Schedule } from '../model/schedule.js';
+import { orderWithoutRefused } from './bad-input/driver.js';
+import type { InputOrder } from './control-run.js';
 import { ControlRuns } from './controls.js';
 import type { InstancePool } from './instance-pool.js';
 import { orderWithout } from './overlap-driver.js';
@@ -44,6 +46,13 @@ export interface UnfinishedRun {
   timeLeft?(): number;
 }
 
+/** Returns the inputs without the refused one, if the schedule is compared with such a run. */
+function findControlOrder({ feed, faults: [fault] }: Schedule): InputOrder | null {
+  if (fault?.kind !== 'refusal') return null;
+  if (feed.way === 'past-bad-input') return orderWithoutRefused(feed, fault.input);
+  return isOverlapFeed(feed) ? orderWithout(feed, fault.input) : null;
+}
+
 export class RunExecutor {
   readonly runs = new Set<UnfinishedRun>();
   /** The schedules whose first run has started. */
@@ -71,10 +80,9 @@ export class RunExecutor {
   }
 
   async run(schedule: Schedule, options: ExecutionOptions): Promise<TimedRun> {
-    const { feed, faults } = schedule;
+    const { feed } = schedule;
     const { checker } = this.baseline;
-    const controlOrder =
-      isOverlapFeed(feed) && faults[0]?.kind === 'refusal' ? orderWithout(feed, faults[0].input) : null;
+    const controlOrder = findControlOrder(schedule);
     // A run that already waited for a control run skips the queue.
     const prioritizedOptions: ExecutionOptions = {
       ...options,

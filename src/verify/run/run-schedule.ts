@@ -4,17 +4,20 @@ import type { SharedResources } from '../harness/servers.js';
 import { kindDefinitions } from '../kinds/kinds.js';
 import { beforeFirstInput } from '../model/checkpoint.js';
 import { type Evidence, NotTested, notTested } from '../model/evidence.js';
-import { warnOfSkippedRecord } from '../model/policy.js';
+import { type PolicyWarning, warnOfSkippedRecord } from '../model/policy.js';
 import type { Finding, PoisonHandling } from '../model/result.js';
 import { isOverlapFeed, isPoison, type Schedule } from '../model/schedule.js';
 import type { State } from '../model/state.js';
 import type { TimelineEvent } from '../model/timeline.js';
+import { policies } from '../service-file/service.js';
+import { BadInputDriver } from './bad-input/driver.js';
 import { Goal } from './goal.js';
 import type { InstancePool } from './instance-pool.js';
+import { LateCopyDriver } from './late-copy.js';
 import { OverlapDriver } from './overlap-driver.js';
 import type { UnconfirmedFinding } from './recovery.js';
 import type { RunPermit } from './run-queue.js';
-import { type DriverContext, FedTooEarly, type ScheduleDriver } from './schedule-driver.js';
+import { type DriverContext, type Excuse, FedTooEarly, type ScheduleDriver } from './schedule-driver.js';
 import { SerialDriver } from './serial-driver.js';
 
 export interface ScheduleContext extends DriverContext {
@@ -50,9 +53,7 @@ export async function runSchedule(schedule: Schedule, context: ScheduleContext):
   const runOnHarness = async (harness: Harness, start: State) => {
     const driver =
       kindDefinitions[schedule.kind].createDriver?.(harness, schedule, context) ??
-      (isOverlapFeed(schedule.feed)
-        ? new OverlapDriver(harness, schedule, context, schedule.feed)
-        : new SerialDriver(harness, schedule, context));
+      createFeedDriver(harness, schedule, context);
     driver.onUnconfirmed = (candidate) => context.onUnconfirmed(toScheduleRun(driver, start, candidate));
     try {
       return toScheduleRun(driver, start, await driver.run());
@@ -84,9 +85,25 @@ export async function runSchedule(schedule: Schedule, context: ScheduleContext):
   }
 }
 
-function toScheduleRun(driver: ScheduleDriver, start: State, end: ScheduleRun['end']): ScheduleRun {
-  const { harness, context, hasFired, fixedByRestart, poisonHandling } = driver;
+function createFeedDriver(harness: Harness, schedule: Schedule, context: DriverContext): ScheduleDriver {
+  const { feed } = schedule;
+  if (feed.way === 'late-copy') return new LateCopyDriver(harness, schedule, context, feed);
+  if (feed.way === 'past-bad-input') return new BadInputDriver(harness, schedule, context, feed);
+  return isOverlapFeed(feed)
+    ? new OverlapDriver(harness, schedule, context, feed)
+    : new SerialDriver(harness, schedule, context);
+}
+
+const isPolicyWarning = (excuse: Excuse): excuse is PolicyWarning => excuse.name in policies;
+
+function toScheduleRun(driver: ScheduleDriver, start: State, result: ScheduleRun['end']): ScheduleRun {
+  const { harness, context, schedule, hasFired, fixedByRestart } = driver;
   const { baseline } = context;
+  const findExcuse = (candidate: UnconfirmedFinding) =>
+    hasFired ? context.definition.excuse?.({ candidate, schedule, baseline }) : null;
+  const excuse = result === 'same' ? driver.excuse : findExcuse(result);
+  const end = excuse ? 'same' : result;
+  const poisonHandling = excuse && !isPolicyWarning(excuse) ? excuse : null;
   // A difference that exists before the first input has nothing to do with the faults.
   const initialQuestions = baseline.checker
     .questions(new Goal(harness, baseline, beforeFirstInput).after.state, start)
@@ -95,7 +112,6 @@ function toScheduleRun(driver: ScheduleDriver, start: State, end: ScheduleRun['e
     ({ entry }) => ![...initialQuestions, ...baseline.unstableEntries].includes(entry),
   );
   const firedCount = driver.faults?.firedCount ?? 0;
-  const { schedule } = driver;
   const timeline = [...harness.journal.timeline];
   const { observations } = harness.journal;
   const record = { schedule, firedFaults: firedCount, timeline, observations, isExtended: context.isExtended };
@@ -105,9 +121,8 @@ function toScheduleRun(driver: ScheduleDriver, start: State, end: ScheduleRun['e
     ? notTested({ name: 'not-fired' })
     : kindDefinitions[schedule.kind].checkEvidence(record);
   // Skipping a poison record has its own outcome.
-  const warning = poisonHandling
-    ? null
-    : warnOfSkippedRecord(harness.journal.kafka.positions.findJumps(), harness.service);
-  const evidence = warning && kindEvidence.kind === 'tested' ? { ...kindEvidence, warning } : kindEvidence;
+  const warning = excuse ?? warnOfSkippedRecord(harness.journal.kafka.positions.findJumps(), harness.service);
+  const evidence =
+    warning && isPolicyWarning(warning) && kindEvidence.kind === 'tested' ? { ...kindEvidence, warning } : kindEvidence;
   return { end, evidence, hasFired, firedCount, fixedByRestart, poisonHandling, questions, start, timeline };
 }

@@ -2,6 +2,7 @@ import type { Baseline } from '../baseline/baseline.js';
 import type { Question } from '../compare/difference.js';
 import type { Harness } from '../harness/harness.js';
 import { mayRepeat } from '../model/inputs.js';
+import type { PolicyWarning } from '../model/policy.js';
 import type { Finding, PoisonHandling } from '../model/result.js';
 import { faultedInput, isOverlapFeed, type Schedule } from '../model/schedule.js';
 import { CannotVerify } from '../model/setup-error.js';
@@ -24,6 +25,15 @@ import { runRecoveryStages } from './recovery-stages.js';
 import { computeWaitLimits, type WaitLimits } from './wait-limits.js';
 import { reachWithRecoveryTimeout } from './without-fault.js';
 
+/** An outcome for a state that differs from the baseline, but is not a finding. */
+export type Excuse = PolicyWarning | PoisonHandling;
+
+export interface ExcuseContext {
+  readonly candidate: UnconfirmedFinding;
+  readonly schedule: Schedule;
+  readonly baseline: Baseline;
+}
+
 /** The parts of a `KindDefinition` that change how its driver works. */
 export interface DriverOptions {
   /** Set if clients reconnect with their own backoff, so that they get the recovery timeout before we restart them. */
@@ -34,6 +44,8 @@ export interface DriverOptions {
   readonly dropsConnections?: true;
   /** Set if the fault can make a consumer drop records, which shows only when it commits a later offset. */
   readonly mayDropRecords?: true;
+  /** Returns the outcome of a difference that a correct service may have after this kind of fault. */
+  excuse?(context: ExcuseContext): Excuse | null;
 }
 
 export interface DriverContext {
@@ -62,7 +74,7 @@ export class FedTooEarly extends Error {}
 /** The base class for drivers, which send a schedule's inputs, arm its faults and check the resulting state. */
 export abstract class ScheduleDriver {
   fixedByRestart: Finding | null = null;
-  poisonHandling: PoisonHandling | null = null;
+  excuse: Excuse | null = null;
   readonly questions = new Map<string, Question>();
   faults: FaultSequence | null = null;
   onUnconfirmed: (candidate: UnconfirmedFinding) => void = () => {};

@@ -3,11 +3,11 @@ import { baselineMismatchError } from '../baseline/baseline-checks.js';
 import { kindDefinitions } from '../kinds/kinds.js';
 import { excuseIfOptional } from '../kinds/requirements.js';
 import { notTested } from '../model/evidence.js';
-import { isIntended } from '../model/policy.js';
+import { isIntended, isPoisonHandlingAccepted } from '../model/policy.js';
 import type { Finding, Outcome, ScheduleResult } from '../model/result.js';
-import { firstFaultPoint, isPoison, type Schedule, scheduleTrigger } from '../model/schedule.js';
+import { firstFaultPoint, isPoison, isRefusedSend, type Schedule, scheduleTrigger } from '../model/schedule.js';
 import { CannotVerify } from '../model/setup-error.js';
-import { sideEffectKey } from '../model/side-effect.js';
+import { isSend, sideEffectKey } from '../model/side-effect.js';
 import { mayRecover } from '../plan/recoveries.js';
 import { selectStressSchedules } from '../stress/selection.js';
 import { BlockedConfirmations, isBlocked } from '../verdict/blocked-confirmations.js';
@@ -65,11 +65,12 @@ function faultTargetKey(schedule: Schedule): string {
  * transaction open while a send is delayed or keeps failing.
  */
 function mayKeepTransactionOpen({ faults }: Schedule): boolean {
-  return faults.some((fault) =>
-    fault.kind === 'outage'
-      ? fault.site.change.kind === 'produce' || fault.site.change.kind === 'call'
-      : ['hold', 'takeover', 'delay', 'stall', 'join', 'leave'].includes(fault.kind),
-  );
+  return faults.some((fault) => {
+    if (fault.kind === 'outage') return isSend(fault.site.change);
+    const isLateReply = fault.kind === 'lost-reply' && fault.answer === 'late-reply';
+    const isHold = ['hold', 'takeover', 'delay', 'stall', 'join', 'leave'].includes(fault.kind);
+    return isHold || isLateReply || isRefusedSend(fault);
+  });
 }
 
 /**
@@ -193,7 +194,7 @@ export class ScheduleRunner {
     const options = {
       onUnconfirmed: (timedRun: TimedRun) => this.#reportSuspected(schedule, timedRun),
       onLongWait: () => {
-        if (this.#mayNeedBlockedConfirmation(schedule) && this.executor.queue.limits.live > 1)
+        if (this.#mayNeedBlockedConfirmation(schedule) && !schedule.isSupplement && this.executor.queue.limits.live > 1)
           void this.#blockedConfirmations.confirm(schedule);
       },
       canBeDeferred: () => this.#confirmedTargets.has(faultTargetKey(schedule)),
@@ -222,7 +223,10 @@ export class ScheduleRunner {
       this.#repeats.forget(schedule);
     }
     const conclusiveRun = await this.#rerunUntilConclusive(schedule, firstRun, { priority: 'first' });
-    const needsConfirmation = isBlocked(conclusiveRun) && this.#mayNeedBlockedConfirmation(schedule);
+    const needsConfirmation =
+      isBlocked(conclusiveRun) &&
+      this.#mayNeedBlockedConfirmation(schedule) &&
+      !(await this.#blockedConfirmations.isShownBySimilar(schedule));
     const run = needsConfirmation ? await this.#blockedConfirmations.confirm(schedule) : conclusiveRun;
     this.#blockedConfirmations.cancel(schedule);
     if (run.end === 'same') return this.#report(schedule, run, this.#outcomeWithoutDifference(run));
@@ -232,7 +236,7 @@ export class ScheduleRunner {
   }
 
   #mayNeedBlockedConfirmation({ faults: [fault] }: Schedule): boolean {
-    return isPoison(fault) && this.executor.baseline.resources.service.poison !== 'blocks';
+    return isPoison(fault) && !isPoisonHandlingAccepted(this.executor.baseline.resources.service, 'blocks');
   }
 
   /** A run with a `signal` is a confirmation run, which may overlap the schedule's own runs and must not affect them. */
@@ -259,7 +263,7 @@ export class ScheduleRunner {
       return isAccepted && questions.length > 0 ? { kind: 'same' } : { kind: 'policy', warning, isAccepted };
     }
     if (!poisonHandling) return { ...evidence, kind: 'same' };
-    const isAccepted = poisonHandling.name === 'parks' || poisonHandling.name === service.poison;
+    const isAccepted = isPoisonHandlingAccepted(service, poisonHandling.name);
     return { kind: 'poison', poisonHandling, isAccepted };
   }
 

@@ -4,7 +4,7 @@ import { limits } from '../../common/base/limits.js';
 import { entries, mapping, oneOrMore, scalarOr, withSpan } from '../../common/yaml/collections.js';
 import { integer, type Read, text, textMatching, trueOrFalse } from '../../common/yaml/rules.js';
 import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
-import { key, requiredKey } from './grammar-keys.js';
+import { headerName, key, requiredKey } from './grammar-keys.js';
 import { serviceLimits } from './limits.js';
 import { expected } from './texts.js';
 import { anyText, dataRules } from './values.js';
@@ -68,7 +68,7 @@ export const http = mapping({
   form: key('The request body, as form fields.', withSpan(entries(data, data))),
   body: key('The request body, as text.', data),
   bytes: key('The request body, as bytes.', bytes),
-  headers: key('The request headers.', entries(textMatching(/^[\w!#$%&'*+.^`|~-]+$/, expected.headerName), data)),
+  headers: key('The request headers.', entries(headerName, data)),
   save: key('Response values to save for later inputs: body, json.PATH or header.NAME.', save('body')),
   idempotent: key('Set to "true" if the request is safe to repeat. verify then also sends it twice.', trueOrFalse),
   repeat,

@@ -1,5 +1,6 @@
 import { optional, required } from '../../common/yaml/collections.js';
-import { described, integer, type Rule } from '../../common/yaml/rules.js';
+import { described, integer, type Rule, textMatching } from '../../common/yaml/rules.js';
+import { expected } from './texts.js';
 
 export const key = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
 export const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));
@@ -8,3 +9,5 @@ export const fixedPort = key(
   'A fixed port. Use it only if the port is hard-coded in the service. Without isolation, the port must be free and schedules run one at a time.',
   integer(1, 65_535),
 );
+
+export const headerName = textMatching(/^[\w!#$%&'*+.^`|~-]+$/, expected.headerName);

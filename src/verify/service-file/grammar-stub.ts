@@ -1,6 +1,6 @@
 import { entries, mapping } from '../../common/yaml/collections.js';
 import { integer, orNothing, type Read, text, textMatching } from '../../common/yaml/rules.js';
-import { fixedPort, key } from './grammar-keys.js';
+import { fixedPort, headerName, key } from './grammar-keys.js';
 import { expected } from './texts.js';
 import { dataRules } from './values.js';
 
@@ -15,6 +15,7 @@ const responseKeys = {
     'The response content type, if it is not JSON or plain text.',
     textMatching(/^[ -~]+$/, expected.headerValue),
   ),
+  headers: key('The response headers.', entries(headerName, data)),
 };
 
 const route = mapping(responseKeys);

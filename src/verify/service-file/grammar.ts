@@ -173,30 +173,6 @@ export const serviceFileGrammar = mapping({
       integer(1, 1000),
     ),
   ),
-  'on-poison': key(
-    'The intended behavior for a poison record, if the service does not dead-letter it: "blocks" or "drops".',
-    oneOf(enumValueCode, ['blocks', 'drops']),
-  ),
-  'on-slow-dependency': key(
-    'Set to "blocks" if one slow write or call is meant to delay all later work, as in a relay that keeps a total order.',
-    oneOf(enumValueCode, [policies['head-of-line'].value]),
-  ),
-  'on-consumer-crash': key(
-    'Set to "waits" if the partitions of a crashed consumer are meant to stay unread for minutes, until its session expires.',
-    oneOf(enumValueCode, [policies['long-session'].value]),
-  ),
-  'on-fetch-error': key(
-    'Set to "stops" if the service is meant to exit when the broker returns an error for a fetch.',
-    oneOf(enumValueCode, [policies['stops-on-fetch-error'].value]),
-  ),
-  'on-retention': key(
-    'Set to "stops" if the service is meant to exit when retention has deleted records that it did not consume.',
-    oneOf(enumValueCode, [policies['stops-after-retention'].value]),
-  ),
-  'on-restart': key(
-    'Set to "skips" if a restarted consumer is meant to skip the records that it has not processed, as a live feed does.',
-    oneOf(enumValueCode, [policies['skips-records'].value]),
-  ),
   known: key(
     'Known bugs that should not fail verification. Copy each entry from the "Mark as known" line of the report.',
     list(knownBug),
@@ -221,6 +197,46 @@ export const serviceFileGrammar = mapping({
   parallel: key(
     'Set to "false" to run schedules one at a time. Use it if service instances would share a resource, such as a file.',
     trueOrFalse,
+  ),
+  'on-poison': key(
+    'The intended behavior for a poison record or a refused request, if the service does not dead-letter it: "blocks", "drops" or "both".',
+    oneOf(enumValueCode, ['blocks', 'drops', 'both']),
+  ),
+  'on-slow-dependency': key(
+    'Set to "blocks" if one slow write or call is meant to delay all later work, as in a relay that keeps a total order.',
+    oneOf(enumValueCode, [policies['head-of-line'].value]),
+  ),
+  'on-consumer-crash': key(
+    'Set to "waits" if the partitions of a crashed consumer are meant to stay unread for minutes, until its session expires.',
+    oneOf(enumValueCode, [policies['long-session'].value]),
+  ),
+  'on-fetch-error': key(
+    'Set to "stops" if the service is meant to exit when the broker returns an error for a fetch.',
+    oneOf(enumValueCode, [policies['stops-on-fetch-error'].value]),
+  ),
+  'on-retention': key(
+    'Set to "stops" if the service is meant to exit when retention has deleted records that it did not consume.',
+    oneOf(enumValueCode, [policies['stops-after-retention'].value]),
+  ),
+  'on-restart': key(
+    'Set to "skips" if a restarted consumer is meant to skip the records that it has not processed, as a live feed does.',
+    oneOf(enumValueCode, [policies['skips-records'].value]),
+  ),
+  'on-call-failure': key(
+    'Set to "gives-up" if a call that is rate-limited or times out is meant to be left out, or to leave its status pending.',
+    oneOf(enumValueCode, [policies['gives-up'].value]),
+  ),
+  'on-refusal': key(
+    'Set to "ignores" if a call that gets HTTP 400 is meant to leave the same tables and events as one that succeeds.',
+    oneOf(enumValueCode, [policies['ignores-refusal'].value]),
+  ),
+  'on-bad-input': key(
+    'Set to "spreads" if a refused input, a tombstone or an empty object is meant to change the result of other inputs.',
+    oneOf(enumValueCode, [policies['affects-others'].value]),
+  ),
+  'on-late-copy': key(
+    'Set to "overwrites" if a copy of an old input is meant to replace what later inputs wrote.',
+    oneOf(enumValueCode, [policies.overwritten.value]),
   ),
 });
 

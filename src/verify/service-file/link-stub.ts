@@ -1,10 +1,10 @@
-import type { Reader } from '../../common/yaml/reader.js';
+import type { Located, Reader } from '../../common/yaml/reader.js';
 import { bytesToContent } from './bytes.js';
 import type { ParsedStub, ParsedStubResponse } from './grammar-stub.js';
 import { contentTypes, reportTemplate } from './link-parts.js';
 import type { Route } from './service.js';
 import type { ServiceFiles } from './service-files.js';
-import { templateNames } from './template.js';
+import { dependsOnCall, templateNames } from './template.js';
 import { findTemplateProblems, type TemplateScope } from './template-check.js';
 import { expected } from './texts.js';
 
@@ -24,20 +24,24 @@ export function linkRoutes(stub: ParsedStub | null, scope: StubScope): Route[] {
     return { method, path, ...linkResponse(value, scope) };
   });
   const hasDefaultResponse =
-    routes.length === 0 || (['status', 'content-type', ...bodyKeys] as const).some((key) => stub?.[key]);
+    routes.length === 0 || (['status', 'content-type', 'headers', ...bodyKeys] as const).some((key) => stub?.[key]);
   return hasDefaultResponse ? [...routes, { method: null, path: '**', ...linkResponse(stub, scope) }] : routes;
 }
 
-function linkResponse(
-  parsed: ParsedStubResponse | null,
-  { templates, files, reader }: StubScope,
-): Omit<Route, 'method' | 'path'> {
+function checkAddresses({ value, span }: Located<string>, { templates, reader }: StubScope): void {
+  for (const name of new Set(templateNames(value).filter((candidate) => !dependsOnCall(candidate))))
+    for (const { why } of findTemplateProblems(`\${${name}}`, templates, 'file'))
+      reportTemplate(name, why, span, reader);
+}
+
+function linkResponse(parsed: ParsedStubResponse | null, scope: StubScope): Omit<Route, 'method' | 'path'> {
+  const { files, reader } = scope;
   const [, secondBody] = bodyKeys.flatMap((key) => parsed?.[key] ?? []);
   if (secondBody) reader.wrongValue(secondBody.span, expected.atMostOneOf(bodyKeys));
   const inlineBody = parsed?.json ?? parsed?.body;
-  for (const name of new Set(templateNames(inlineBody?.value ?? '')))
-    for (const { why } of findTemplateProblems(`\${${name}}`, templates, 'file'))
-      if (inlineBody) reportTemplate(name, why, inlineBody.span, reader);
+  const headers = parsed?.headers ?? [];
+  for (const text of [...(inlineBody ? [inlineBody] : []), ...headers.map(({ value }) => value)])
+    checkAddresses(text, scope);
   const bytes = parsed?.file && files.bytes(parsed.file);
   const { text, isBinary } = bytes ? bytesToContent(bytes) : { text: inlineBody?.value ?? '{}', isBinary: false };
   const isJson = parsed?.file ? /\.json$/i.test(parsed.file.value) : !parsed?.body;
@@ -49,5 +53,7 @@ function linkResponse(
     contentType: parsed?.['content-type']?.value ?? contentTypes[format],
     body: text,
     isBinary,
+    ...(parsed?.json && templateNames(text).some(dependsOnCall) && { syntax: 'json' }),
+    ...(headers.length > 0 && { headers: headers.map(({ name, value }) => [name.value, value.value] as const) }),
   };
 }

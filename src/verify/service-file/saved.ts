@@ -2,12 +2,12 @@
 
 import { present } from '../../common/base/assert.js';
 import { isJsonNumber, parseJson } from '../../common/model/json.js';
-import { parseTemplate } from '../../common/yaml/template.js';
+import { parseTemplate, type Reference } from '../../common/yaml/template.js';
 import type { HttpInput, SavedPart, SendInput, Template } from './service.js';
 
 export interface SavedValue {
   readonly text: string;
-  /** False for a JSON number or boolean. */
+  /** False for a JSON number, boolean or null. */
   readonly isString: boolean;
 }
 
@@ -22,7 +22,7 @@ const spacesAndNonAscii = /[^!-~]+/g;
  * string.
  */
 export function extractSavedValue(
-  { from }: SavedPart,
+  { from }: Pick<SavedPart, 'from'>,
   body: string,
   headers: Readonly<Record<string, string | string[] | undefined>>,
 ): SavedValue | null {
@@ -42,27 +42,30 @@ function getMember(value: unknown, name: string): unknown {
 /** Fills in the templates of a record or request, escaping each value for its context. */
 export function fillSavedValues<Filled extends SendInput | HttpInput>(input: Filled, values: SavedValues): Filled;
 export function fillSavedValues(input: SendInput | HttpInput, values: SavedValues): SendInput | HttpInput {
-  const fillText = (template: Template) => fill(template, values, 'text');
-  const fillContent = (template: Template | null) => template && fill(template, values, input.syntax ?? 'text');
+  const fillText = (template: Template) => fillValues(template, values, 'text');
+  const fillContent = (template: Template | null) => template && fillValues(template, values, input.syntax ?? 'text');
   if (input.kind === 'send') {
     const headers = input.headers.map(([name, value]) => [fillText(name), value && fillText(value)] as const);
     return { ...input, key: input.key && fillText(input.key), value: fillContent(input.value), headers };
   }
   const headers = Object.entries(input.headers).map(([name, value]) => [name, fillText(value)]);
-  const path = fill(input.path, values, 'path').replace(spacesAndNonAscii, encodeText);
+  const path = fillValues(input.path, values, 'path').replace(spacesAndNonAscii, encodeText);
   return { ...input, path, headers: Object.fromEntries(headers), body: fillContent(input.body) };
 }
 
 /** Half of a surrogate pair would make `encodeURIComponent` throw. */
-const encodeText = (text: string): string => encodeURIComponent(Buffer.from(text).toString());
+export const encodeText = (text: string): string => encodeURIComponent(Buffer.from(text).toString());
 
-function fill(template: Template, values: SavedValues, syntax: 'text' | 'json' | 'form' | 'path'): string {
+/** A saved value is keyed by the name that `save` gives it, and any other value by its whole template name. */
+const valueKey = ({ name, path }: Reference): string => (name === 'saved' ? path : [name, ...path]).join('.');
+
+export function fillValues(template: Template, values: SavedValues, syntax: 'text' | 'json' | 'form' | 'path'): string {
   const parsed = parseTemplate(template);
   const parts = parsed.kind === 'wrong' ? [template] : parsed.template;
   const texts = parts.map((part) => (typeof part === 'string' ? part : ''));
   for (const [index, part] of parts.entries()) {
     if (typeof part === 'string') continue;
-    const { text, isString } = present(values.get(part.path.join('.')), 'saved value');
+    const { text, isString } = present(values.get(valueKey(part)), 'saved value');
     const before = texts[index - 1] ?? '';
     const after = texts[index + 1] ?? '';
     if (syntax === 'text') texts[index] = text;

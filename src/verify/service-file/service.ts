@@ -53,7 +53,7 @@ export interface Service {
   /** Whether two instances may run at once. False with `instances: 1`. */
   readonly allowsMultipleInstances: boolean;
   /** The intended handling of a poison record, as declared by the user. */
-  readonly poison: 'blocks' | 'drops' | null;
+  readonly poison: 'blocks' | 'drops' | 'both' | null;
   /** The other behaviors under faults that the user declared as intended. */
   readonly intended?: readonly PolicyName[];
   /** Known bugs, which do not fail the verification. */
@@ -84,6 +84,10 @@ export const policies = {
   'skips-records': { key: 'on-restart', value: 'skips' },
   'stops-on-fetch-error': { key: 'on-fetch-error', value: 'stops' },
   'stops-after-retention': { key: 'on-retention', value: 'stops' },
+  'gives-up': { key: 'on-call-failure', value: 'gives-up' },
+  'ignores-refusal': { key: 'on-refusal', value: 'ignores' },
+  'affects-others': { key: 'on-bad-input', value: 'spreads' },
+  overwritten: { key: 'on-late-copy', value: 'overwrites' },
 } as const;
 
 export type PolicyName = keyof typeof policies;
@@ -179,8 +183,11 @@ export interface Route {
   readonly path: string;
   readonly status: number;
   readonly contentType: string;
-  /** The response body, which may refer to stub addresses. */
+  /** The response body, which may refer to stub addresses and to the call. */
   readonly body: Template;
+  /** Set if the values of the call must be escaped for JSON. */
+  readonly syntax?: 'json';
+  readonly headers?: readonly (readonly [name: string, value: Template])[];
   /** Set if the body is not UTF-8, in which case it is `\x` followed by hexadecimal digits. */
   readonly isBinary: boolean;
 }

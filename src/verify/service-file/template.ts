@@ -22,6 +22,9 @@ export const KAFKA_PARTS = ['brokers', 'host', 'port'] as const;
 export const PROCESS_PARTS = ['url', 'port'] as const;
 export const STUB_PARTS = ['url', 'host', 'port'] as const;
 
+/** Whether a name in a stub's response gets its value from the call that is being answered. */
+export const dependsOnCall = (name: string): boolean => /^(?:uuid|request\.(?:json|header)\..+)$/.test(name);
+
 /** Escapes text so that it is treated literally in a template. */
 export function escapeTemplate(text: string): Template {
   return text.replaceAll('${', () => '$${');

@@ -155,8 +155,8 @@ export const templateProblems = {
       ru: `в записи или запросе доступны только \${saved.NAME} (часть одного из прошлых ответов) и \${n} (счётчик "repeat"); адреса доступны команде в "run"; ${escapeAdvice.ru}`,
     },
     stubs: {
-      en: `a stub response can reference only a stub address, as in \${stubs.NAME.url}; ${escapeAdvice.en}`,
-      ru: `в ответе заглушки доступен только адрес заглушки, например \${stubs.NAME.url}; ${escapeAdvice.ru}`,
+      en: `a stub response can reference only \${request.json.PATH}, \${request.header.NAME}, \${uuid} and a stub address, as in \${stubs.NAME.url}; ${escapeAdvice.en}`,
+      ru: `в ответе заглушки доступны только \${request.json.PATH}, \${request.header.NAME}, \${uuid} и адрес заглушки, например \${stubs.NAME.url}; ${escapeAdvice.ru}`,
     },
   },
   notSaved: (names: readonly string[]) =>

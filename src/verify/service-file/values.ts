@@ -14,6 +14,7 @@ import { duration, type Rule, sqlValue, text } from '../../common/yaml/rules.js'
 import { parseTemplate, type Reference, referencesOf, referenceText } from '../../common/yaml/template.js';
 import { counterNames } from './counter.js';
 import { serviceLimits } from './limits.js';
+import { dependsOnCall } from './template.js';
 import { expected, templateProblems } from './texts.js';
 
 /** The source text of a scalar, which may be empty. */
@@ -27,10 +28,12 @@ export const anyText: Rule<Located<string>> = {
 type Text = Rule<Located<string>>;
 type TextOrNull = Rule<Located<string | null>>;
 
-/** Returns the rules for values whose templates start with `root`, or are an input's counter. They stay unfilled. */
+/** Returns the rules for values whose templates start with `root`, or vary with each input or call. They stay unfilled. */
 export function dataRules(root: 'saved' | 'stubs') {
-  const isAllowed = ({ name, path }: Reference) =>
-    name === root || (root === 'saved' && counterNames.includes([name, ...path].join('.')));
+  const isAllowed = ({ name, path }: Reference) => {
+    const fullName = [name, ...path].join('.');
+    return name === root || (root === 'saved' ? counterNames.includes(fullName) : dependsOnCall(fullName));
+  };
   const data: Text = {
     ...anyText,
     read: (node, reader) => {

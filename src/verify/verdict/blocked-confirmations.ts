@@ -1,4 +1,4 @@
-import type { Schedule } from '../model/schedule.js';
+import { isRefusedSend, type Schedule } from '../model/schedule.js';
 import type { ScheduleRun } from '../run/run-schedule.js';
 
 export const isBlocked = ({ end, poisonHandling }: ScheduleRun): boolean =>
@@ -7,6 +7,8 @@ export const isBlocked = ({ end, poisonHandling }: ScheduleRun): boolean =>
 /** On a busy machine, a slow consumer looks blocked. So Blocked counts only if it also occurs in a run that is alone. */
 export class BlockedConfirmations<Run extends ScheduleRun> {
   readonly #runs = new Map<Schedule, { run: Promise<Run>; controller: AbortController }>();
+  /** For each confirmation run so far, whether it was blocked. */
+  readonly #results: { schedule: Schedule; isConfirmed: Promise<boolean> }[] = [];
 
   constructor(private readonly runAlone: (schedule: Schedule, signal: AbortSignal) => Promise<Run>) {}
 
@@ -16,9 +18,20 @@ export class BlockedConfirmations<Run extends ScheduleRun> {
     if (started) return started.run;
     const controller = new AbortController();
     const run = this.runAlone(schedule, controller.signal);
-    run.catch(() => {});
+    this.#results.push({ schedule, isConfirmed: run.then(isBlocked, () => false) });
     this.#runs.set(schedule, { run, controller });
     return run;
+  }
+
+  /** A supplement needs no run of its own if another schedule of its report entry is confirmed. */
+  async isShownBySimilar(schedule: Schedule): Promise<boolean> {
+    if (!schedule.isSupplement) return false;
+    // The list may grow during a wait, and the loop then covers the new runs too.
+    for (const other of this.#results) {
+      const isSimilar = isRefusedSend(other.schedule.faults[0]) === isRefusedSend(schedule.faults[0]);
+      if (isSimilar && (await other.isConfirmed)) return true;
+    }
+    return false;
   }
 
   cancel(schedule: Schedule): void {

@@ -5,9 +5,10 @@ import { present } from '../../common/base/assert.js';
 import { type BugName, bugScopes } from '../causes/cause.js';
 import { type Explanation, explain, scopeOf } from '../causes/explain.js';
 import { groupBy } from '../compare/groups.js';
-import { type AcceptableGroup, findAcceptableGroups } from '../known/acceptable-groups.js';
+import { findAcceptableGroups } from '../known/acceptable-groups.js';
+import type { AcceptableGroup } from '../model/acceptable-group.js';
 import type { BaselineSummary, ScheduleResult } from '../model/result.js';
-import { isOverlapFeed, scheduleTrigger } from '../model/schedule.js';
+import { isOverlapFeed, isRefusedSend, scheduleTrigger } from '../model/schedule.js';
 import { findBugOrigin } from '../origin/bug-origin.js';
 import type { KnownBug, Service } from '../service-file/service.js';
 import { type BugSeverity, type Severity, severityOrder, worstSeverity, wouldFail } from './severity.js';
@@ -94,7 +95,8 @@ function findJoinKeys(
   const bug = explanation?.bug;
   if (group.known) return {};
   if (scopeOf(explanation) === 'service') return { own: JSON.stringify([bug, explanation?.facts.at(-1)?.name]) };
-  if (result.outcome.kind === 'poison' && bug !== 'dead-letter-write') return { own: impactName(result) };
+  if (result.outcome.kind === 'poison' && bug !== 'dead-letter-write')
+    return { own: `${impactName(result)} ${isRefusedSend(result.schedule.faults[0])}` };
   const origin = explanation && findBugOrigin(result, summary, service);
   if (!origin) return {};
   const keyOf = (name: BugName) =>
@@ -127,6 +129,7 @@ function pickRepresentative(members: readonly Member[]): Member {
       outcome.kind === 'out-of-time',
       explanation?.bug === undefined,
       explanation === null,
+      schedule.isSupplement === true,
       ['overlap', 'stress'].indexOf(scheduleTrigger(schedule)),
       -countSameCause(member),
       Number(isOverlapFeed(schedule.feed)) + Math.max(1, schedule.faults.length),

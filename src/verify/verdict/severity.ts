@@ -25,7 +25,7 @@ export type OutcomeName =
  */
 export type Severity = 'passed' | 'failed' | 'warning' | 'inconclusive' | 'inapplicable' | 'known';
 
-const poisonOutcomeNames = { blocks: 'blocked', drops: 'dropped', parks: 'kept' } as const;
+const poisonOutcomeNames = { blocks: 'blocked', drops: 'dropped', parks: 'kept', contains: 'contained' } as const;
 
 export function outcomeName({ outcome, questions }: ScheduleResult): OutcomeName {
   if (outcome.kind === 'finding') return outcome.finding.diagnosis.name;
@@ -52,6 +52,10 @@ export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
   'skips-records': 'warning',
   'stops-on-fetch-error': 'warning',
   'stops-after-retention': 'warning',
+  'gives-up': 'warning',
+  'ignores-refusal': 'warning',
+  'affects-others': 'warning',
+  overwritten: 'warning',
   interleaved: 'warning',
   'needs-restart': 'warning',
   question: 'warning',
@@ -62,6 +66,7 @@ export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
   'not-tested': 'inconclusive',
   'out-of-time': 'inconclusive',
   kept: 'passed',
+  contained: 'passed',
   'no-occasion': 'inapplicable',
   undecided: 'inapplicable',
   same: 'passed',

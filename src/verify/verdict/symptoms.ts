@@ -1,5 +1,6 @@
 // The properties that distinguish one finding from another.
 
+import type { Difference } from '../compare/difference.js';
 import type { Finding, ScheduleResult } from '../model/result.js';
 import { type OutcomeName, outcomeName } from './severity.js';
 
@@ -15,6 +16,13 @@ export function impactName(result: ScheduleResult): OutcomeName {
   return outcome.kind === 'out-of-time' && outcome.unconfirmed
     ? outcome.unconfirmed.diagnosis.name
     : outcomeName(result);
+}
+
+/** The differences of a finding, or of a warning that a setting accepts. */
+export function reportedDifferences(result: ScheduleResult): readonly Difference[] {
+  const { outcome } = result;
+  if (outcome.kind === 'policy' && 'differences' in outcome.warning) return outcome.warning.differences;
+  return scheduleFinding(result)?.differences ?? [];
 }
 
 /** The names of the tables, topics and stubs that differ. */

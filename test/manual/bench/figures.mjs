@@ -150,6 +150,13 @@ export const measurements = [
   { file: 'verify.mjs', run: 'verifyKafkajs', needs: 'quick', seconds: 100, figures: [time('kafkajs-quick')] },
   {
     file: 'verify.mjs',
+    run: 'verifyApi',
+    needs: 'quick',
+    seconds: 300,
+    figures: [time('api-verify', 1.25), time('api-quick', 1.15)],
+  },
+  {
+    file: 'verify.mjs',
     run: 'verifySpring',
     needs: 'quick',
     seconds: 300,

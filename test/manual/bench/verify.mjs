@@ -1,4 +1,4 @@
-// `inbox-sim verify` on the example services and on a small kafkajs consumer.
+// `inbox-sim verify` on the example services and on small kafkajs consumers.
 import { execSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -8,6 +8,8 @@ import { benchFolder, buildCommit, root, temporaryFolder } from './checkouts.mjs
 
 /** Release 0.5.0, to which the limits refer. */
 const referenceCommit = 'cd7b61d';
+/** Release 0.11.0, whose stubs have only one error. */
+const apiReferenceCommit = 'f00252ae';
 /** Estimates are rounded up to 5 s, so those for the last seconds of a run say nothing about accuracy. */
 const shortestEstimate = 10_000;
 
@@ -92,10 +94,26 @@ export function verifyGo({ repeat, isCompared }) {
   });
 }
 
+function copyConsumer(name, checkout = root) {
+  const folder = temporaryFolder();
+  cpSync(join(benchFolder, name), folder, { recursive: true });
+  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
+  return { checkout, folder };
+}
+
+export function verifyApi({ repeat, isCompared }) {
+  const reference = isCompared ? null : copyConsumer('api-consumer', buildCommit(apiReferenceCommit));
+  const consumer = copyConsumer('api-consumer');
+  const measure = async (...flags) => {
+    const before = reference && (await verify(reference, 0, ...flags));
+    const now = await verify(consumer, 0, ...flags);
+    return [now.whole, before?.whole];
+  };
+  return repeat(async () => ({ 'api-verify': await measure(), 'api-quick': await measure('--quick') }));
+}
+
 export function verifyKafkajs({ repeat }) {
-  const consumer = { checkout: root, folder: temporaryFolder() };
-  cpSync(join(benchFolder, 'kafkajs-consumer'), consumer.folder, { recursive: true });
-  symlinkSync(join(root, 'node_modules'), join(consumer.folder, 'node_modules'));
+  const consumer = copyConsumer('kafkajs-consumer');
   return repeat(async () => {
     const full = await verify(consumer, 0);
     const quick = await verify(consumer, 0, '--quick');

@@ -24,6 +24,17 @@ function repeatCall(firstKey?: string, secondKey?: string): Sketch {
   };
 }
 
+const refusedCall = {
+  id: 'refusal-1',
+  kind: 'refusal',
+  usual: [call, work, offset],
+  feed: { way: 'past-bad-input', lastInput: 1 },
+  faults: () => [{ kind: 'refusal', input: 0, send: call, hasOwnValues: true }],
+  diagnosis: { name: 'lost' },
+  differences: [differs.missing('table', 'stock')],
+  steps: [does.record(), does.error(call, '400'), does.record(1)],
+} satisfies Sketch;
+
 const finish = [...rows.again, { table: 'inbox', kind: 'update', before: ['e1'], after: ['e1'] }] as const;
 
 /** These patterns have the name of their cause, and a timeline that shows it. */
@@ -85,6 +96,25 @@ export const causeSketches: Readonly<Record<CauseName, Sketch>> = {
     steps: [does.record(), does.error(call, '503'), does.commit(rows.work), does.offset()],
   },
   'took-for-refusal': { ...sketches['took-for-refusal'], differences: [differs.field('status', 'failed', 'paid')] },
+  'timeout-as-failure': {
+    id: 'late-reply-1',
+    kind: 'late-reply',
+    usual: [call, work, offset],
+    faults: (site) => [{ kind: 'lost-reply', answer: 'late-reply', site }],
+    diagnosis: { name: 'different' },
+    differences: [differs.field('status', 'declined', 'paid')],
+    steps: [
+      does.record(),
+      does.call,
+      { kind: 'fault', change: call, fault: 'withheld' },
+      { kind: 'fault', change: call, fault: 'timed-out' },
+      does.commit(rows.work),
+      does.offset(),
+    ],
+  },
+  'refusal-blocks': { ...refusedCall, poisonHandling: { name: 'blocks' } },
+  'refusal-drops': { ...refusedCall, poisonHandling: { name: 'drops' } },
+  'refusal-spreads': refusedCall,
   'split-transaction': splitTransaction,
   'send-before-commit': sketches['dual-write'],
   'dual-write': {

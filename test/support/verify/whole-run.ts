@@ -40,6 +40,9 @@ const ofKind = (kind: Schedule['kind'], faults: readonly Fault[], feed = serialF
 const at = (kind: SideEffectFault['kind'], sites: readonly FaultPoint[]) => sites.map((site) => ({ kind, site }));
 const work = numbered.filter(({ change }) => change.kind !== 'offset-commit');
 
+const call = { kind: 'call', stub: 'bank', method: 'POST', path: '/charges' } as const;
+const callSite: FaultPoint = { change: call, input: 0, occurrence: 1, next: null };
+
 export const stressSummary = {
   inputs: 36,
   canUseCopies: true,
@@ -91,6 +94,14 @@ const schedules: Schedule[] = [
     { kind: 'garbage', input: 0 },
     { kind: 'refusal', input: 0, shape, value: 'e1' },
   ]),
+  ...ofKind('rate-limit', [{ kind: 'error', answer: 'rate-limit', site: callSite }]),
+  ...ofKind('late-reply', [{ kind: 'lost-reply', answer: 'late-reply', site: callSite }]),
+  ...ofKind(
+    'refusal',
+    [call, changes.produce].map((send) => ({ kind: 'refusal', input: 0, send, hasOwnValues: true })),
+    { way: 'past-bad-input', lastInput: 1 },
+  ),
+  { id: 'late-copy-1', kind: 'late-copy', feed: { way: 'late-copy', input: 0 }, faults: [] },
   {
     id: 'stress-1',
     kind: 'stress',

@@ -38,7 +38,7 @@ function planPoison(orders: readonly (readonly [topic: string, amount: number])[
   } as unknown as Baseline;
   return poisonKind
     .plan({ service, baseline } as PlanningContext)
-    .map(({ id, faults: [fault] }) => `${id} ${fault?.kind === 'refusal' ? fault.shape : fault?.kind}`);
+    .map(({ id, faults: [fault] }) => `${id} ${fault && 'shape' in fault ? fault.shape : fault?.kind}`);
 }
 
 test('a poison schedule rejects the write of a valid input rather than a dead letter', () => {

@@ -18,6 +18,12 @@ function pairedService(name, input = records('in', payments)) {
   return { name, script: `${folder}pairs/run.mjs`, buggy: { shop: name }, fixed: { shop: `${name} fixed` }, settings };
 }
 
+function caller(name) {
+  const service = pairedService(name);
+  const peer = { stubs: { payments: {} }, env: { PAYMENTS_URL: '${stubs.payments.url}' } };
+  return { ...service, settings: { ...service.settings, ...peer } };
+}
+
 function reader(name, input) {
   return { ...pairedService(name, input), script: `${folder}reader.mjs`, fixed: { shop: 'right' } };
 }
@@ -52,6 +58,10 @@ export const sample = [
   { kind: 'fetch', replay: 'fetch-1', ...reader('never-resumes') },
   { kind: 'retention', replay: 'retention-1', ...reader('resets-to-latest') },
   { kind: 'long-backlog', replay: 'long-backlog', ...reader('one-batch', copies) },
+  { kind: 'rate-limit', replay: 'rate-limit-1', ...caller('declines-429') },
+  { kind: 'late-reply', replay: 'late-reply-1', ...caller('declines-timeout') },
+  { kind: 'refusal', replay: 'refusal-1', ...caller('open-breaker') },
+  { kind: 'late-copy', replay: 'late-copy-1', ...pairedService('last-id') },
   { kind: 'poison', replay: 'poison-1', ...pairedService('drops-batch'), fixed: { shop: 'blocks fixed' } },
   { kind: 'recovery', replay: 'outage-1+1d', ...pairedService('dead-letter-write') },
   { kind: 'stress', replay: 'stress', ...pairedService('small-buffer') },

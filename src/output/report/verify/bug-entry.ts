@@ -9,7 +9,14 @@ import type { UntestedOutcome } from '../../../verify/model/evidence.js';
 import { splitAtFault } from '../../../verify/model/fault-timeline.js';
 import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
-import { faultedInput, isOverlapFeed, replayId, type SideEffect, type Write } from '../../../verify/model/schedule.js';
+import {
+  faultedInput,
+  isOverlapFeed,
+  isRefusedSend,
+  replayId,
+  type SideEffect,
+  type Write,
+} from '../../../verify/model/schedule.js';
 import { writesTable } from '../../../verify/model/statement.js';
 import { type BugOrigin, findBugOrigin } from '../../../verify/origin/bug-origin.js';
 import type { FoundBug } from '../../../verify/verdict/bugs.js';
@@ -20,7 +27,7 @@ import {
   scheduleSeverity,
   wouldFail,
 } from '../../../verify/verdict/severity.js';
-import { impactName, scheduleFinding } from '../../../verify/verdict/symptoms.js';
+import { impactName, reportedDifferences, scheduleFinding } from '../../../verify/verdict/symptoms.js';
 import { type BuggyProcess, findBuggyProcesses, selectLogLines } from './bug-processes.js';
 import { listLine } from './config-suggestion.js';
 import { differenceText } from './differences.js';
@@ -49,7 +56,15 @@ export interface BugFact {
 /** The outcomes that get an entry. A new outcome is included unless it is listed here. */
 type BugOutcome = Exclude<
   OutcomeName,
-  UntestedOutcome['kind'] | 'same' | 'kept' | 'question' | 'suspected' | 'undecided' | 'not-fired' | 'out-of-time'
+  | UntestedOutcome['kind']
+  | 'same'
+  | 'kept'
+  | 'contained'
+  | 'question'
+  | 'suspected'
+  | 'undecided'
+  | 'not-fired'
+  | 'out-of-time'
 >;
 
 /** Whether an outcome concerns a specific table, topic or stub, rather than the whole service. */
@@ -69,6 +84,10 @@ const isPlaceSpecific: Readonly<Record<BugOutcome, boolean>> = {
   'skips-records': false,
   'stops-on-fetch-error': false,
   'stops-after-retention': false,
+  'gives-up': false,
+  'ignores-refusal': false,
+  'affects-others': false,
+  overwritten: true,
   'needs-restart': false,
   'not-confirmed': false,
 };
@@ -84,8 +103,6 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const differences = rankDifferences(representative, baselineSummary, view);
   const placeName = differences[0]?.place.name;
   const impact = impactName(representative) as BugOutcome;
-  const reordersInputs = finding?.diagnosis.name === 'reordered' && finding.diagnosis.isInputOrder;
-  const impactText = reordersInputs ? words.bug.inputsReordered : words.bug.impacts[impact];
   const faultDescription = scheduleText(schedule, view, timeline);
   const optionalFact = (key: BugFact['key'], form: BugFact['form'], lines: readonly (string | null | undefined)[]) => {
     const texts = lines.filter((line) => typeof line === 'string');
@@ -96,7 +113,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const impactLabel = words.names[impact];
   const hasConcurrentInputs = isOverlapFeed(schedule.feed) || schedule.feed.way === 'stress';
   const sentences = [
-    words.bug.sentence(impactText, faultDescription, hasConcurrentInputs),
+    words.bug.sentence(impactText(representative, impact, view), faultDescription, hasConcurrentInputs),
     outcomeRemark(representative, view),
     finding?.skipped && words.policies.jump(finding.skipped),
     reproductionText(schedule, view),
@@ -121,6 +138,13 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
       ...optionalFact('accept', 'code', knownLines(bug, baselineSummary, view)),
     ],
   };
+}
+
+function impactText(result: ScheduleResult, impact: BugOutcome, { words }: ReportView): string {
+  const diagnosis = scheduleFinding(result)?.diagnosis;
+  if (diagnosis?.name === 'reordered' && diagnosis.isInputOrder) return words.bug.inputsReordered;
+  const isOfRefusal = isRefusedSend(result.schedule.faults[0]) && (impact === 'blocked' || impact === 'dropped');
+  return isOfRefusal ? words.bug.refusalImpacts[impact] : words.bug.impacts[impact];
 }
 
 /** Says where the lines go that these bugs' entries offer for the service file. */
@@ -231,6 +255,8 @@ function rankDifferences(
   baselineSummary: BaselineSummary,
   { service }: ReportView,
 ): Difference[] {
+  // A warning lists its most telling difference first.
+  if (!scheduleFinding(result)) return [...reportedDifferences(result)];
   const origin = findBugOrigin(result, baselineSummary, service);
   const originDifferences = origin?.reachesConsumer ? origin.differences : [];
   const rankedDifferences = [

@@ -7,7 +7,7 @@ import { scheduleKinds } from '../../../verify/model/schedule.js';
 import { repeatCount } from '../../../verify/service-file/counter.js';
 import { instancesSharePort } from '../../../verify/service-file/fixed-ports.js';
 import { hasFired, isUntested, outcomeName, scheduleSeverity } from '../../../verify/verdict/severity.js';
-import { limitLines } from './evidence.js';
+import { boundText, limitLines } from './evidence.js';
 import type { ReportedVerification } from './verdict.js';
 import type { ReportView } from './view.js';
 
@@ -30,6 +30,7 @@ export function coverageLines(
   const specificTexts = [
     words.tested(testedKindTexts.join(', ')),
     ...stressTexts(results, view),
+    ...noTimeoutTexts(results, view),
     ...adviceTexts(verification, view),
   ];
   const lines = specificTexts.flatMap((text) => view.item(text, 0));
@@ -57,6 +58,20 @@ function stressTexts(results: readonly ScheduleResult[], { words: { stress } }: 
   const faultCount = passedResults.flatMap(({ schedule }) => schedule.faults).length;
   const text = stress.passed(passedResults.length, inputCount, faultCount);
   return [stressSummaries(results).length > 1 ? text : `${text} ${stress.tryMore}`];
+}
+
+function noTimeoutTexts(results: readonly ScheduleResult[], view: ReportView): string[] {
+  const bounds = results.flatMap(({ schedule: { id }, outcome }) =>
+    outcome.kind === 'same' && outcome.bound?.name === 'no-timeout' ? { id, bound: outcome.bound } : [],
+  );
+  const [first] = bounds;
+  // A replay prints each bound with its schedule.
+  if (!first || view.subject.replay !== null) return [];
+  const ids = view.truncateList(
+    bounds.map(({ id }) => id),
+    maxListedIds,
+  );
+  return [`${ids.join(', ')}: ${boundText(first.bound, view)}`];
 }
 
 function adviceTexts(

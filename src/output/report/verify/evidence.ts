@@ -22,6 +22,7 @@ export function untestedText(outcome: UntestedOutcome, { words: { evidence } }: 
 export function boundText(bound: Bound, { words: { evidence }, lang }: ReportView): string {
   const wholeSeconds = Math.max(1, Math.floor(bound.milliseconds / 1000));
   const duration = durationText(wholeSeconds * 1000, lang);
+  if (bound.name === 'no-timeout') return evidence.noTimeout(duration);
   return bound.name === 'hold' ? evidence.heldFor(duration) : evidence.outageLasted(duration, bound.attempts);
 }
 
@@ -30,7 +31,9 @@ export function limitLines(results: readonly ScheduleResult[], view: ReportView)
   if (!results.some(({ outcome }) => outcome.kind === 'same')) return [];
   const { baseline: baselineWatchTime, schedule: scheduleWatchTime } = watchTimes(view.service);
   const bounds = results.flatMap(({ schedule: { id }, outcome }) =>
-    outcome.kind === 'same' && outcome.bound ? { id, text: boundText(outcome.bound, view) } : [],
+    outcome.kind === 'same' && outcome.bound && outcome.bound.name !== 'no-timeout'
+      ? { id, text: boundText(outcome.bound, view) }
+      : [],
   );
   // A replay prints each bound with its schedule.
   const groups = view.subject.replay === null ? [...groupBy(bounds, ({ text }) => text)] : [];

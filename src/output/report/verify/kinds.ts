@@ -14,6 +14,7 @@ const presentations: Partial<Record<Schedule['kind'], KindPresentation>> = {
   fetch: { blamesNoWrite: true },
   retention: { blamesNoWrite: true },
   'long-backlog': { blamesNoWrite: true },
+  refusal: { blamesNoWrite: true },
   stress: { blamesNoWrite: true },
 };
 

@@ -102,7 +102,7 @@ class MomentBuilder {
   add(timelineEvent: TimelineEvent, text: LocalText): void {
     const { schedule } = this.result;
     if (timelineEvent.kind === 'input') this.#step = timelineEvent.index + 1;
-    if (timelineEvent.kind === 'fault' && timelineEvent.fault === 'lost-reply') {
+    if (timelineEvent.kind === 'fault' && ['lost-reply', 'timed-out'].includes(timelineEvent.fault)) {
       const momentIndex = this.#markReplyLost(timelineEvent.change, 'no-reply', 'lost-reply');
       if (momentIndex >= 0) {
         this.addNote(momentIndex, text);
@@ -239,6 +239,8 @@ class MomentBuilder {
       }
       return null;
     }
+    if (fault === 'withheld' || fault === 'timed-out' || fault === 'answered')
+      return { actor: this.#activeInstance, label: this.localize(({ words }) => words.narration.page.labels[fault]) };
     const { client, server } = sidesByFault[fault];
     const message = {
       ...this.#sideEffectMessage(sideEffect, client, server),

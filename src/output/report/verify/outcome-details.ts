@@ -3,6 +3,7 @@ import type { Difference } from '../../../verify/compare/difference.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
 import { type Feed, isOverlapFeed, replayId } from '../../../verify/model/schedule.js';
 import { isUntested } from '../../../verify/verdict/severity.js';
+import { reportedDifferences } from '../../../verify/verdict/symptoms.js';
 import { collectEvidence, findIgnoreEntries, suggestDeclaration } from './bug-entry.js';
 import { factLines } from './bug-lines.js';
 import { suggestIgnore, suggestionLines } from './config-suggestion.js';
@@ -33,7 +34,10 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   if (subject.replay === null)
     commandLines.push(commandLine(words.replayLabel, subject.verifyCommand(subject.invocation, replayId(schedule))));
   if (outcome.kind === 'poison' || outcome.kind === 'policy') {
-    const observationLines = view.prose(explainOutcome(outcome, view));
+    const observationLines = [
+      ...view.prose(explainOutcome(outcome, schedule, view)),
+      ...differenceLines(reportedDifferences(result), view),
+    ];
     if (outcome.isAccepted) return observationLines;
     const generalAdvice = outcome.kind === 'policy' ? words.policies.fixes[outcome.warning.name] : null;
     const declaration = suggestDeclaration(result, cause);

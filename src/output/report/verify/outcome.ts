@@ -1,7 +1,7 @@
 // Describes the outcome of one schedule.
 
 import type { Finding, Outcome, PoisonHandling, ScheduleResult } from '../../../verify/model/result.js';
-import type { Schedule } from '../../../verify/model/schedule.js';
+import { isRefusedSend, type Schedule } from '../../../verify/model/schedule.js';
 import { isUntested, outcomeName, type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
 import { untestedText } from './evidence.js';
 import { scheduleText } from './phrases.js';
@@ -33,15 +33,19 @@ export function outcomeHeading(result: ScheduleResult, view: ReportView, sameAsI
   return view.item(`${sign} ${outcomeSentence(result, view, sameAsId)}`, 0).map(color);
 }
 
-function poisonHandlingText(poisonHandling: PoisonHandling, { words }: ReportView): string {
-  return poisonHandling.name === 'parks'
-    ? words.poisonHandling.parks(words.place(poisonHandling.place))
-    : words.poisonHandling[poisonHandling.name];
+function poisonHandlingText(poisonHandling: PoisonHandling, { faults }: Schedule, { words }: ReportView): string {
+  if (poisonHandling.name === 'parks') return words.poisonHandling.parks(words.place(poisonHandling.place));
+  if (poisonHandling.name === 'contains') return words.poisonHandling.contains;
+  return (isRefusedSend(faults[0]) ? words.refusalHandling : words.poisonHandling)[poisonHandling.name];
 }
 
 /** Explains an outcome that is neither a plain pass nor a confirmed difference. */
-export function explainOutcome(outcome: Exclude<Outcome, { kind: 'same' | 'finding' }>, view: ReportView): string {
-  if (outcome.kind === 'poison') return poisonHandlingText(outcome.poisonHandling, view);
+export function explainOutcome(
+  outcome: Exclude<Outcome, { kind: 'same' | 'finding' }>,
+  schedule: Schedule,
+  view: ReportView,
+): string {
+  if (outcome.kind === 'poison') return poisonHandlingText(outcome.poisonHandling, schedule, view);
   if (outcome.kind === 'policy') return view.words.policies.observed(outcome.warning);
   return isUntested(outcome) ? untestedText(outcome, view) : view.words.warnings[outcome.kind];
 }

@@ -170,7 +170,9 @@ function buildPictureEnd(
     command: subject.verifyCommand(subject.invocation, replayId(schedule)),
   };
   const warnings =
-    outcome.kind === 'same' || outcome.kind === 'finding' ? [] : [localize((view) => explainOutcome(outcome, view))];
+    outcome.kind === 'same' || outcome.kind === 'finding'
+      ? []
+      : [localize((view) => explainOutcome(outcome, result.schedule, view))];
   const finding = 'finding' in outcome ? outcome.finding : null;
   const differences = finding?.differences ?? result.questions.flatMap((question) => question.differences);
   const places = localize((view) => differencesByPlace(differences, view));

@@ -1,6 +1,7 @@
 // Short descriptions of side effects, inputs and schedules.
 
 import { present } from '../../../common/base/assert.js';
+import { pathOf } from '../../../verify/model/call-paths.js';
 import { commitsOffsetInHold, splitAtFault } from '../../../verify/model/fault-timeline.js';
 import {
   type Fault,
@@ -26,8 +27,10 @@ export function sideEffectText(sideEffect: SideEffect, view: ReportView): string
   if (sideEffect.kind === 'offset-commit') return narration.offsetCommit(sideEffect.topic);
   if (sideEffect.kind === 'send-offsets' || sideEffect.kind === 'commit-transaction') return narration[sideEffect.kind];
   if (sideEffect.kind === 'confirm') return narration.confirm(ellipsize(sideEffect.source, displayLimits.name));
-  if (sideEffect.kind === 'call')
-    return narration.call(ellipsize(sideEffect.method, displayLimits.key), sideEffect.stub);
+  if (sideEffect.kind === 'call') {
+    const pathText = sideEffect.path === undefined ? '' : ` ${ellipsize(sideEffect.path, displayLimits.name)}`;
+    return narration.call(ellipsize(sideEffect.method, displayLimits.key) + pathText, sideEffect.stub);
+  }
   const writes = (['insert', 'update', 'delete', 'truncate'] as const).flatMap((kind) => {
     const tables = sideEffect.writes.flatMap((write) => (write.kind === kind ? write.table : []));
     return tables.length > 0
@@ -41,7 +44,11 @@ export function faultPointText(
   { change, occurrence }: Pick<FaultPoint, 'change' | 'occurrence'>,
   view: ReportView,
 ): string {
-  return sideEffectText(change, view) + (occurrence > 1 ? ` #${occurrence}` : '');
+  return sideEffectText(change, view) + (occurrence > 1 && pathOf(change) === undefined ? ` #${occurrence}` : '');
+}
+
+export function faultTargetText(event: TimelineEvent & { readonly kind: 'fault' }, view: ReportView): string {
+  return 'shape' in event && event.shape ? statementText(event.shape, view) : sideEffectText(event.change, view);
 }
 
 /** Describes an input. Without `withKey`, the description applies to any record of the topic. */
@@ -69,6 +76,7 @@ export function scheduleText(schedule: Schedule, view: ReportView, timeline: rea
   const { feed } = schedule;
   if (feed.way === 'long-backlog') return longBacklogText(feed.counts, view);
   if (feed.way === 'stress') return stressText(schedule, feed, view);
+  if (feed.way === 'late-copy') return narration.lateCopy(feed.input + 1);
   const faults = schedule.faults.map((fault, index) => faultText(fault, schedule, view, index === 0 ? timeline : []));
   const [first, second] = faults;
   const faultsText = second === undefined ? first : narration.twoFaults(first ?? '', second);
@@ -105,8 +113,10 @@ function raceText(
   fault: Fault | undefined,
   view: ReportView,
 ): string {
-  const heldEffectText = fault && 'site' in fault ? faultPointText(fault.site, view) : 'COMMIT';
   const hasTwoInstances = instanceCount === 2;
+  if (fault?.kind === 'delay' && fault.shape !== undefined)
+    return view.words.narration.staleWrite(first + 1, second + 1, statementText(fault.shape, view), hasTwoInstances);
+  const heldEffectText = fault && 'site' in fault ? faultPointText(fault.site, view) : 'COMMIT';
   return view.words.narration.race(first + 1, second + 1, heldEffectText, hasTwoInstances);
 }
 
@@ -128,15 +138,16 @@ function faultText(
     case 'retention':
       return fault.startupTopic ? narration.retentionAtStartup(fault.startupTopic) : narration.retention(fault.topic);
     case 'garbage':
-      return narration.garbage(fault.input + 1);
+      return narration.garbage(narration.badRecords[fault.content ?? 'malformed'], fault.input + 1);
     case 'refusal':
-      return narration.refusal(fault.input + 1, statementText(fault.shape, view));
+      if ('shape' in fault) return narration.refusal(fault.input + 1, statementText(fault.shape, view));
+      return narration.refusedSend(fault.input + 1, sideEffectText(fault.send, view), fault.send.kind === 'call');
   }
   const { site } = fault;
   const mentionsInput = isOverlapFeed(schedule.feed) && fault === schedule.faults[0];
-  const pointText = mentionsInput
-    ? narration.ofInput(faultPointText(site, view), site.input + 1)
-    : faultPointText(site, view);
+  const targetText = faultPointText(site, view);
+  const pointText = mentionsInput ? narration.ofInput(targetText, site.input + 1) : targetText;
+  if (fault.answer) return narration.answers[fault.answer](pointText);
   const { before, after } = splitAtFault(schedule, timeline);
   const [errorCode = null] = timeline.flatMap((event) =>
     event.kind === 'fault' && event.fault === 'error' ? event.code : [],
@@ -163,8 +174,13 @@ function faultText(
 }
 
 export function rejectedRequestText(rejectedRequest: RejectedRequest, { lang, words }: ReportView): string {
-  if (rejectedRequest.server === 'stub')
-    return words.noRoute(rejectedRequest.refusal.stub, ellipsize(rejectedRequest.refusal.request, displayLimits.name));
+  if (rejectedRequest.server === 'stub') {
+    const { refusal } = rejectedRequest;
+    const request = ellipsize(refusal.request, displayLimits.name);
+    return refusal.reason === 'no-route'
+      ? words.noRoute(refusal.stub, request)
+      : words.noValue(refusal.stub, request, refusal.name);
+  }
   const serveWords = serveWordings[lang];
   return rejectedRequest.server === 'kafka'
     ? refusalText(rejectedRequest.refusal, serveWords)

@@ -7,7 +7,7 @@ import { isOverlapFeed, type OverlapFeed } from '../../../verify/model/schedule.
 import { toCommitEffect, toSideEffect } from '../../../verify/model/side-effect.js';
 import { statementVerb } from '../../../verify/model/statement.js';
 import type { TimelineEvent } from '../../../verify/model/timeline.js';
-import { inputText, serverNames, sideEffectText } from './phrases.js';
+import { faultTargetText, inputText, serverNames, sideEffectText } from './phrases.js';
 import type { ReportView } from './view.js';
 
 /** A link is one event in a chain such as `COMMIT → killed → restarted`. */
@@ -88,8 +88,10 @@ function describeFault(timelineEvent: TimelineEvent, view: ReportView): string |
     return null;
   const { brief } = view.words.narration;
   if (timelineEvent.fault === 'lost-reply') return brief.lostReply;
-  const sideEffect = sideEffectText(timelineEvent.change, view);
-  return timelineEvent.fault === 'held' ? brief.held(sideEffect) : brief.lostRequest(sideEffect);
+  const sideEffect = faultTargetText(timelineEvent, view);
+  if (timelineEvent.fault === 'held') return brief.held(sideEffect);
+  if (timelineEvent.fault === 'lost-request') return brief.lostRequest(sideEffect);
+  return view.words.narration.lateReply[timelineEvent.fault];
 }
 
 function describeOverlapEvent(timelineEvent: TimelineEvent, feed: OverlapFeed, view: ReportView): string | null {
@@ -99,7 +101,7 @@ function describeOverlapEvent(timelineEvent: TimelineEvent, feed: OverlapFeed, v
     return inputText(timelineEvent.index, view);
   if (timelineEvent.kind === 'fetched') return narration.brief.fetchedUpTo(recordText(timelineEvent, view.lang));
   if (timelineEvent.kind === 'fault' && timelineEvent.fault === 'held')
-    return narration.brief.held(sideEffectText(timelineEvent.change, view));
+    return narration.brief.held(faultTargetText(timelineEvent, view));
   const link = describeEvent(timelineEvent, new Set(), view);
   const ownerInput = attributeToInput(timelineEvent, feed, view.service);
   if (link === null) return null;
@@ -155,7 +157,7 @@ function describeEvent(timelineEvent: TimelineEvent, fetchedRecords: Set<string>
     case 'retention':
       return brief.expired(timelineEvent.topic);
     case 'garbage':
-      return brief.garbage;
+      return brief.badRecords[timelineEvent.content ?? 'malformed'];
     case 'service':
       return timelineEvent.what === 'stopped' || timelineEvent.what === 'frozen' ? null : brief[timelineEvent.what];
     case 'exited':

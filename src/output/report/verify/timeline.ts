@@ -14,7 +14,7 @@ import { MemberNames } from '../serve/member-names.js';
 import { serveWordings } from '../serve/port-narrator.js';
 import { renderServeLine } from '../serve/serve-line.js';
 import { itemText } from './differences.js';
-import { inputText, serverNames, sideEffectText, statementText } from './phrases.js';
+import { faultTargetText, inputText, serverNames, sideEffectText, statementText } from './phrases.js';
 import { ellipsize, type ReportView } from './view.js';
 
 const displayLimits = { lines: 400, stressLines: 80, rows: 6, call: 160, updatedValue: 28 };
@@ -52,8 +52,10 @@ export class TimelineNarrator {
         return [['✗', narration.fetchFault(timelineEvent.topic, timelineEvent.code), 'bad']];
       case 'retention':
         return [['✗', narration.expired(timelineEvent.topic), 'bad']];
-      case 'garbage':
-        return [['>', narration.malformedRecordArrives(timelineEvent.topic), 'heading']];
+      case 'garbage': {
+        const record = narration.badRecords[timelineEvent.content ?? 'malformed'];
+        return [['>', narration.badRecordArrives(record, timelineEvent.topic), 'heading']];
+      }
       case 'backlog': {
         const text = timelineEvent.what === 'grows' ? narration.backlogBuildsUp : narration.backlogReleased;
         return [['…', text, 'warning']];
@@ -134,13 +136,15 @@ export class TimelineNarrator {
     const { narration } = view.words;
     const toEntry = (sign: string, note: string | undefined): LogEntry => [
       sign,
-      `${sideEffectText(timelineEvent.change, view)}: ${note}`,
+      `${faultTargetText(timelineEvent, view)}: ${note}`,
       sign === '✗' ? 'bad' : 'warning',
     ];
     if (timelineEvent.fault === 'error') return toEntry('✗', narration.injectedError(timelineEvent.code));
     if (timelineEvent.fault === 'released') return toEntry('…', narration.released);
     if (timelineEvent.fault === 'held') return toEntry('…', faultTexts.delay.note?.[view.lang]);
-    return toEntry('✗', faultTexts[timelineEvent.fault].note?.[view.lang]);
+    if (timelineEvent.fault === 'lost-request' || timelineEvent.fault === 'lost-reply')
+      return toEntry('✗', faultTexts[timelineEvent.fault].note?.[view.lang]);
+    return toEntry(timelineEvent.fault === 'timed-out' ? '✗' : '…', narration.lateReply[timelineEvent.fault]);
   }
 
   /** Formats a row change. An update shows only the key and the changed columns. */

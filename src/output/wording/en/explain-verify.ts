@@ -26,10 +26,20 @@ export const verify = {
     parked:
       'The service did not finish a message but saved it, for example in a dead-letter topic or a row with the status "failed". That is acceptable if an alert fires and the message can be reprocessed. This is a warning.',
     blocked:
-      'A poison record (one that can never be processed) blocks its partition: the service keeps retrying it or keeps crashing. This is a warning, unless the service file says "on-poison: blocks".',
+      'A poison record (one that can never be processed) blocks its partition: the service keeps retrying it or keeps crashing. A call or an event that is always refused can block later inputs too. This is a warning, unless the service file says "on-poison: blocks".',
     dropped:
-      'A poison record (one that can never be processed) was skipped without being dead-lettered. This is a warning, unless the service file says "on-poison: drops".',
+      'A poison record (one that can never be processed), or a refused call or event, was skipped without being dead-lettered. This is a warning, unless the service file says "on-poison: drops".',
     kept: 'A poison record (one that can never be processed) was saved, for example in a dead-letter topic, and the other records were processed. This is a pass.',
+    contained:
+      'One input was refused, was a tombstone or an empty object, or was a late copy. It may have left something of its own, but the work of the other inputs is neither missing nor duplicated. This is a pass.',
+    'gives-up':
+      'After HTTP 429 or a timeout, a status stays pending, or nothing but that call is missing. This is a warning, unless the service file says "on-call-failure: gives-up".',
+    'ignores-refusal':
+      'A call got HTTP 400, but the tables and events are the same as after a success. This is a warning, unless the service file says "on-refusal: ignores".',
+    'affects-others':
+      'A refused input, a tombstone or an empty object changed the result of other inputs, which may depend on it. This is a warning, unless the service file says "on-bad-input: spreads".',
+    overwritten:
+      'A late copy of an input changed what later inputs had left, for example by restoring an old value. This is a warning, unless the service file says "on-late-copy: overwrites".',
     'head-of-line':
       'While one write or call was slow, unrelated work waited for it. Nothing was lost, and a relay that keeps a total order does this on purpose. This is a warning, unless the service file says "on-slow-dependency: blocks".',
     'long-session':

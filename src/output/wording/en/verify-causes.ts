@@ -92,6 +92,10 @@ const facts: Partial<Record<FactName, (details: FactTexts) => string>> = {
   readAgainAfterRestart: () => 'The record was finished only after the restart had delivered it again.',
   gotInputAgain: () => 'An input or a record arrived again.',
   keepsViolatingUniqueKey: ({ failure }) => `The service keeps getting this error: ${failure}.`,
+  otherInputsLost: () => 'The work of another input is missing, also after a restart.',
+  timedOut: ({ effect }) => `${effect} succeeded, but the client closed the connection before the reply.`,
+  rateLimited: () => 'HTTP 429 only asks the client to try again later.',
+  changedResultAfterTimeout: () => 'The service never repeated the call, and recorded another result.',
   otherRecordsLost: () => 'Other records were lost together with the poison record.',
   laterRecordHasSameKey: () => 'A later record has the key of the poison record.',
   leftClaim: ({ name }) => `The service updated the row in ${name}, but then never got its message through.`,
@@ -213,6 +217,12 @@ const advice: Readonly<Record<CauseName, string>> = {
     'Send a record that can never be processed to a dead-letter topic or table, so that it can be inspected and replayed.',
   'poison-spreads':
     'Set only the poison record aside, and commit no offset past a record that is neither processed nor dead-lettered.',
+  'refusal-blocks':
+    'Do not retry a request that can never succeed. Mark its work as failed or dead-letter it, and go on with the other inputs.',
+  'refusal-drops': 'Store the refused work, for example as a dead letter, so that it can be inspected and replayed.',
+  'refusal-spreads': 'Set only the refused request aside, and mark other work as done only after it has succeeded.',
+  'timeout-as-failure':
+    'After a timeout, the result is unknown. Retry with the same idempotency key, or keep the status pending until you learn the result.',
   'poison-parks-key':
     'Parking it too is correct if that keeps the records of one key in order. Records with other keys need not be parked.',
   'replay-unordered': 'Store each dead letter with its original position, and replay them in that order.',

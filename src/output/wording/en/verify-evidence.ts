@@ -59,6 +59,8 @@ export const evidence = {
   watchTimes: (schedule: string, baseline: string) =>
     `Watched for late work for ${schedule} after each schedule, and ${baseline} after the baseline. If the service has longer timers, increase "watch-time".`,
   heldFor: (duration: string) => `The operation was held for ${duration}. A longer delay was not tested.`,
+  noTimeout: (duration: string) =>
+    `No timeout was seen: the service waited ${duration} for the reply to a call, and then got it. A longer delay was not tested.`,
   outageLasted: (duration: string, attempts: number) =>
     `The outage lasted ${duration}, with ${pluralize(attempts, 'failed attempt')}. The service may give up in a longer one.`,
 };

@@ -68,7 +68,7 @@ export const kinds: Readonly<Record<Schedule['kind'], KindWording>> = {
     name: 'race',
     column: 'race',
     about:
-      'One input is paused before its COMMIT while another input is processed as far as possible and the relay polls. This detects lost updates, check-then-act races, and a relay that skips a row that commits late. The ids are race-1, race-2 and so on.',
+      'One input is paused before its COMMIT, or between a read and a write, while another input is processed as far as possible and the relay polls. This detects lost updates, check-then-act races, and a relay that skips a row that commits late. The ids are race-1, race-2 and so on.',
   },
   slow: {
     name: 'slow dependency',
@@ -128,13 +128,37 @@ export const kinds: Readonly<Record<Schedule['kind'], KindWording>> = {
     name: 'poison record',
     column: 'poison record',
     about:
-      'A backlog contains a poison record: one that is malformed or that PostgreSQL always rejects. The report says whether the record blocks the partition, is dropped or is dead-lettered. Any impact on another record is a failure. The ids are poison-1, poison-2 and so on.',
+      'A backlog contains a poison record: one that is malformed or that PostgreSQL always rejects. The report says whether the record blocks the partition, is dropped or is dead-lettered. Any impact on another record is a failure. Further schedules add a tombstone and the value {}, which the service may ignore. The ids are poison-1, poison-2 and so on.',
   },
   recovery: {
     name: 'fault during recovery',
     column: 'fault in recovery',
     about:
       'A second fault is injected into a side effect that occurs only during recovery from the first fault, such as a dead-letter write. The id 3d+1a means schedule 3d plus a kill at the first such side effect; 3d+1d injects an error there instead.',
+  },
+  'rate-limit': {
+    name: 'rate limit',
+    column: 'rate limit',
+    about:
+      'A call gets HTTP 429 with "Retry-After: 1" once. This detects a service that takes every 4xx for a final answer. The ids are rate-limit-1, rate-limit-2 and so on.',
+  },
+  'late-reply': {
+    name: 'late reply',
+    column: 'late reply',
+    about:
+      'A call succeeds, but its reply is withheld until the client gives up, for at most 25 seconds. This detects a service that takes a timeout for a failure. The ids are late-reply-1, late-reply-2 and so on.',
+  },
+  refusal: {
+    name: 'refusal',
+    column: 'refusal',
+    about:
+      "One input's call always gets HTTP 400, or its event always gets MESSAGE_TOO_LARGE. The service must finish the other inputs. The ids are refusal-1, refusal-2 and so on.",
+  },
+  'late-copy': {
+    name: 'late copy',
+    column: 'late copy',
+    about:
+      'A copy of the first record, or of the first request with "idempotent: true", arrives after the other inputs. It must duplicate nothing. The ids are late-copy-1 and late-copy-2.',
   },
   stress: {
     name: 'stress',

@@ -13,6 +13,16 @@ export const policies = {
         return `In production, the dead member of group ${warning.group} would keep its partitions for up to ${toSeconds(warning.milliseconds)} s. verify skipped that wait.`;
       case 'skips-records':
         return `${policies.jump(warning.jump)} The final state is correct, but any work that verify cannot see is lost.`;
+      case 'gives-up':
+        if (warning.isPending) return 'A status is still pending after the recovery timeout and a restart.';
+        return 'The service did not repeat the call. Nothing else differs.';
+      case 'ignores-refusal':
+        return 'The tables and events are the same as when the call succeeds.';
+      case 'affects-others':
+        return 'They may depend on the bad input, so this is a warning.';
+      case 'overwritten':
+        if (warning.isRestored) return 'The copy restored a value or a row that a later input had changed or deleted.';
+        return 'The state differs from the baseline, but verify sees no duplicated work.';
       case 'stops-on-fetch-error':
         if (warning.process === null) return 'The consumer stopped instead of retrying the fetch.';
         return `The process ${warning.process} exited instead of retrying the fetch.`;
@@ -35,6 +45,12 @@ export const policies = {
       'Lower session.timeout.ms, and allow for slow processing with max.poll.interval.ms or heartbeats. Or set a stable group.instance.id.',
     'skips-records':
       'Resume from the committed offset: do not seek to the end at startup, and set auto.offset.reset=earliest for a group that has no offset yet.',
+    'gives-up':
+      'If the call matters, retry it after a 429 or a timeout, with the same idempotency key. If a webhook or a later job settles the status, make sure that it does so in this case too.',
+    'ignores-refusal': 'Check the status of each response. After a 4xx that no retry can fix, record the failure.',
+    'affects-others': 'Reject a bad input before it changes anything that other inputs rely on.',
+    overwritten:
+      'Store a version or a timestamp of the input with the row, and skip an older input. Or remember the ids of all processed inputs, and keep a marker for a deleted row.',
     'stops-on-fetch-error': 'Retry the fetch with a backoff. Brokers return such errors during routine leader changes.',
     'stops-after-retention':
       'Handle OFFSET_OUT_OF_RANGE: raise an alert, and continue from the earliest offset (auto.offset.reset=earliest).',

@@ -59,7 +59,25 @@ export const narration = {
   expired: (topic: string) => `retention deletes unread records in ${topic}`,
   longBacklog: (copyCounts: string) => `a long backlog builds up (${copyCounts})`,
   inputCopies: (count: number, input: number) => `input ${input} ×${count}`,
-  garbage: (input: number) => `a malformed record precedes input ${input}`,
+  badRecords: { malformed: 'a malformed record', tombstone: 'a tombstone', empty: 'a record with the value {}' },
+  garbage: (record: string, input: number) => `${record} precedes input ${input}`,
+  refusedSend: (input: number, sideEffect: string, isCall: boolean) =>
+    `${sideEffect} for input ${input} always gets ${isCall ? 'HTTP 400' : 'MESSAGE_TOO_LARGE'}`,
+  answers: {
+    'rate-limit': (call: string) => `${call} gets HTTP 429 once`,
+    'late-reply': (call: string) => `${call} succeeds, but its reply is late`,
+  },
+  lateReply: {
+    withheld: 'the reply is withheld',
+    'timed-out': 'the client closes the connection',
+    answered: 'the reply is sent',
+  },
+  lateCopy: (input: number) => `a copy of input ${input} arrives after the other inputs`,
+  staleWrite: (heldInput: number, otherInput: number, statement: string, hasTwoInstances: boolean) => {
+    const repeatNote = heldInput === otherInput ? ' again' : '';
+    const instancesNote = hasTwoInstances ? ', with two instances running' : '';
+    return `input ${otherInput} arrives${repeatNote} while ${statement} for input ${heldInput} is on its way to PostgreSQL${instancesNote}`;
+  },
   refusal: (input: number, statement: string) => `PostgreSQL always rejects input ${input} at ${statement}`,
   twice: 'each input is delivered twice',
 
@@ -83,7 +101,7 @@ export const narration = {
     back: (server: string) => `${server} is up again`,
     aged: (columns: string) => `${columns} moved back`,
     expired: (topic: string) => `retention in ${topic}`,
-    garbage: 'malformed record',
+    badRecords: { malformed: 'malformed record', tombstone: 'tombstone', empty: 'record {}' },
     killed: 'kill',
     terminated: 'SIGTERM',
     restarted: 'restart',
@@ -96,7 +114,7 @@ export const narration = {
   inputArrives: (input: string, isRepeat: boolean, isToSecondInstance: boolean) =>
     `${input} arrives${isRepeat ? ' again' : ''}${isToSecondInstance ? ' at the second instance' : ''}`,
   aged: (columns: string) => `inbox-sim moves ${columns} back in time, so that the lease or backoff expires now`,
-  malformedRecordArrives: (topic: string) => `a malformed record arrives in ${topic}`,
+  badRecordArrives: (record: string, topic: string) => `${record} arrives in ${topic}`,
   backlogBuildsUp: 'fetches and reads of the outbox or job table are paused to build up a backlog',
   backlogReleased: 'the backlog is ready, and the service resumes',
   server: {
@@ -161,6 +179,9 @@ export const narration = {
       retention: 'retention',
       aged: 'time skip',
       thawed: 'resume',
+      withheld: 'wait',
+      'timed-out': 'timeout',
+      answered: 'reply',
       exited: 'exit',
     },
     clientStates: {

@@ -66,6 +66,11 @@ export const verify = {
     blocked: 'Blocked',
     dropped: 'Dropped',
     kept: 'Kept',
+    contained: 'Contained',
+    'gives-up': 'Gives up on a call',
+    'ignores-refusal': 'Ignores a refusal',
+    'affects-others': 'Affects other inputs',
+    overwritten: 'Overwritten',
     'head-of-line': 'Head-of-line blocking',
     'long-session': 'Long session timeout',
     'skips-records': 'Skips records',
@@ -90,6 +95,11 @@ export const verify = {
     blocks: 'The service did not get past this record within the recovery timeout, so later records are blocked.',
     drops: 'The service skipped this record without dead-lettering it.',
     parks: (place: string) => `The service saved this record to ${place} and continued.`,
+    contains: 'The work of the other inputs is neither missing nor duplicated.',
+  },
+  refusalHandling: {
+    blocks: 'The service did not finish the later inputs within the recovery timeout, or keeps crashing.',
+    drops: 'The service stopped retrying the request, and neither its tables nor its topics show the failure.',
   },
   ifIntended: 'If this behavior is intended, add this setting.',
   likeSchedule: (other: string) => `like ${other}`,
@@ -199,6 +209,8 @@ export const verify = {
     `${kinds === '' ? '' : `Not covered in this run: ${kinds}. `}Only stress schedules combine independent faults, or more than two inputs in a race. Other faults target only two inputs of each kind. If handling one input causes the same side effect many times, at most three of them get faults.`,
   noRoute: (stub: string, request: string) =>
     `The HTTP stub "${stub}" has no route for ${request} and returned 404. Add the route to its "routes".`,
+  noValue: (stub: string, request: string, name: string) =>
+    `The response of the HTTP stub "${stub}" uses \${${name}}, but ${request} has no text, number or boolean there. The stub left it empty, or null in JSON.`,
   helpers: (helperNames: string) =>
     `No faults were injected into helper processes (${helperNames}), and their data is not compared.`,
   noLongBacklog:

@@ -59,6 +59,8 @@ export const evidence = {
   watchTimes: (schedule, baseline) =>
     `Отложенную работу ждали ${schedule} после каждого расписания и ${baseline} после эталонного прогона. Если таймеры сервиса длиннее, увеличьте "watch-time".`,
   heldFor: (duration) => `Операцию задержали на ${duration}. Более долгая задержка не проверялась.`,
+  noTimeout: (duration) =>
+    `Таймаута не видно: сервис ждал ответа на вызов ${duration} и получил его. Более долгая задержка не проверялась.`,
   outageLasted: (duration, attempts) =>
     `Отказ длился ${duration}, неудачных попыток: ${attempts}. При более долгом отказе сервис может прекратить ретраи.`,
 } satisfies VerifyWording['evidence'];

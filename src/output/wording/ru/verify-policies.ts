@@ -11,6 +11,17 @@ export const policies: typeof en = {
         return `В проде убитый участник группы ${warning.group} держал бы партиции до ${toSeconds(warning.milliseconds)} с. verify это ожидание пропустил.`;
       case 'skips-records':
         return `${policies.jump(warning.jump)} Итоговое состояние верное, но работа, которую verify не видит, потеряна.`;
+      case 'gives-up':
+        if (warning.isPending) return 'После таймаута восстановления и перезапуска статус всё ещё промежуточный.';
+        return 'Сервис не повторил вызов. Других отличий нет.';
+      case 'ignores-refusal':
+        return 'Таблицы и события такие же, как после успешного вызова.';
+      case 'affects-others':
+        return 'Они могут зависеть от плохого входа, поэтому это предупреждение.';
+      case 'overwritten':
+        if (warning.isRestored)
+          return 'Копия вернула значение или строку, которые более поздний вход изменил или удалил.';
+        return 'Состояние отличается от эталонного, но дублей verify не видит.';
       case 'stops-on-fetch-error':
         if (warning.process === null) return 'Консьюмер остановился, вместо того чтобы повторить fetch.';
         return `Процесс ${warning.process} завершился, вместо того чтобы повторить fetch.`;
@@ -33,6 +44,12 @@ export const policies: typeof en = {
       'Уменьшите session.timeout.ms, а долгую обработку покройте через max.poll.interval.ms или heartbeat. Или задайте постоянный group.instance.id.',
     'skips-records':
       'Продолжайте с закоммиченного offset: не делайте seek в конец при запуске, а для группы без offset задайте auto.offset.reset=earliest.',
+    'gives-up':
+      'Если вызов важен, повторяйте его после 429 или таймаута с тем же ключом идемпотентности. Если статус уточняет вебхук или фоновая задача, убедитесь, что и в этом случае тоже.',
+    'ignores-refusal': 'Проверяйте статус каждого ответа. После 4xx, который не исправить ретраем, записывайте ошибку.',
+    'affects-others': 'Отклоняйте плохой вход до того, как он изменит то, на что опираются другие входы.',
+    overwritten:
+      'Храните в строке версию или время входа и пропускайте более старые. Или запоминайте id всех обработанных входов, а для удалённой строки оставляйте отметку.',
     'stops-on-fetch-error': 'Повторяйте fetch с паузой: брокер возвращает такие ошибки при обычной смене лидера.',
     'stops-after-retention':
       'Обработайте OFFSET_OUT_OF_RANGE: отправьте алерт и продолжите с самого раннего offset (auto.offset.reset=earliest).',

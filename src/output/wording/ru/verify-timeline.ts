@@ -58,7 +58,25 @@ export const narration = {
   expired: (topic) => `retention удаляет непрочитанные записи в ${topic}`,
   longBacklog: (copyCounts) => `копится длинная очередь (${copyCounts})`,
   inputCopies: (count, input) => `вход ${input} ×${count}`,
-  garbage: (input) => `перед входом ${input} стоит битая запись`,
+  badRecords: { malformed: 'битая запись', tombstone: 'tombstone', empty: 'запись со значением {}' },
+  garbage: (record, input) => `перед входом ${input} стоит ${record}`,
+  refusedSend: (input, sideEffect, isCall) =>
+    `${sideEffect} для входа ${input} всякий раз получает ${isCall ? 'HTTP 400' : 'MESSAGE_TOO_LARGE'}`,
+  answers: {
+    'rate-limit': (call) => `${call} один раз получает HTTP 429`,
+    'late-reply': (call) => `${call} выполнен, но ответ опаздывает`,
+  },
+  lateReply: {
+    withheld: 'ответ задержан',
+    'timed-out': 'клиент закрывает соединение',
+    answered: 'ответ отправлен',
+  },
+  lateCopy: (input) => `копия входа ${input} приходит после остальных входов`,
+  staleWrite: (heldInput, otherInput, statement, hasTwoInstances) => {
+    const repeatNote = heldInput === otherInput ? 'снова ' : '';
+    const instancesNote = hasTwoInstances ? '; работают два инстанса' : '';
+    return `${repeatNote}приходит вход ${otherInput}, пока ${statement} для входа ${heldInput} ещё не дошёл до PostgreSQL${instancesNote}`;
+  },
   refusal: (input, statement) => `PostgreSQL всякий раз отклоняет вход ${input} на ${statement}`,
   twice: 'каждый вход доставляется дважды',
 
@@ -81,7 +99,7 @@ export const narration = {
     back: (server) => `${server}: связь есть`,
     aged: (columns) => `сдвиг ${columns} в прошлое`,
     expired: (topic) => `retention в ${topic}`,
-    garbage: 'битая запись',
+    badRecords: { malformed: 'битая запись', tombstone: 'tombstone', empty: 'запись {}' },
     killed: 'kill',
     terminated: 'SIGTERM',
     restarted: 'перезапуск',
@@ -94,7 +112,7 @@ export const narration = {
   inputArrives: (input, isRepeat, isToSecondInstance) =>
     `${isToSecondInstance ? 'во второй инстанс ' : ''}${isRepeat ? 'снова ' : ''}приходит ${input}`,
   aged: (columns) => `inbox-sim сдвигает ${columns} в прошлое, чтобы не ждать конца lease или паузы перед ретраем`,
-  malformedRecordArrives: (topic) => `в ${topic} приходит битая запись`,
+  badRecordArrives: (record, topic) => `в ${topic} приходит ${record}`,
   backlogBuildsUp: 'чтение топиков, outbox и таблицы задач приостановлено, чтобы накопилась очередь',
   backlogReleased: 'очередь накопилась, и сервис может работать дальше',
   server: {
@@ -155,6 +173,9 @@ export const narration = {
       retention: 'retention',
       aged: 'сдвиг времени',
       thawed: 'разморозка',
+      withheld: 'ожидание',
+      'timed-out': 'таймаут',
+      answered: 'ответ',
       exited: 'выход',
     },
     clientStates: {

@@ -1,10 +1,10 @@
 // Facts about the fault, and about the operation that it hit.
 
-import { isPoison } from '../../model/schedule.js';
+import { firstFaultPoint, isPoison, isRefusedSend } from '../../model/schedule.js';
 import { isCommit, isSameSideEffect, isSend } from '../../model/side-effect.js';
 import { referencedTables } from '../../model/statement.js';
 import type { TimelineEvent } from '../../model/timeline.js';
-import { eventsUntil, type Fact, hasEffect, isError, type Scene } from '../scene.js';
+import { type Details, eventsUntil, type Fact, hasEffect, isError, type Scene } from '../scene.js';
 
 /** Returns the errors that kept the side effect that went wrong from being applied. */
 export function listFailedAttempts({ after, effect, origin }: Scene): TimelineEvent[] {
@@ -22,6 +22,12 @@ export function eventsDuringHold({ after: [first, ...rest], effect }: Scene): re
   return eventsUntil(rest, ({ kind }) => kind === 'fault' || kind === 'service' || kind === 'exited');
 }
 
+/** Names the side effect that went wrong as the fault does, which may add the path of a call. */
+function describeFaulted({ effect, result }: Scene): Details | null {
+  const target = firstFaultPoint(result.schedule)?.change;
+  return effect && { effect: target && isSameSideEffect(target, effect) ? target : effect };
+}
+
 const hasPoison = ({ result }: Scene): boolean => isPoison(result.schedule.faults[0]);
 
 export const faultFacts = {
@@ -31,15 +37,25 @@ export const faultFacts = {
   isWrite: ({ effect }) => effect !== null && isCommit(effect),
   isSend: ({ effect }) => effect !== null && isSend(effect),
   poisonRecord: hasPoison,
+  refusedSend({ result: { schedule } }) {
+    const [fault] = schedule.faults;
+    return isRefusedSend(fault) && { effect: fault.send };
+  },
+  timedOut({ after }) {
+    const timeout = after.find((event) => event.kind === 'fault' && event.fault === 'timed-out');
+    return timeout?.kind === 'fault' && { effect: timeout.change };
+  },
+  rateLimited: ({ result }) =>
+    result.schedule.faults.some((fault) => 'answer' in fault && fault.answer === 'rate-limit'),
   secondFault: ({ result }) => result.schedule.faults.length > 1,
 
-  failedOnce: (scene) =>
-    !hasPoison(scene) && listFailedAttempts(scene).length === 1 && scene.effect && { effect: scene.effect },
+  failedOnce: (scene) => !hasPoison(scene) && listFailedAttempts(scene).length === 1 && describeFaulted(scene),
   failedRepeatedly(scene) {
     const { length } = listFailedAttempts(scene);
-    return !hasPoison(scene) && length > 1 && scene.effect && { effect: scene.effect, number: length };
+    const faulted = describeFaulted(scene);
+    return !hasPoison(scene) && length > 1 && faulted && { ...faulted, number: length };
   },
-  delayed: (scene) => eventsDuringHold(scene) && scene.effect && { effect: scene.effect },
+  delayed: (scene) => eventsDuringHold(scene) && describeFaulted(scene),
   temporaryError: (scene) => !hasPoison(scene) && scene.after.some(isError),
   serverRestarted: ({ after }) => after.some((event) => event.kind === 'server' && event.what === 'back'),
   streamDropped: ({ after }) => after.some((event) => event.kind === 'server' && event.what === 'silent'),

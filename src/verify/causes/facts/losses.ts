@@ -1,5 +1,6 @@
 // Facts about work that is missing.
 
+import type { Difference } from '../../compare/difference.js';
 import { reportsFailure } from '../../compare/roles/dead-letters.js';
 import { isSuccess } from '../../harness/reply.js';
 import { firstFaultPoint, type SideEffect } from '../../model/schedule.js';
@@ -15,6 +16,11 @@ const shutdownMilliseconds = 3000;
 
 /** A handler that does not wait for a reply goes on sooner than this. */
 const minTimeoutMilliseconds = 1000;
+
+function findMissingPath(differences: readonly Difference[]): string | undefined {
+  const missing = differences.find(({ kind, place }) => kind === 'missing' && place.kind === 'stub');
+  return missing?.item.find(([name]) => name === 'request')?.[1]?.split(' ')[1];
+}
 
 /** Returns the last of the operation's earlier side effects that matches and was applied. */
 function findApplied({ earlierEffects, origin, events }: Scene, matches: (effect: SideEffect) => boolean) {
@@ -52,7 +58,12 @@ function findResponse({ events, origin }: Scene) {
 
 export const lossFacts = {
   lacksWork: ({ lacksWork }) => lacksWork,
-  neverApplied: ({ isSerial, isMissing, effect }) => isSerial && isMissing && effect && { effect },
+  neverApplied({ isSerial, isMissing, effect, origin, events }) {
+    if (!isSerial || !isMissing || !effect) return false;
+    // If a call to another path took effect, only the path tells the two apart.
+    const path = hasEffect(events, effect) ? findMissingPath(origin?.differences ?? []) : undefined;
+    return { effect: effect.kind === 'call' && path ? { ...effect, path } : effect };
+  },
 
   /** The missing work is still stored in an inbox, an outbox or a queue table. */
   stillStored({ finding, lacksWork }) {
@@ -144,6 +155,14 @@ export const lossFacts = {
       isSend(failed) &&
       !hasEffect(after, failed) && { effect: failed }
     );
+  },
+
+  /** The client never learned the outcome of the call, and the service stored another result. */
+  changedResultAfterTimeout({ finding, result, after }) {
+    const call = firstFaultPoint(result.schedule)?.change ?? null;
+    const isDifferent = finding?.diagnosis.name === 'different' && result.outcome.kind !== 'needs-restart';
+    const hasTimedOut = after.some((event) => event.kind === 'fault' && event.fault === 'timed-out');
+    return isDifferent && hasTimedOut && !hasEffect(after, call);
   },
 
   sentWithoutAcks({ finding, summary, result, after, lacksWork }) {

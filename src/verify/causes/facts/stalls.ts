@@ -123,6 +123,7 @@ export const stallFacts = {
   dropped: (scene) => findPoisonHandling(scene) === 'drops',
 
   otherRecordsLost: ({ finding }) => finding?.diagnosis.name === 'lost',
+  otherInputsLost: ({ finding }) => finding?.diagnosis.name === 'lost',
 
   laterRecordHasSameKey({ result, service }) {
     const [fault] = result.schedule.faults;

@@ -56,4 +56,6 @@ export const isKeyName = stemMatcher('idempoten|идемпотент|dedup|clien
 export const isFailureText = stemMatcher(
   'fail|error|exception|dead|parked|timeout|terminated|refused|oshibk|ошибк|sbo[iyj]|сбо[йя]',
 );
+/** Matches a status that waits for an outcome. */
+export const isPendingText = stemMatcher('pending|unknown|unconfirmed|a?wait|retry|ожид|неизвест');
 export const isDuplicateText = stemMatcher('duplicate|already|dubl|дубл|povtor|повтор');

@@ -12,7 +12,7 @@ import { isSentence, isUnseenStatus, valueWithoutFault } from './fault-marks.js'
 import { inferFieldRole } from './field-roles.js';
 import { isInputData } from './input-data.js';
 import { mayBeIdempotencyKey } from './libraries.js';
-import { isDeadLetterName, isEventIdName, isIdName } from './names.js';
+import { isDeadLetterName, isEventIdName, isIdName, isPendingText } from './names.js';
 import { inferPlaceRole } from './place-roles.js';
 import {
   type DuplicatesRole,
@@ -333,6 +333,11 @@ export class Roles {
   /** Whether the baseline has this value as an intermediate state. */
   isUnfinished(entry: Entry, leaf: Leaf): boolean {
     return this.observed.isIntermediateValue(entry, leaf);
+  }
+
+  /** Whether the name of a status says that it waits for an outcome. */
+  isPendingStatus(status: string): boolean {
+    return isPendingText(status);
   }
 
   /** The entries of `ignore` and of `compare` that have matched nothing so far. */

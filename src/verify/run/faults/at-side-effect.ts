@@ -1,7 +1,8 @@
 import type { WireFault } from '../../../servers/wire/armed-faults.js';
 import { errorCategories } from '../../../servers/wire/postgres-proxy/real-errors.js';
-import { stubErrorStatus } from '../../harness/stub-server.js';
+import { stubErrors } from '../../harness/stub-server.js';
 import { requestSideEffects } from '../../harness/watched-cluster.js';
+import { matchesCall, pathOf } from '../../model/call-paths.js';
 import type { SideEffect, SideEffectFault } from '../../model/schedule.js';
 import { rowTexts, sideEffectKey, toCommitEffect } from '../../model/side-effect.js';
 import { Injection, type InjectionContext } from './injection.js';
@@ -22,6 +23,8 @@ export interface SideEffectAction {
   readonly isExempt?: ((texts: readonly (string | null)[]) => boolean) | undefined;
   /** Starts synchronously at the first hit. The state is not checked until it resolves. */
   afterHit?(): Promise<void>;
+  /** Called if the client closes the connection of a held call. */
+  onClientGone?(): void;
 }
 
 export class SideEffectInjection extends Injection {
@@ -70,9 +73,10 @@ export class SideEffectInjection extends Injection {
         servers.callFaults.arm(
           withListener({
             times,
-            fault: this.#wireFault(String(stubErrorStatus)),
-            shouldInject: ({ stub, method, body }) =>
-              !action.isExempt?.([body]) && this.#matches({ kind: 'call', stub, method }),
+            fault: this.#wireFault(this.#callError),
+            shouldInject: (call) =>
+              matchesCall(change, call) && !action.isExempt?.([call.body]) && this.#matches(change),
+            onClientGone: () => action.onClientGone?.(),
           }),
         );
         break;
@@ -87,6 +91,10 @@ export class SideEffectInjection extends Injection {
           }),
         );
     }
+  }
+
+  get #callError(): string {
+    return String(this.fault.answer === 'rate-limit' ? stubErrors.rateLimited : stubErrors.unavailable);
   }
 
   #wireFault<Code extends string>(code: Code): WireFault<Code> {
@@ -106,7 +114,8 @@ export class SideEffectInjection extends Injection {
     const { site, earlier = 0 } = this.fault;
     if (!this.isTarget(effect)) return false;
     this.#occurrences++;
-    return this.#occurrences === earlier + site.occurrence;
+    // The site's position counts the calls to other paths too.
+    return this.#occurrences === (pathOf(site.change) === undefined ? earlier + site.occurrence : 1);
   }
 
   protected onHit(_effect: SideEffect): void {
@@ -125,7 +134,7 @@ export class SideEffectInjection extends Injection {
     const change = this.#lastMatched;
     const fault = this.action.wireFault;
     journal.markActive();
-    const code = sqlState ?? (change.kind === 'call' ? String(stubErrorStatus) : kafkaError);
+    const code = sqlState ?? (change.kind === 'call' ? this.#callError : kafkaError);
     if (fault === 'error') journal.add({ kind: 'fault', change, fault, code });
     else if (fault !== 'late-reply') journal.add({ kind: 'fault', change, fault: fault === 'delay' ? 'held' : fault });
     this.onHit(change);

@@ -1,15 +1,13 @@
 import { serverErrors } from '../../../servers/wire/postgres-proxy/real-errors.js';
 import type { StatementFault as Answer, Statement } from '../../../servers/wire/postgres-proxy/statements.js';
+import { Gate } from '../../harness/gate.js';
 import { isRequest } from '../../model/inputs.js';
-import type { PoisonFault, StatementFault } from '../../model/schedule.js';
-import { containsValue, lockingReadName, normalizeStatement } from '../../model/statement.js';
-import { outageAttempts } from '../../model/timing.js';
+import type { SideEffect, StatementFault } from '../../model/schedule.js';
+import { lockingReadName, normalizeStatement } from '../../model/statement.js';
 import { Injection, type InjectionContext } from './injection.js';
 
 /** How many writes a read-only session rejects before the server closes it, as at the end of a failover. */
 const readOnlyRejections = 3;
-/** The start of an INSERT up to its table name, with an optional `database: ` prefix. */
-const insertTargetPattern = /^(?:[\w-]+: )?insert into [^\s(]+/i;
 
 /** Fails one statement or login. After a read-only error, no write succeeds in that session. */
 export class StatementInjection extends Injection {
@@ -55,22 +53,31 @@ export class StatementInjection extends Injection {
   }
 }
 
-/** Rejects every write that contains the value. An INSERT is matched by table, because batching changes its text. */
-export class RejectedWriteInjection extends Injection {
-  constructor(context: InjectionContext, { shape, value }: PoisonFault & { readonly kind: 'refusal' }) {
+/** Holds the first such statement before PostgreSQL receives it, and runs `work`, which must release it. */
+export class HeldWriteInjection extends Injection {
+  constructor(
+    context: InjectionContext,
+    change: SideEffect,
+    shape: string,
+    work: (release: () => void) => Promise<unknown>,
+  ) {
     super(context);
-    const { servers, journal } = context.harness;
-    const writeTarget = (text: string) => insertTargetPattern.exec(text)?.[0] ?? text;
-    const error = Number.isNaN(Number(value)) ? serverErrors.badText : serverErrors.badNumber;
-    let rejectionCount = 0;
+    const { servers, journal, sessionExpiry } = context.harness;
+    const gate = new Gate();
+    servers.gates.push(gate);
+    const release = () => {
+      journal.add({ kind: 'fault', change, shape, fault: 'released' });
+      gate.open();
+    };
     servers.watchers.push({
-      statement: (statement) => {
-        if (writeTarget(normalizeStatement(statement)) !== writeTarget(shape) || !containsValue(statement, value))
-          return null;
-        rejectionCount++;
-        if (rejectionCount <= outageAttempts) journal.add({ kind: 'statement-fault', shape, code: error.code });
+      statement: async (statement) => {
+        if (this.hasFired || normalizeStatement(statement) !== shape) return null;
+        gate.close();
+        journal.add({ kind: 'fault', change, shape, fault: 'held' });
         this.recordHit();
-        return error;
+        this.runInBackground(sessionExpiry.disableDuring(() => work(release)));
+        await gate.pass();
+        return null;
       },
     });
   }

@@ -1,14 +1,16 @@
-import type { PoisonFault } from '../../model/schedule.js';
+import type { GarbageFault, OddContent } from '../../model/schedule.js';
 import type { SendInput } from '../../service-file/service.js';
 import { Injection, type InjectionContext } from './injection.js';
 
 /** A malformed record. The value is not JSON, and its first byte rules out Protobuf and the Schema Registry format. */
 export const malformedRecord = { key: 'inbox-sim', value: '?not a message' };
 
+const oddValues: Readonly<Record<OddContent, string | null>> = { tombstone: null, empty: '{}' };
+
 export class MalformedRecordInjection extends Injection {
   constructor(
     context: InjectionContext,
-    readonly fault: PoisonFault,
+    readonly fault: GarbageFault,
   ) {
     super(context);
   }
@@ -20,12 +22,15 @@ export class MalformedRecordInjection extends Injection {
   override async prepare(): Promise<void> {
     const { harness } = this.context;
     const nextRecord = harness.service.input[this.fault.input] as SendInput;
-    harness.journal.add({ kind: 'garbage', topic: nextRecord.topic });
+    const { content } = this.fault;
+    harness.journal.add({ kind: 'garbage', topic: nextRecord.topic, ...(content && { content }) });
     await harness.client.produce({
       ...nextRecord,
       ...malformedRecord,
+      ...(content && { value: oddValues[content] }),
       partition: harness.client.partitionOf(nextRecord),
       headers: [],
+      ...(content && { binary: [] }),
     });
     this.recordHit();
   }

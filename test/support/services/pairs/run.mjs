@@ -7,12 +7,14 @@ import { pool } from '../database.mjs';
 import { connectProducer, kafka, retry } from '../kafka.mjs';
 import { logError } from '../loops.mjs';
 import { consumers } from './consumers.mjs';
+import { dependencies } from './dependencies.mjs';
 import { heldWork } from './held-work.mjs';
 import { jobs } from './jobs.mjs';
 import { servers } from './servers.mjs';
 
 const [name, twin] = process.argv.slice(2);
-const { batch, record, request, relay } = { ...consumers, ...servers, ...heldWork, ...jobs }[name](twin === 'fixed');
+const cases = { ...consumers, ...servers, ...heldWork, ...jobs, ...dependencies };
+const { batch, record, request, relay } = cases[name](twin === 'fixed');
 
 await pool.query('SELECT 1');
 await connectProducer();

@@ -16,7 +16,7 @@ test.each<[string, SavedValue | null]>([
     (from): [string, null] => [from, null],
   ),
 ])('%s saves %j', (from, value) => {
-  expect(extractSavedValue({ name: 'it', from }, `${body}\n`, { location: '/orders/7' })).toEqual(value);
+  expect(extractSavedValue({ from }, `${body}\n`, { location: '/orders/7' })).toEqual(value);
 });
 
 const values = new Map([

@@ -114,10 +114,10 @@ function markMarkup({ schedule, result, severity, bug }: Mark, view: PageView): 
   </div>`;
 }
 
-function outcomeRemark({ outcome, questions }: ScheduleResult, view: PageView): string | null {
+function outcomeRemark({ schedule, outcome, questions }: ScheduleResult, view: PageView): string | null {
   const { question, narration } = view.words;
   if (outcome.kind === 'finding' || outcome.kind === 'out-of-time') return null;
-  if (outcome.kind !== 'same') return explainOutcome(outcome, view);
+  if (outcome.kind !== 'same') return explainOutcome(outcome, schedule, view);
   if (questions.length === 0) return outcome.bound ? boundText(outcome.bound, view) : narration.page.same;
   return [question.heading, ...questions.map((openQuestion) => howToAnswerText(openQuestion, view))].join(' ');
 }

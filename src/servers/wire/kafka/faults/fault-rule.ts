@@ -1,4 +1,5 @@
 import type { KafkaOperation, TransactionOperation } from '../../../../common/model/names.js';
+import type { LogRecord } from '../../../../common/model/record.js';
 import type { ArmedFaults, WireFault, WireRule } from '../../armed-faults.js';
 import type { ErrorName } from '../codec/error-codes.js';
 
@@ -24,6 +25,8 @@ export interface FaultRule extends WireRule<RequestSummary> {
   readonly partition?: number;
   /** Matches a commit of a higher offset, or a fetch that returns a record with a higher offset. */
   readonly pastOffset?: number;
+  /** Set if `shouldInject` needs the `records` of a produce, which takes time to decode. */
+  readonly readsRecords?: true;
 }
 
 /** A version-independent description of a request. */
@@ -37,6 +40,7 @@ export interface RequestSummary {
     readonly partition: number;
     readonly offset: number | null;
   }[];
+  readonly records?: readonly LogRecord[];
 }
 
 export type KafkaFaults = ArmedFaults<FaultRule, RequestSummary>;

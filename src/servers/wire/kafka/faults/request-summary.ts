@@ -1,4 +1,6 @@
-import { flags, splitBatches } from '../codec/batches.js';
+import type { LogRecord } from '../../../../common/model/record.js';
+import { toLogRecord } from '../../../kafka/protocol/record-text.js';
+import { decodeBatches, flags, splitBatches } from '../codec/batches.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody } from '../codec/messages.js';
 import type { RequestSummary } from './fault-rule.js';
@@ -7,6 +9,7 @@ export type TopicNames = (topicId: string) => string | null;
 
 /** From this version on, a member's first JoinGroup only asks for its id (KIP-394). */
 const memberIdRequiredVersion = 4;
+const maxReadBytes = 4 * 1024 * 1024;
 
 /**
  * Summarizes a request for matching against fault rules. Returns null if faults do not apply to it, and for a fetch,
@@ -56,6 +59,24 @@ export function summarizeRequest(request: WireRequest, topicName: TopicNames): R
     default:
       return null;
   }
+}
+
+/** Returns the records of a produce, or none if it is malformed or larger than a fault rule needs to read. */
+export async function readProducedRecords(
+  request: WireRequest<'Produce'>,
+  topicName: TopicNames,
+): Promise<LogRecord[]> {
+  const records: LogRecord[] = [];
+  for (const { name, topicId, partitionData } of request.body.topicData) {
+    const topic = name || (topicName(topicId) ?? '');
+    for (const { index, records: bytes } of partitionData) {
+      const batches = await decodeBatches(bytes ?? new Uint8Array(), maxReadBytes).catch(() => null);
+      if (!batches) return [];
+      for (const batch of batches)
+        for (const record of batch.records) records.push(toLogRecord(topic, index, batch, record));
+    }
+  }
+  return records;
 }
 
 /** Summarizes a fetch for matching against fault rules. Returns null if the reply contains no records. */

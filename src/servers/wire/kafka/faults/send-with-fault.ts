@@ -8,7 +8,7 @@ import type { BrokerOutcome, PortEvent } from '../port-event.js';
 import { classifyBrokerReply } from './broker-side.js';
 import type { FaultRule, KafkaFaults, RequestSummary } from './fault-rule.js';
 import { mergeProduceReplies, type ProduceReply, splitProduce } from './partial-produce.js';
-import { summarizeFetch, summarizeRequest, type TopicNames } from './request-summary.js';
+import { readProducedRecords, summarizeFetch, summarizeRequest, type TopicNames } from './request-summary.js';
 
 /** The link between one client and the cluster. */
 export interface Link {
@@ -54,12 +54,15 @@ export async function sendWithFault(request: WireRequest, link: Link): Promise<A
 async function takeFault(
   request: WireRequest,
   summarize: () => RequestSummary | null,
-  { faults, client }: Link,
+  { faults, client, topicName }: Link,
 ): Promise<RuleMatch | null> {
   const summary = faults.isArmed ? summarize() : null;
   if (!summary) return null;
   if (expectsReply(request) && !(await client.isStillOpen())) return null;
-  return faults.take(() => summary);
+  if (request.api !== 'Produce' || !faults.armed().some(({ readsRecords }) => readsRecords))
+    return faults.take(() => summary);
+  const records = await readProducedRecords(request, topicName);
+  return faults.take(() => ({ ...summary, records }));
 }
 
 async function inject(request: WireRequest, match: RuleMatch, link: Link): Promise<AnyReply> {

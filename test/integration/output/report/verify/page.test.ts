@@ -86,7 +86,13 @@ test('a schedule appears in the row for its side effect, its input, or all input
   expect(rowOf('1a+1a')).toMatchObject({ input: 0, number: 1 });
   expect(rowOf('backlog-1')).toMatchObject({ input: 1, number: null, site: { input: 1 } });
   expect(rowOf('poison-1')).toMatchObject({ input: 0, site: null });
-  expect(rows.at(-1)?.schedules.map(({ id }) => id)).toEqual(['twice', 'backlog-0', 'long-backlog', 'stress-1']);
+  expect(rows.at(-1)?.schedules.map(({ id }) => id)).toEqual([
+    'twice',
+    'backlog-0',
+    'long-backlog',
+    'late-copy-1',
+    'stress-1',
+  ]);
 });
 
 test('every schedule that did not pass has a timeline', () => {

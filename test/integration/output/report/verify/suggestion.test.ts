@@ -69,6 +69,9 @@ test('no cause is a default: a difference with an empty timeline has none', () =
       "batch-boundary",
       "cannot-restart",
       "endless-rewrites",
+      "refusal-blocks",
+      "refusal-drops",
+      "refusal-spreads",
     ]
   `);
 });

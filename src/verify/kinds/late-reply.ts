@@ -1,0 +1,47 @@
+import { tested } from '../model/evidence.js';
+import type { SideEffectFault } from '../model/schedule.js';
+import { timing } from '../model/timing.js';
+import { findCallTargets, planAtCalls } from '../plan/call-targets.js';
+import { excuseAbandonedCall } from '../run/abandoned-calls.js';
+import { SideEffectInjection } from '../run/faults/at-side-effect.js';
+import type { Injection, InjectionContext } from '../run/faults/injection.js';
+import type { KindDefinition } from './definition.js';
+import { requireAvoidableFaults } from './requirements.js';
+
+/** Executes a call, and withholds its reply until the client gives up. */
+export const lateReplyKind: KindDefinition<SideEffectFault> = {
+  plan: () => [],
+  planSupplements: (planning) => planAtCalls(findCallTargets(planning), { kind: 'lost-reply', answer: 'late-reply' }),
+  inject: withholdReply,
+  checkEvidence(run) {
+    const isAnswered = run.timeline.some((event) => event.kind === 'fault' && event.fault === 'answered');
+    const bound = { name: 'no-timeout', milliseconds: timing.requestHold } as const;
+    return requireAvoidableFaults(run) ?? (isAnswered ? { kind: 'tested', bound } : tested);
+  },
+  excuse: excuseAbandonedCall,
+  isLikelyToExposeBug: () => false,
+  estimateWait: () => timing.requestHold,
+};
+
+function withholdReply(fault: SideEffectFault, context: InjectionContext): Injection {
+  const { harness } = context;
+  const { journal, servers, sessionExpiry } = harness;
+  const { change } = fault.site;
+  let isWaiting = true;
+  const endWait = (end: 'timed-out' | 'answered') => {
+    if (isWaiting) journal.add({ kind: 'fault', change, fault: end });
+    isWaiting = false;
+    servers.endHolds('release');
+  };
+  const afterHit = async () => {
+    journal.add({ kind: 'fault', change, fault: 'withheld' });
+    sessionExpiry.disable();
+    context.onLongFault(timing.requestHold);
+    // The time is real, because the request of an input has its own timeout.
+    const deadline = harness.now + timing.requestHold;
+    await harness.waitWhile(() => isWaiting && harness.now < deadline, timing.requestHold);
+    endWait('answered');
+  };
+  const onClientGone = () => endWait('timed-out');
+  return new SideEffectInjection(fault, context, { wireFault: 'late-reply', afterHit, onClientGone });
+}

@@ -1,0 +1,213 @@
+import { present } from '../../../common/base/assert.js';
+import type { Difference } from '../../compare/difference.js';
+import { isReadMethod } from '../../compare/roles/call-roles.js';
+import type { Harness } from '../../harness/harness.js';
+import { firstInputs } from '../../model/inputs.js';
+import { type BadInputFeed, isPoison, isRefusedSend, type PoisonFault, type Schedule } from '../../model/schedule.js';
+import { timing, watchTimes } from '../../model/timing.js';
+import { transactionFootprints } from '../../plan/footprint.js';
+import type { InputOrder } from '../control-run.js';
+import { Goal, succeeded } from '../goal.js';
+import { buildFinding, recoveryPollInterval, type UnconfirmedFinding } from '../recovery.js';
+import { type DriverContext, type Excuse, ScheduleDriver } from '../schedule-driver.js';
+import { feedInOrder } from '../without-fault.js';
+import { type Damage, findDamage, hasSameTablesAndEvents } from './other-inputs.js';
+
+/** Returns the inputs of the control run, or null if it would be a part of the baseline. */
+export function orderWithoutRefused({ lastInput }: BadInputFeed, refused: number): InputOrder | null {
+  return lastInput > refused ? { inputs: firstInputs(lastInput + 1).filter((input) => input !== refused) } : null;
+}
+
+const isDamaged = ({ lacking, duplicates }: Damage): boolean => lacking.length + duplicates.length > 0;
+
+/** Sends the inputs one at a time, past one that cannot succeed. The service must finish the others. */
+export class BadInputDriver extends ScheduleDriver {
+  readonly #fault: PoisonFault;
+  /** The inputs that were sent after the bad one. */
+  readonly #laterInputs: number[] = [];
+  readonly #failedRequests = new Set<number>();
+  /** The goal of the input that was sent last. */
+  #goal: Goal;
+
+  constructor(
+    harness: Harness,
+    schedule: Schedule,
+    context: DriverContext,
+    readonly feed: BadInputFeed,
+  ) {
+    super(harness, schedule, context);
+    this.#fault = present(schedule.faults.find(isPoison), 'fault');
+    this.#goal = new Goal(harness, context.baseline, this.#fault.input);
+  }
+
+  async run(): Promise<'same' | UnconfirmedFinding> {
+    const { harness, feed } = this;
+    const { input: badInput, kind } = this.#fault;
+    await feedInOrder(harness, this.context.baseline, firstInputs(badInput));
+    await this.arm(this.#goal);
+    if (kind === 'refusal') {
+      await this.#send(badInput);
+      await harness.waitWhile(() => !this.hasFired, this.limits.evidenceTimeout);
+      if (!this.hasFired) return 'same';
+    }
+    await this.#awaitQuiet(this.limits.processingTime);
+    for (let input = kind === 'refusal' ? badInput + 1 : badInput; input <= feed.lastInput; input++) {
+      // A later input may depend on this one, so it must not overtake it.
+      const isBlocked = this.#laterInputs.length > 0 && isDamaged(await this.#awaitOthers()) && this.#isUnfinished;
+      if (isBlocked) return this.#endWith({ name: 'blocks' });
+      this.#laterInputs.push(input);
+      await this.#send(input);
+    }
+    return this.#judge();
+  }
+
+  async #send(input: number): Promise<void> {
+    const { harness } = this;
+    this.#goal = new Goal(harness, this.context.baseline, input);
+    if (harness.service.input[input]?.kind !== 'send') await this.awaitService();
+    if (!succeeded(await harness.feed(input), this.#goal)) this.#failedRequests.add(input);
+  }
+
+  async #judge(): Promise<'same' | UnconfirmedFinding> {
+    const { harness } = this;
+    if (!isDamaged(await this.#awaitOthers())) await this.#awaitQuiet(watchTimes(harness.service).schedule);
+    const damage = await this.#findDamage();
+    if (damage.duplicates.length > 0) return this.#toFinding('doubled', damage.duplicates);
+    if (damage.lacking.length === 0) return this.#endWith(await this.#classifyOwnResult());
+    const excuse = this.#excuseDamage(damage);
+    if (excuse) return this.#endWith(excuse);
+    // A relay that keeps only a cursor shows no waiting work, but resumes it after a restart.
+    const lastHitAt = this.faults?.lastHitAt;
+    await harness.instances.restart('stopped');
+    await this.awaitService();
+    const lastDamage = await this.#awaitOthers();
+    if (lastDamage.lacking.length === 0 || this.faults?.lastHitAt !== lastHitAt)
+      return this.#endWith({ name: 'blocks' });
+    const lastExcuse = this.#excuseDamage(lastDamage);
+    return lastExcuse ? this.#endWith(lastExcuse) : this.#toFinding('lost', lastDamage.lacking);
+  }
+
+  /** Returns null if the work of an independent input is gone without a trace. */
+  #excuseDamage({ lacking, isQueued, hasOtherResult }: Damage): Excuse | null {
+    if (this.#isUnfinished || isQueued) return { name: 'blocks' };
+    const hasFailedRequest = this.#laterInputs.some((input) => this.#failedRequests.has(input));
+    const hasTrace = hasOtherResult || hasFailedRequest || lacking.some(({ kind }) => kind === 'changed');
+    return hasTrace || this.#sharesRow ? { name: 'affects-others', differences: lacking } : null;
+  }
+
+  /** Says what became of the bad input, if the others are right. A tombstone or an empty object may be ignored. */
+  async #classifyOwnResult(): Promise<Excuse> {
+    const fault = this.#fault;
+    if (this.harness.detectCrashLoop()) return { name: 'blocks' };
+    if (!isRefusedSend(fault) || this.#isUnfinished || this.#failedRequests.has(fault.input))
+      return { name: 'contains' };
+    const { checker } = this.context.baseline;
+    const state = await this.harness.state();
+    const { send } = fault;
+    const baselineState = this.#goal.after.state;
+    const differences = checker.compare(baselineState, state);
+    // A retry in a batch with another input is not refused. And a new call may report the failure.
+    const hasSucceeded = differences.length === 0;
+    const hasNewCall = checker.questions(baselineState, state).some(({ isNewCall }) => isNewCall);
+    if (hasSucceeded || hasNewCall) return { name: 'contains' };
+    const controlState = this.#controlState;
+    if (controlState && hasSameTablesAndEvents(checker, controlState, state)) return { name: 'drops' };
+    const withoutEvents = { ...state, records: baselineState.records };
+    if (send.kind !== 'call') {
+      const lacksOnlyEvents = differences.every(({ kind }) => kind === 'missing');
+      const isDropped = lacksOnlyEvents && checker.questions(baselineState, withoutEvents).length === 0;
+      return isDropped && hasSameTablesAndEvents(checker, baselineState, withoutEvents)
+        ? { name: 'drops' }
+        : { name: 'contains' };
+    }
+    const isIgnored = !isReadMethod(send.method) && hasSameTablesAndEvents(checker, baselineState, state);
+    return isIgnored ? { name: 'ignores-refusal' } : { name: 'contains' };
+  }
+
+  /** Waits until the other inputs are right, but no longer than the recovery timeout. Activity does not extend that. */
+  async #awaitOthers(): Promise<Damage> {
+    const { harness } = this;
+    const { journal, service } = harness;
+    const { stallTimeout } = this.#goal;
+    const hasDamage = async () => isDamaged(await this.#findDamage());
+    if ((await harness.waitWhile(hasDamage, stallTimeout)) === 'event') return this.#findDamage();
+    const isLast = this.#goal.input === this.feed.lastInput;
+    const timeout = Math.max(timing.stall, service.recoveryTimeout);
+    const deadline = journal.observedTime + timeout;
+    const expectedEnd = harness.now + timeout;
+    this.context.waitingAt(this.#goal.input).onWaitStart(() => expectedEnd);
+    const mayFinish = async () => {
+      // Only the last input has a control run, so an earlier one may be right although it differs.
+      if (!isLast && !this.#isUnfinished && journal.idleFor >= stallTimeout) return false;
+      const isStarting = journal.exits.length === 0 && (await harness.readinessProblem()) !== null;
+      return journal.observedTime < deadline || (isStarting && journal.idleFor <= service.startTimeout);
+    };
+    while ((await hasDamage()) && (await mayFinish())) await harness.waitFor(recoveryPollInterval);
+    return this.#findDamage();
+  }
+
+  /** A service that retries for ever never becomes quiet, so the timeout is normal. */
+  async #awaitQuiet(quietTime: number): Promise<void> {
+    const { harness } = this;
+    const isActive = async () => {
+      await harness.state();
+      return Math.min(harness.journal.idleFor, this.#sinceLastRefusal) < quietTime;
+    };
+    await harness.waitWhile(isActive, 2 * quietTime);
+  }
+
+  get #sinceLastRefusal(): number {
+    return this.harness.now - (this.faults?.lastHitAt ?? 0);
+  }
+
+  get #isUnfinished(): boolean {
+    const isRetrying =
+      this.#fault.kind === 'refusal' && this.#sinceLastRefusal < watchTimes(this.harness.service).schedule;
+    return isRetrying || this.#goal.lags().length > 0 || this.harness.detectCrashLoop() !== null;
+  }
+
+  get #sharesRow(): boolean {
+    const rowsOf = (input: number) => transactionFootprints(this.context.baseline, input).flatMap(({ rows }) => rows);
+    const ownRows = this.#fault.kind === 'refusal' ? rowsOf(this.#fault.input) : [];
+    return this.#laterInputs.flatMap(rowsOf).some((row) => ownRows.includes(row));
+  }
+
+  /** The state without the refused input, once all inputs are sent. */
+  get #controlState() {
+    const order = orderWithoutRefused(this.feed, this.#fault.input);
+    if (!order) return this.#goal.before.state;
+    return this.#goal.input === this.feed.lastInput ? this.context.finalStateFor(order) : undefined;
+  }
+
+  async #findDamage(): Promise<Damage> {
+    const { harness } = this;
+    const { baseline } = this.context;
+    const { checker } = baseline;
+    const { input, kind } = this.#fault;
+    const { before, after } = new Goal(harness, baseline, input);
+    const refused =
+      kind === 'refusal'
+        ? { input, changes: checker.compare(before.state, after.state), controlState: this.#controlState }
+        : null;
+    const baselineState = this.#goal.after.state;
+    const expectation = { checker, service: harness.service, baselineState, laterInputs: this.#laterInputs, refused };
+    return findDamage(expectation, await harness.state());
+  }
+
+  #endWith(excuse: Excuse): 'same' {
+    this.excuse = excuse;
+    return 'same';
+  }
+
+  async #toFinding(name: 'lost' | 'doubled', differences: readonly Difference[]): Promise<UnconfirmedFinding> {
+    const goal = this.#goal;
+    const state = await this.harness.state();
+    const finding = {
+      ...buildFinding(goal, goal.before.state, state),
+      diagnosis: { name },
+      differences,
+      mayIgnore: [],
+    };
+    return { finding, state, hasWaited: false, mayBeUndone: false };
+  }
+}

@@ -1,0 +1,99 @@
+import { serverErrors } from '../../../servers/wire/postgres-proxy/real-errors.js';
+import { stubErrors } from '../../harness/stub-server.js';
+import { matchesCall } from '../../model/call-paths.js';
+import { carriesInput } from '../../model/inputs.js';
+import type { RefusalFault, RefusedSend, RefusedWrite } from '../../model/schedule.js';
+import { callTexts, isInput, isSameSideEffect, recordTexts, type SentTexts } from '../../model/side-effect.js';
+import { containsValue, normalizeStatement } from '../../model/statement.js';
+import type { UntimedEvent } from '../../model/timeline.js';
+import { outageAttempts } from '../../model/timing.js';
+import { Injection, type InjectionContext } from './injection.js';
+
+/** The start of an INSERT up to its table name, with an optional `database: ` prefix. */
+const insertTargetPattern = /^(?:[\w-]+: )?insert into [^\s(]+/i;
+/** Ids, times and counters, which may change from one attempt to the next. */
+const uuidOrWordWithDigit = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\b(?=[a-z_]*\d)\w+/gi;
+const always = Number.POSITIVE_INFINITY;
+
+/** Rejects one input's write, call or record every time. A rejection is not activity, because it may never end. */
+export class RefusalInjection extends Injection {
+  #refusalCount = 0;
+  /** The call or the records of the first refused request. */
+  #firstRequest: readonly SentTexts[] | null = null;
+
+  constructor(
+    context: InjectionContext,
+    readonly fault: RefusalFault,
+  ) {
+    super(context);
+    if ('shape' in fault) this.#refuseWrite(fault);
+    else if (fault.send.kind === 'call') this.#refuseCall(fault);
+    else this.#refuseRecords(fault);
+  }
+
+  /** An INSERT is matched by table, because batching changes its text. */
+  #refuseWrite({ shape, value }: RefusedWrite): void {
+    const writeTarget = (text: string) => insertTargetPattern.exec(text)?.[0] ?? text;
+    const error = Number.isNaN(Number(value)) ? serverErrors.badText : serverErrors.badNumber;
+    this.context.harness.servers.watchers.push({
+      statement: (statement) => {
+        if (writeTarget(normalizeStatement(statement)) !== writeTarget(shape) || !containsValue(statement, value))
+          return null;
+        this.#record({ kind: 'statement-fault', shape, code: error.code });
+        return error;
+      },
+    });
+  }
+
+  #refuseCall(refused: RefusedSend): void {
+    const { servers } = this.context.harness;
+    const code = String(stubErrors.refused);
+    const rule: Parameters<typeof servers.callFaults.arm>[0] = {
+      times: always,
+      fault: { kind: 'error', code },
+      shouldInject: (call) => matchesCall(refused.send, call) && this.#holdsInputAlone([callTexts(call)], refused),
+    };
+    servers.onFired.set(rule, () => this.#record({ kind: 'fault', change: refused.send, fault: 'error', code }));
+    servers.callFaults.arm(rule);
+  }
+
+  #refuseRecords(refused: RefusedSend): void {
+    const { servers } = this.context.harness;
+    const code = 'MESSAGE_TOO_LARGE';
+    const rule: Parameters<typeof servers.port.faults.arm>[0] = {
+      operation: 'produce',
+      times: always,
+      fault: { kind: 'error', code },
+      readsRecords: true,
+      shouldInject: ({ records = [], clientId }) =>
+        !isInput({ clientId }) &&
+        records.length > 0 &&
+        records.every(({ topic }) => isSameSideEffect({ kind: 'produce', topic }, refused.send)) &&
+        this.#holdsInputAlone(records.map(recordTexts), refused),
+    };
+    servers.onFired.set(rule, () => this.#record({ kind: 'fault', change: refused.send, fault: 'error', code }));
+    servers.port.faults.arm(rule);
+  }
+
+  /** The first request belongs to the input, because no other is in progress. A later one must be a retry of it. */
+  #holdsInputAlone(request: readonly SentTexts[], { hasOwnValues }: RefusedSend): boolean {
+    const { service } = this.context.harness;
+    this.#firstRequest ??= request;
+    const firstRequest = this.#firstRequest;
+    const carriesRefusedInput = (texts: SentTexts) => hasOwnValues && carriesInput(texts, service, this.fault.input);
+    return request.every((texts) => firstRequest.some((first) => isRetry(texts, first, carriesRefusedInput(texts))));
+  }
+
+  #record(event: UntimedEvent): void {
+    this.#refusalCount++;
+    if (this.#refusalCount <= outageAttempts) this.context.harness.journal.add(event);
+    this.recordHit();
+  }
+}
+
+/** With `mayVary`, ids and times may differ. Any other change makes it another message, such as a dead letter. */
+export function isRetry(texts: SentTexts, first: SentTexts, mayVary: boolean): boolean {
+  const normalize = (parts: SentTexts) =>
+    JSON.stringify(parts.map((text) => (mayVary ? text?.replace(uuidOrWordWithDigit, '0') : text)));
+  return normalize(texts) === normalize(first);
+}

@@ -1,0 +1,65 @@
+// @module-tag posix
+
+// Services whose dependencies say "not now" or "never", or answer too late, and services that get unusual records.
+
+import { describe, expect, test } from 'vitest';
+import type { Input, Service } from '../../../src/verify/service-file/service.js';
+import { outcomeName } from '../../../src/verify/verdict/severity.js';
+import { shop } from '../../support/verify/shop.js';
+import { timeout, useOwnServer } from './own-server.js';
+import { pairedService, patient, records, requests } from './service-pairs.js';
+
+const { env, stubs } = shop('call-');
+const withPeer = { env, stubs };
+
+type Case = [name: string, outcomes: Record<string, string>, input: readonly Input[], settings: Partial<Service>];
+
+function testOutcomes(cases: readonly Case[]): void {
+  const { verify } = useOwnServer();
+  test.concurrent.each(cases)('%s ends with %o', { timeout }, async (name, expected, input, settings) => {
+    const service = pairedService(name, input, { ...patient, ...settings });
+    const { results } = await verify(service, { replay: Object.keys(expected) });
+    expect(Object.fromEntries(results.map((result) => [result.schedule.id, outcomeName(result)]))).toEqual(expected);
+  });
+}
+
+describe('a service that calls an API', () => {
+  testOutcomes([
+    ['declines-429', { 'rate-limit-1': 'different' }, records, withPeer],
+    ['declines-429 fixed', { 'rate-limit-1': 'same', 'refusal-1': 'contained' }, records, withPeer],
+  ]);
+});
+
+describe('a service whose dependency is impolite', { tags: 'slow' }, () => {
+  testOutcomes([
+    ['declines-timeout', { 'late-reply-1': 'different' }, records, withPeer],
+    ['declines-timeout fixed', { 'late-reply-1': 'same' }, records, withPeer],
+    ['awaits-webhook', { 'rate-limit-1': 'gives-up', 'late-reply-1': 'gives-up' }, records, withPeer],
+    [
+      'best-effort',
+      { 'rate-limit-1': 'gives-up', 'late-reply-1': 'same', 'refusal-1': 'ignores-refusal' },
+      records,
+      withPeer,
+    ],
+    ['second-path', { 'outage-2': 'same', 'outage-3': 'half-done' }, records, withPeer],
+    ['second-path fixed', { 'hold-5': 'same', 'outage-3': 'same', 'rate-limit-2': 'same' }, records, withPeer],
+    ['retries-400', { 'refusal-1': 'blocked' }, records, withPeer],
+    ['skips-400', { 'refusal-1': 'dropped' }, records, withPeer],
+    ['open-breaker', { 'refusal-1': 'lost' }, records, withPeer],
+    ['too-large', { 'refusal-1': 'blocked' }, requests(), {}],
+    ['too-large fixed', { 'refusal-1': 'contained' }, requests(), {}],
+  ]);
+});
+
+describe('a service that gets unusual or late input', { tags: 'slow' }, () => {
+  testOutcomes([
+    ['no-validation', { 'poison-3': 'blocked', 'poison-4': 'blocked' }, records, {}],
+    ['no-validation fixed', { 'poison-3': 'contained', 'poison-4': 'contained' }, records, {}],
+    ['last-id', { twice: 'same', 'late-copy-1': 'doubled' }, records, {}],
+    ['last-id fixed', { 'late-copy-1': 'same' }, records, {}],
+    ['last-write-wins', { twice: 'same', 'late-copy-1': 'overwritten' }, records, {}],
+    ['last-write-wins fixed', { 'late-copy-1': 'same' }, records, {}],
+    ['stale-write', { 'race-1': 'same', 'race-3': 'lost' }, requests(), {}],
+    ['stale-write fixed', { 'race-1': 'same', 'race-3': 'same' }, requests(), {}],
+  ]);
+});

@@ -1,0 +1,107 @@
+import { expect, test } from 'vitest';
+import type { LogRecord } from '../../../src/common/model/record.js';
+import type { Baseline } from '../../../src/verify/baseline/baseline.js';
+import { kindDefinitions } from '../../../src/verify/kinds/kinds.js';
+import { pathOf } from '../../../src/verify/model/call-paths.js';
+import { firstFaultPoint, isRefusedSend, type Schedule } from '../../../src/verify/model/schedule.js';
+import { externalTarget, toCallEffect } from '../../../src/verify/model/side-effect.js';
+import type { Call } from '../../../src/verify/model/state.js';
+import { findFaultPoints } from '../../../src/verify/plan/fault-points.js';
+import type { PlanningContext } from '../../../src/verify/plan/planning.js';
+import { numberSupplements } from '../../../src/verify/plan/reserved-ids.js';
+import { findDamage } from '../../../src/verify/run/bad-input/other-inputs.js';
+import { isRetry } from '../../../src/verify/run/faults/refusal.js';
+import { record, shop } from '../../support/verify/shop.js';
+import { call, event, lineOf, state, table, trainChecker } from './compare/states.js';
+
+const ids = ['order-a', 'order-b'];
+const service = shop('', { input: ids.map((id, index) => record(id, 20 + index)) });
+
+/** Plans the supplements of a kind, for a consumer that sends these calls and events for each order. */
+function plan(kind: Schedule['kind'], send: (id: string) => (Call | LogRecord)[]): string[] {
+  const sent = [[], ...ids.map(send)];
+  const checkpoints = sent.map((own, index) => ({
+    state: state(...sent.slice(0, index + 1).flat()),
+    statements: [],
+    sideEffects: own.map((item) => ({
+      effect: 'stub' in item ? toCallEffect(item) : { kind: 'produce', topic: item.topic },
+      rows: [],
+    })),
+  }));
+  const states = checkpoints.map((checkpoint) => checkpoint.state);
+  const { checker } = trainChecker(() => state(), { runs: [states, states], input: service.input });
+  const run = { checkpoints, end: states.at(-1) };
+  const baseline = { checker, runs: [run, run], resources: { service }, idleWrites: [] } as unknown as Baseline;
+  const planning = { service, baseline, faultPoints: findFaultPoints(service, baseline) } as PlanningContext;
+  const drafts = kindDefinitions[kind].planSupplements?.(planning) ?? [];
+  return numberSupplements(kind, drafts, [{ id: 'outage-2' } as Schedule]).map((schedule) => {
+    const [fault] = schedule.faults;
+    const effect = isRefusedSend(fault) ? fault.send : firstFaultPoint(schedule)!.change;
+    return `${schedule.id} ${pathOf(effect) ?? externalTarget(effect)}`;
+  });
+}
+
+const pay = (id: string) => [
+  call('POST /login', { user: 'shop' }),
+  call('POST /charges', { id }),
+  call(`POST /charges/${id}/capture`),
+  event('invoices', id, { id }),
+  event('orders.dlq', id, { id, error: 'late' }),
+];
+
+test('each path gets a 429, and each further one an outage that is numbered after the others', () => {
+  expect([...plan('rate-limit', pay), ...plan('outage', pay)]).toEqual([
+    'rate-limit-1 /login',
+    'rate-limit-2 /charges',
+    'rate-limit-3 /charges/*/capture',
+    'outage-3 /charges',
+    'outage-4 /charges/*/capture',
+  ]);
+});
+
+test('a request that every input sends, or a dead letter, is never refused', () => {
+  expect(plan('refusal', pay)).toEqual(['refusal-1 /charges', 'refusal-2 /charges/*/capture', 'refusal-3 invoices']);
+});
+
+test('a request that only one input sends is refused only if it has a value of that input', () => {
+  const sendFirst = (id: string) => (id === ids[0] ? [call('POST /token'), call('POST /welcome', { id })] : []);
+  expect(plan('refusal', sendFirst)).toEqual(['refusal-1 /welcome']);
+});
+
+test.each([
+  ['the same body', '{"id":"a","attempt":1}', false, true],
+  ['another counter, if the input has values of its own', '{"id":"a","attempt":2}', true, true],
+  ['another counter otherwise', '{"id":"a","attempt":2}', false, false],
+  ['a batch with another input', '[{"id":"a","attempt":1},{"id":"b","attempt":1}]', true, false],
+  ['a report of the failure', '{"id":"a","attempt":1,"error":"refused"}', true, false],
+])('%s: %s is a retry (%s, %s)', (_, body, mayVary, expected) => {
+  expect(isRetry([body], ['{"id":"a","attempt":1}'], mayVary)).toBe(expected);
+});
+
+const payments = (...rows: [id: string, status: string][]) =>
+  table('payments: order_id, status, amount int4', ...rows.map(([id, status]) => [id, status, 20 + ids.indexOf(id)]));
+const total = (amount: number) => table('totals: product key, amount int4', ['tea', amount]);
+const states = [
+  state(payments(), total(0)),
+  state(payments(['order-a', 'paid']), total(20)),
+  state(payments(['order-a', 'paid'], ['order-b', 'paid']), total(41)),
+] as const;
+
+test.each([
+  ['nothing of its own', state(payments(['order-b', 'paid']), total(21)), []],
+  ['a failed row', state(payments(['order-a', 'failed'], ['order-b', 'paid']), total(21)), []],
+  ['its row twice', state(payments(['order-a', 'paid'], ['order-a', 'paid'], ['order-b', 'paid']), total(61)), []],
+  ['no row of the other input', state(payments(['order-a', 'failed']), total(0)), ['payments missing']],
+  [
+    'the other row twice',
+    state(payments(['order-a', 'failed'], ['order-b', 'paid'], ['order-b', 'paid']), total(21)),
+    ['payments copy'],
+  ],
+])('the damage to other inputs, if a refused one leaves %s', (_, found, expected) => {
+  const { checker } = trainChecker(() => state(), { runs: [states, states], input: service.input });
+  const controlState = state(payments(['order-b', 'paid']), total(21));
+  const refused = { input: 0, changes: checker.compare(states[0], states[1]), controlState };
+  const expectation = { checker, service, baselineState: states[2], laterInputs: [1], refused };
+  const { lacking, duplicates } = findDamage(expectation, found);
+  expect([...lacking, ...duplicates].map(lineOf)).toEqual(expected);
+});
