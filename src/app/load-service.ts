@@ -26,6 +26,8 @@ export interface ServiceArguments {
   readonly target: string;
   /** The `--send` values, each as `topic=path`. */
   readonly send?: readonly string[] | undefined;
+  /** The `--schema` values, in the same form. */
+  readonly schema?: readonly string[] | undefined;
   readonly setup?: readonly string[] | undefined;
   /** The recovery timeout, as typed or in milliseconds. It overrides the service file. */
   readonly recoveryTimeout?: string | number | undefined;
@@ -115,8 +117,9 @@ interface Source {
   errorHeading(errors: string): string;
 }
 
-function loadFromFile({ target, send = [], setup = [] }: ServiceArguments): Source {
+function loadFromFile({ target, send = [], schema = [], setup = [] }: ServiceArguments): Source {
   if (send.length > 0) throw new UsageError(wording().flagBesideFile('--send', 'input'));
+  if (schema.length > 0) throw new UsageError(wording().flagBesideFile('--schema', 'topics'));
   if (setup.length > 0) throw new UsageError(wording().flagBesideFile('--setup', 'setup'));
   if (files.exists(target) && files.stat(target).kind !== 'file')
     throw new UsageError(wording().notFile(escapeControlChars(target)));
@@ -131,17 +134,18 @@ function loadFromFile({ target, send = [], setup = [] }: ServiceArguments): Sour
   return { name, text: normalizeSource(file.text), loaded, errorHeading };
 }
 
-function loadFromCommand({ target, send = [], setup = [] }: ServiceArguments): Source {
+function loadFromCommand({ target, send = [], schema = [], setup = [] }: ServiceArguments): Source {
   if (send.length === 0) {
     const isLesson = catalog().some(({ id }) => id === target);
     throw new UsageError(isLesson ? wording().isScenario(target) : wording().noInput);
   }
-  const pairs = send.map((argument) => {
-    const [, topic, path] = /^([^=]+)=(.+)$/s.exec(argument) ?? [];
-    if (topic === undefined || path === undefined)
-      throw new UsageError(wording().wrongSend(escapeControlChars(argument)));
-    return { topic, path };
-  });
-  const loaded = serviceFromCommand(target, { send: pairs, setup }, createLoaderHost('.'));
+  const toPairs = (values: readonly string[], describeError: (argument: string) => string) =>
+    values.map((argument) => {
+      const [, topic, path] = /^([^=]+)=(.+)$/s.exec(argument) ?? [];
+      if (topic === undefined || path === undefined) throw new UsageError(describeError(escapeControlChars(argument)));
+      return { topic, path };
+    });
+  const options = { send: toPairs(send, wording().wrongSend), schema: toPairs(schema, wording().wrongSchema), setup };
+  const loaded = serviceFromCommand(target, options, createLoaderHost('.'));
   return { name: wording().commandLine, text: loaded.text, loaded, errorHeading: wording().invalidCommand };
 }

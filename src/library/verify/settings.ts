@@ -7,6 +7,7 @@ export interface VerifySettings {
   readonly postgres?: string | undefined;
   readonly lang?: string | undefined;
   readonly send?: readonly string[] | undefined;
+  readonly schema?: readonly string[] | undefined;
   readonly setup?: readonly string[] | undefined;
   readonly kafka?: Address | undefined;
   /** The recovery timeout as typed. The loader validates it like the value in a service file. */

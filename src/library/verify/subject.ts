@@ -4,20 +4,25 @@ import type { Service } from '../../verify/service-file/service.js';
 import { flagArguments, pathArgument, suggestCommand } from '../suggest-command.js';
 import type { VerifySettings } from './settings.js';
 
-export function toInvocation(target: string, { send = [], setup = [] }: VerifySettings): Invocation {
-  return { target, send, setup };
+export function toInvocation(target: string, { send = [], schema = [], setup = [] }: VerifySettings): Invocation {
+  return { target, send, setup, ...(schema.length > 0 && { schema }) };
 }
 
 /**
  * Builds a command that repeats this verification. It omits `--yes`, because a command from a CI log may be pasted on a
  * machine with real data.
  */
-export function verifyCommand({ target, send, setup }: Invocation, settings: VerifySettings, replay?: string): string {
+export function verifyCommand(
+  { target, send, schema = [], setup }: Invocation,
+  settings: VerifySettings,
+  replay?: string,
+): string {
   const args = [
     'verify',
     pathArgument(target),
     ...setup.flatMap((path) => flagArguments({ setup: path })),
     ...send.flatMap((input) => flagArguments({ send: input })),
+    ...schema.flatMap((pair) => flagArguments({ schema: pair })),
     ...(settings.isolate ? ['--isolate'] : []),
     ...flagArguments({
       kafka: settings.kafka && addressText(settings.kafka),

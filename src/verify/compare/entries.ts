@@ -102,7 +102,7 @@ export function rowEntry(table: Table, row: Row): Entry {
     const position = rootPosition(column.name, column);
     if (NUMBER_TYPES.test(column.type)) leaves.push(leafAt(position, value, 'number'));
     else if (column.type === 'bool' || column.type === 'enum') leaves.push(leafAt(position, value, 'word'));
-    else if (column.type === 'bytea' && value !== null)
+    else if (column.type === 'bytea' && value?.startsWith('\\x'))
       addBytes(leaves, position, Buffer.from(value.slice(2), 'hex'), 0);
     else addText(leaves, position, value);
     return [column.name, value] as const;

@@ -1,5 +1,6 @@
 import { present } from '../../common/base/assert.js';
 import { createBatch } from '../../servers/kafka/protocol/record-text.js';
+import type { SchemaFiles } from '../../servers/wire/registry/schema-files.js';
 import { groupBy } from '../compare/groups.js';
 import type { ServiceInstance } from '../launch/service-instance.js';
 import { choosePartition } from '../model/inputs.js';
@@ -85,12 +86,14 @@ export class Client {
 
   #toRecord(input: SendInput) {
     const { key, value, headers, binary = [] } = input.savedValueNames ? fillSavedValues(input, this.#saved) : input;
-    const encode = (text: string | null, part: (typeof binary)[number]) =>
-      text === null ? null : contentToBytes(text, binary.includes(part));
+    const encode = (text: string | null, part: (typeof binary)[number], schema?: SchemaFiles) => {
+      const bytes = text === null ? null : contentToBytes(text, binary.includes(part));
+      return bytes && schema ? present(this.servers.registry, 'registry').encode(bytes, schema, input.topic) : bytes;
+    };
     return {
       ...present(emptyBatch().records[0], 'record'),
-      key: encode(key, 'key'),
-      value: encode(value, 'content'),
+      key: encode(key, 'key', input.keySchema),
+      value: encode(value, 'content', input.schema),
       headers: headers.map(([name, text], headerIndex) => ({ key: name, value: encode(text, headerIndex) })),
     };
   }

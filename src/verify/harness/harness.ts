@@ -166,7 +166,8 @@ export class Harness {
       return this.instances.isFrozen;
     };
     const storedTables = (await servers.database?.tables(mayBeLocked)) ?? [];
-    const tables = withoutRows(journal.periodicRows.filterTables(storedTables), journal.leftovers);
+    const decodedTables = servers.registry?.decodeTables(storedTables) ?? storedTables;
+    const tables = withoutRows(journal.periodicRows.filterTables(decodedTables), journal.leftovers);
     const { calls, deleted, period } = journal;
     const contents = { tables, records: [...journal.kafka.records], calls: [...calls], deleted: [...deleted] };
     const fingerprint = this.checker.fingerprint({ ...contents, period });

@@ -1,3 +1,4 @@
+import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
 import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
 import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
@@ -6,6 +7,7 @@ import { toCommitEffect } from '../model/side-effect.js';
 import type { Call } from '../model/state.js';
 import { fatalKafkaRejections, fatalPostgresRejections, preventsReading } from './fatal-rejections.js';
 import type { Journal } from './journal.js';
+import type { Registry } from './registry.js';
 
 export const isFromService = ({ clientId }: { readonly clientId: string }): boolean => clientId !== internalClientId;
 
@@ -14,6 +16,7 @@ interface EventOwner {
   onLogin(): void;
   onTablesChanged(): void;
   onRejected(refused: RejectedRequest): void;
+  getRegistry(): Registry | null;
   fail(error: unknown): void;
 }
 
@@ -25,14 +28,7 @@ export class ServerEvents {
   ) {}
 
   onKafkaEvent(event: PortEvent): void {
-    const { journal } = this;
-    if (event.kind === 'broker') {
-      journal.version++;
-      if (journal.kafka.apply(event.event)) journal.markActive();
-      const isRepeat = event.event.kind === 'offset-committed' && event.event.previous === event.event.offset;
-      const isFromHarness = event.event.kind === 'offset-committed' && !isFromService(event.event);
-      if (!isRepeat && !isFromHarness) journal.add({ kind: 'broker', event: event.event });
-    }
+    if (event.kind === 'broker') this.#onBrokerEvent(this.owner.getRegistry()?.decodeEvent(event.event) ?? event.event);
     if (event.kind === 'fault') this.owner.onFired(event.rule);
     if (event.kind === 'bug') this.owner.fail(event.error);
     if (event.kind === 'refused')
@@ -42,6 +38,15 @@ export class ServerEvents {
       );
   }
 
+  #onBrokerEvent(event: BrokerEvent): void {
+    const { journal } = this;
+    journal.version++;
+    if (journal.kafka.apply(event)) journal.markActive();
+    const isRepeat = event.kind === 'offset-committed' && event.previous === event.offset;
+    const isFromHarness = event.kind === 'offset-committed' && !isFromService(event);
+    if (!isRepeat && !isFromHarness) journal.add({ kind: 'broker', event });
+  }
+
   onPostgresEvent(event: ProxyEvent): void {
     const { journal } = this;
     if (event.kind === 'login') {
@@ -49,7 +54,9 @@ export class ServerEvents {
       journal.connections.record('postgres', event.clientPort);
       this.owner.onLogin();
     }
-    const rows = event.kind === 'committed' && journal.periodicRows.filterCommit(event.rows);
+    const rows =
+      event.kind === 'committed' &&
+      journal.periodicRows.filterCommit(this.owner.getRegistry()?.decodeRows(event.rows) ?? event.rows);
     if (rows) {
       journal.recordSideEffect(toCommitEffect(rows), rows, event.clientPort);
       journal.add({ kind: 'commit', rows });

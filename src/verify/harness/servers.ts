@@ -10,6 +10,7 @@ import { simulatedCluster } from '../../servers/wire/kafka/simulated/simulated-c
 import { openPostgresProxy, type PostgresProxy } from '../../servers/wire/postgres-proxy/proxy.js';
 import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import type { StatementWatcher } from '../../servers/wire/postgres-proxy/statements.js';
+import type { RegistryProblem } from '../../servers/wire/registry/api.js';
 import type { DatabaseGroup } from '../database/database-group.js';
 import type { Databases } from '../database/databases.js';
 import type { Addresses } from '../launch/addresses.js';
@@ -24,6 +25,7 @@ import type { Service } from '../service-file/service.js';
 import { openClientPort } from './client-port.js';
 import { Gate } from './gate.js';
 import type { Journal } from './journal.js';
+import type { Registry } from './registry.js';
 import { isFromService, ServerEvents } from './server-events.js';
 import { type CallRule, openStub, type StubOwner } from './stub-server.js';
 import { watchedCluster } from './watched-cluster.js';
@@ -54,10 +56,11 @@ const maxShiftedPartitions = 32;
 /** Groups form without the initial rebalance delay, and short session timeouts are allowed. */
 const brokerSettings = { 'group.initial.rebalance.delay.ms': 0, 'group.min.session.timeout.ms': 1 };
 
-/** The databases, Kafka cluster and HTTP stubs for one schedule. They record their events in the journal. */
+/** The databases, Kafka cluster, schema registry and HTTP stubs for one schedule. They record their events in the journal. */
 export class Servers {
   database: DatabaseGroup | null = null;
   proxy: PostgresProxy | null = null;
+  registry: Registry | null = null;
   port!: KafkaPort;
   client!: InternalClient;
   addresses!: Addresses;
@@ -96,6 +99,7 @@ export class Servers {
         this.hasNewTables = true;
       },
       onRejected: (refused) => resources.onRejected(refused),
+      getRegistry: () => this.registry,
       fail,
     });
   }
@@ -111,6 +115,7 @@ export class Servers {
         openPostgresProxy({ port, upstream: database.upstreams, onEvent, watcher: this.#watcher() }),
       );
     }
+    const registry = await this.#openRegistry();
     await this.#openKafka();
     const stubs: Record<string, Address> = {};
     for (const stub of service.stubs) {
@@ -127,7 +132,12 @@ export class Servers {
       };
       stubs[stub.name] = (await this.#listen(stub.port, () => openStub(stub, owner))).address;
     }
-    this.addresses = { postgres: this.proxy?.address ?? null, kafka: this.port.address, stubs };
+    this.addresses = {
+      postgres: this.proxy?.address ?? null,
+      kafka: this.port.address,
+      ...(registry && { registry }),
+      stubs,
+    };
     if (service.helpers.length === 0 && service.input.every(({ kind }) => kind !== 'run')) return;
     const onEvent = (event: PortEvent) => this.#events.onKafkaEvent(event);
     const clientPort = await this.#listen(null, () => openClientPort(this.cluster, this.port.address, onEvent));
@@ -224,6 +234,19 @@ export class Servers {
         return watchers.map((watcher) => watcher.login?.()).find(Boolean) ?? null;
       },
     };
+  }
+
+  async #openRegistry(): Promise<Address | null> {
+    const { service } = this.resources;
+    if (!service.registry) return null;
+    const { Registry } = await import('./registry.js');
+    const registry = new Registry(service);
+    this.registry = registry;
+    const onProblem = (refusal: RegistryProblem) => this.#events.onRejected({ server: 'registry', refusal });
+    const server = await this.#listen(service.registry.port, (port) =>
+      registry.listen({ port, onProblem, onBug: this.fail }),
+    );
+    return server.address;
   }
 
   async #openKafka(): Promise<void> {

@@ -13,6 +13,7 @@ export interface Addresses {
   readonly kafka: Address;
   /** A fault-free port to the same Kafka cluster, for helpers and input commands. */
   readonly clientKafka?: Address;
+  readonly registry?: Address;
   readonly stubs: Readonly<Record<string, Address>>;
   /** For a second instance, the ports of the first instance's helpers and, with isolation, their bridge addresses. */
   readonly helpers?: Readonly<Record<string, { readonly port: number; readonly outside: Address | null }>>;
@@ -58,7 +59,7 @@ function httpParts(peer: Address): Parts<typeof STUB_PARTS> & Parts<typeof PROCE
 
 /** Returns the values of address templates such as `postgres.url`. `ports` maps process names to ports. */
 export function addressValues(
-  { postgres, kafka, clientKafka = kafka, stubs }: Addresses,
+  { postgres, kafka, clientKafka = kafka, registry, stubs }: Addresses,
   ports: ReadonlyMap<string, number>,
   databases: readonly string[] = [],
 ): Map<string, string> {
@@ -69,6 +70,7 @@ export function addressValues(
     ...databases.flatMap((name) => (postgres ? withPrefix(`databases.${name}`, postgresParts(postgres, name)) : [])),
     ...withPrefix('kafka', kafkaParts(kafka)),
     ...withPrefix('client.kafka', kafkaParts(clientKafka)),
+    ...(registry ? withPrefix('registry', httpParts(registry)) : []),
     ...Object.entries(stubs).flatMap(([name, stub]) => withPrefix(`stubs.${name}`, httpParts(stub))),
     ...[...ports].flatMap(([name, port]) => withPrefix(`processes.${name}`, httpParts({ host: '127.0.0.1', port }))),
   ]);

@@ -33,6 +33,7 @@ const addressVariables = {
   PGPASSWORD: 'postgres.password',
   PGDATABASE: 'postgres.database',
   KAFKA_BROKERS: 'kafka.brokers',
+  SCHEMA_REGISTRY_URL: 'registry.url',
   PORT: 'port',
 };
 

@@ -1,5 +1,7 @@
+import type { LocalText } from '../../common/model/text.js';
 import type { Refusal } from '../../servers/wire/kafka/port-event.js';
 import type { ProxyRefusal } from '../../servers/wire/postgres-proxy/proxy-event.js';
+import type { RegistryProblem } from '../../servers/wire/registry/api.js';
 import type { Difference, Place } from '../compare/difference.js';
 import type { Reply } from '../harness/reply.js';
 import type { Service } from '../service-file/service.js';
@@ -10,6 +12,7 @@ import type { InputEffects } from './input-effects.js';
 export type RejectedRequest =
   | { readonly server: 'kafka'; readonly refusal: Refusal }
   | { readonly server: 'postgres'; readonly refusal: ProxyRefusal }
+  | { readonly server: 'registry'; readonly refusal: RegistryProblem }
   | { readonly server: 'stub'; readonly refusal: StubProblem };
 
 /** A call matches no route and gets 404, or lacks the value with this template name. `request` is its method and path. */
@@ -50,6 +53,8 @@ export type SetupError =
   | ({ readonly kind: 'command-failed'; readonly input: number } & Reply)
   /** The reply does not contain the value that `from` refers to. */
   | ({ readonly kind: 'not-saved'; readonly input: number; readonly from: string } & Reply)
+  /** With its saved values filled in, a record does not fit its schema. */
+  | { readonly kind: 'schema-mismatch'; readonly topic: string; readonly field: string; readonly expected: LocalText }
   /** No input changed a table, topic or stub. `statuses` are the HTTP response statuses. */
   | { readonly kind: 'nothing-changed'; readonly statuses: readonly number[] }
   | {

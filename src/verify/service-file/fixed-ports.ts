@@ -1,8 +1,9 @@
 import type { Service } from './service.js';
 
 /** Whether two schedules would need the same host port. With isolation, each instance has its own ports. */
-export function schedulesSharePort({ isolate, postgres, kafka, processes, helpers, stubs }: Service): boolean {
-  return !isolate && [postgres, kafka, ...processes, ...helpers, ...stubs].some(({ port }) => port !== null);
+export function schedulesSharePort(service: Service): boolean {
+  const { isolate, postgres, kafka, registry = { port: null }, processes, helpers, stubs } = service;
+  return !isolate && [postgres, kafka, registry, ...processes, ...helpers, ...stubs].some(({ port }) => port !== null);
 }
 
 /** Whether two instances in one schedule would listen on the same port. */

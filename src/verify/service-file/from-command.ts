@@ -7,6 +7,8 @@ import type { LoaderHost } from './service-files.js';
 
 export interface CommandOptions {
   readonly send: readonly { readonly topic: string; readonly path: string }[];
+  /** Several files for one topic are listed in order. */
+  readonly schema?: readonly { readonly topic: string; readonly path: string }[];
   /** SQL files and folders of migrations. */
   readonly setup?: readonly string[];
   /** The recovery timeout in milliseconds. */
@@ -16,7 +18,7 @@ export interface CommandOptions {
 /** Builds a single-process service from command-line arguments. Diagnostic spans refer to the returned `text`. */
 export function serviceFromCommand(
   command: string,
-  { send, setup = [], recoveryTimeout }: CommandOptions,
+  { send, schema = [], setup = [], recoveryTimeout }: CommandOptions,
   host: LoaderHost,
 ): LoadedService & { readonly text: string } {
   const reader = new Reader('', () => 1);
@@ -26,18 +28,28 @@ export function serviceFromCommand(
   };
   const run = appendArgument('', command);
   const steps = setup.map((path) => appendArgument(' --setup ', path));
-  const input = send.map(({ topic: name, path }) => {
-    const topic = appendArgument(' --send ', name);
-    const file = appendArgument('=', path);
+  const appendPair = (flag: string, { topic: name, path }: CommandOptions['send'][number]) => {
+    const topic = appendArgument(` ${flag} `, name);
     if (!topicNamePattern.test(name)) reader.wrongValue(topic.span, 'topic-name', name);
+    return { topic, file: appendArgument('=', path) };
+  };
+  const input = send.map((pair) => {
+    const { topic, file } = appendPair('--send', pair);
     return { span: file.span, send: { span: file.span, topic, file } } as ParsedInput;
   });
+  const topics = new Map<string, { name: Located<string>; value: { schema: Located<string>[] } }>();
+  for (const pair of schema) {
+    const { topic, file } = appendPair('--schema', pair);
+    const earlierFiles = topics.get(topic.value)?.value.schema ?? [];
+    topics.set(topic.value, { name: topic, value: { schema: [...earlierFiles, file] } });
+  }
   const { span } = run;
   const process = { name: { value: 'service', span }, value: { run, span } };
   // The other keys are undefined, as if a file had omitted them.
   const parsed = {
     span,
     setup: steps,
+    topics: [...topics.values()],
     processes: { value: [process], span },
     input: { value: input, span },
     'recovery-timeout': recoveryTimeout,

@@ -1,8 +1,9 @@
 // The grammar for input records and requests.
 
+import { isMap } from 'yaml';
 import { limits } from '../../common/base/limits.js';
 import { entries, mapping, oneOrMore, scalarOr, withSpan } from '../../common/yaml/collections.js';
-import { integer, type Read, text, textMatching, trueOrFalse } from '../../common/yaml/rules.js';
+import { integer, type Read, type Rule, text, textMatching, trueOrFalse } from '../../common/yaml/rules.js';
 import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
 import { headerName, key, requiredKey } from './grammar-keys.js';
 import { serviceLimits } from './limits.js';
@@ -20,6 +21,24 @@ const bytes = mapping({
 
 const dataOrBytes = scalarOr(dataOrNull, bytes);
 
+/** A mapping that does not describe bytes is JSON, for a key with a schema. */
+const recordKey: Rule<Read<typeof dataOrBytes> | Read<typeof payload>> = {
+  expects: dataOrBytes.expects,
+  schema: { anyOf: [dataOrBytes.schema, { type: 'object' }] },
+  read(node, reader) {
+    const isJson = isMap(node) && !node.has('base64') && !node.has('file');
+    return (isJson ? payload : dataOrBytes).read(node, reader);
+  },
+};
+
+export const schemaKeys = {
+  schema: key(
+    'The file with the Avro, Protobuf or JSON schema of the values. If it refers to other files, list those first.',
+    oneOrMore(text),
+  ),
+  'key-schema': key('The same for the keys. Without it, keys are sent as text.', oneOrMore(text)),
+};
+
 const savedParts = {
   body: textMatching(/^(?:body|json(?:\.[^.\s[\]]+)*|header\.[\w-]+)$/, expected.partOfResponse),
   output: textMatching(/^(?:output|json(?:\.[^.\s[\]]+)*)$/, expected.partOfOutput),
@@ -36,7 +55,7 @@ const repeat = key(
 
 export const send = mapping({
   topic: requiredKey('The topic to produce the record to.', topicName),
-  key: key('The record key, as text or bytes. By default, the record has no key.', dataOrBytes),
+  key: key('The record key, as text or bytes. By default, the record has no key.', recordKey),
   value: key(
     'The record value. A mapping or a list is encoded as JSON, a string is sent as is, and null is a tombstone.',
     payload,
@@ -51,6 +70,7 @@ export const send = mapping({
     'The target partition. By default it is derived from the key, as in the Java client; a record without a key goes to partition 0.',
     integer(0, limits.partitions - 1),
   ),
+  ...schemaKeys,
   repeat,
 });
 

@@ -14,7 +14,7 @@ import {
 import { integer, oneOf, orNothing, type Read, text, textMatching, trueOrFalse } from '../../common/yaml/rules.js';
 import { databaseProblems } from './database-texts.js';
 import { expectation } from './grammar-expect.js';
-import { http, save, send, topicName } from './grammar-input.js';
+import { http, save, schemaKeys, send, topicName } from './grammar-input.js';
 import { fixedPort, key, requiredKey } from './grammar-keys.js';
 import { stub } from './grammar-stub.js';
 import { knownOutcomes, outcomeAliases, policies, triggers } from './service.js';
@@ -94,6 +94,7 @@ const topic = mapping({
     'Set to "true" to report out-of-order events with the same key as a failure instead of a warning. Set to "false" to skip the key check.',
     trueOrFalse,
   ),
+  ...schemaKeys,
 });
 
 const elsewhere = oneOf(enumValueCode, ['elsewhere']);
@@ -151,6 +152,10 @@ export const serviceFileGrammar = mapping({
   ),
   postgres: key('How the service uses PostgreSQL. Write "none" if it has no database.', postgres),
   kafka: key('How the service connects to Kafka.', mapping({ port: fixedPort })),
+  registry: key(
+    'How the service connects to the schema registry, which starts if a schema or "${registry.url}" is used.',
+    mapping({ port: fixedPort }),
+  ),
   input: requiredKey('The records, requests and commands to send to the service, in order.', withSpan(list(input))),
   expect: key(
     'Optional assertions about the final state of the baseline: event counts and results of SQL queries.',

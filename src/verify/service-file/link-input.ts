@@ -6,7 +6,8 @@ import type { ParsedCommand, ParsedInput } from './grammar.js';
 import { METHODS, type ParsedBytes, type ParsedHttp, type ParsedSave, type ParsedSend } from './grammar-input.js';
 import { serviceDefaults, serviceLimits } from './limits.js';
 import { contentTypes, hasOneOf, linkBytes, reportTemplate } from './link-parts.js';
-import { isJsonArray, parseRecordLines, type RecordLine } from './record-lines.js';
+import type { SchemaLinker } from './link-schemas.js';
+import { isJsonArray, listRecordLineNumbers, parseRecordLines, type RecordLine } from './record-lines.js';
 import type { Command, HttpInput, Input, RunInput, SendInput, Service, Template } from './service.js';
 import type { ServiceFiles } from './service-files.js';
 import { escapeTemplate, templateNames } from './template.js';
@@ -15,6 +16,7 @@ import { expected, templateProblems } from './texts.js';
 export interface InputScope extends Pick<Service, 'topics' | 'processes' | 'helpers' | 'env'> {
   readonly files: ServiceFiles;
   readonly reader: Reader;
+  readonly schemas: SchemaLinker;
   /** Links a command and validates its templates, except references to saved values. */
   command(parsed: ParsedCommand): Command;
 }
@@ -109,7 +111,7 @@ function textOrBytes(parsed: Located<string | null> | ParsedBytes | undefined, s
 }
 
 function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
-  const { topics, files, reader } = scope;
+  const { topics, files, reader, schemas } = scope;
   if (!hasOneOf(send, ['value', 'bytes', 'file'], reader)) return [];
   if (send.value?.isJson && bytesWrittenAsJson.test(send.value.value ?? ''))
     reader.report('bytes-as-json', send.value.span, {});
@@ -120,15 +122,18 @@ function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
   const headers = (send.headers ?? [])
     .flat()
     .map((entry) => [entry.name.value, textOrBytes(entry.value, scope)] as const);
+  const declaredTopic = topics.find(({ name }) => name === topic);
   const commonFields = {
     kind: 'send',
     topic,
     partition: send.partition?.value ?? null,
     key: key?.text ?? null,
     headers: headers.map(([name, content]) => [name, content?.text ?? null] as const),
+    ...schemas.linkRecord(send, declaredTopic),
   } as const;
+  const fileText = send.file && files.text(send.file);
   const lines: readonly RecordLine[] = send.file
-    ? readRecordFile(send.file, files, reader)
+    ? parseRecordFile(send.file, fileText, scope)
     : [{ value: value?.text ?? null }];
   const texts = [commonFields.key, value?.text ?? null, ...commonFields.headers.flat()];
   checkCounter(texts, send, scope);
@@ -142,7 +147,8 @@ function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
     const record: SendInput = { ...commonFields, ...line, ...(binary.length > 0 && { binary }) };
     return linkFirstCopy(record, send, savedValueNames, send.value?.isJson && 'json');
   });
-  const partitionCount = topics.find(({ name }) => name === topic)?.partitions ?? serviceDefaults.partitions;
+  schemas.check(records, send, listRecordLineNumbers(fileText ?? ''));
+  const partitionCount = declaredTopic?.partitions ?? serviceDefaults.partitions;
   const outOfRange = records.find(({ partition }) => partition !== null && partition >= partitionCount);
   if (outOfRange && !reader.isBroken(topic)) {
     const partitionSource = outOfRange.partition === commonFields.partition ? send.partition : send.file;
@@ -152,9 +158,8 @@ function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
   return records;
 }
 
-/** Reads a JSONL file. Templates are not supported there, so all text is escaped. */
-function readRecordFile(path: Located<string>, files: ServiceFiles, reader: Reader): readonly RecordLine[] {
-  const text = files.text(path);
+/** Parses a JSONL file. Templates are not supported there, so all text is escaped. */
+function parseRecordFile(path: Located<string>, text: string | undefined, { files, reader }: Scope): RecordLine[] {
   const lines = text === undefined ? [] : parseRecordLines(text, serviceLimits.inputs);
   if (!Array.isArray(lines)) {
     files.reject(path, lines);

@@ -5,6 +5,7 @@ import { DatabaseLinker } from './link-databases.js';
 import { EnvFileLinker } from './link-env-files.js';
 import { linkExpectation } from './link-expect.js';
 import { linkInput } from './link-input.js';
+import { SchemaLinker } from './link-schemas.js';
 import { linkRoutes } from './link-stub.js';
 import {
   type Command,
@@ -30,6 +31,7 @@ export class ServiceLinker {
   readonly #files: ServiceFiles;
   readonly #databases: DatabaseLinker;
   readonly #envFiles: EnvFileLinker;
+  readonly #schemas: SchemaLinker;
   readonly #setupSteps: ReturnType<DatabaseLinker['setup']>;
   readonly #scope: TemplateScope;
   readonly #folder: string;
@@ -44,6 +46,7 @@ export class ServiceLinker {
     this.#folder = host.absolutePath('.');
     this.#databases = new DatabaseLinker(parsed, reader);
     this.#envFiles = new EnvFileLinker(parsed, this.#files, host);
+    this.#schemas = new SchemaLinker(this.#files, reader);
     this.#setupSteps = this.#databases.setup();
     const isPostgresNone = parsed.postgres !== undefined && 'value' in parsed.postgres;
     this.#scope = {
@@ -73,6 +76,7 @@ export class ServiceLinker {
     const topics = (parsed.topics ?? []).map(({ name, value }) => ({
       name: name.value,
       partitions: value.partitions?.value ?? serviceDefaults.partitions,
+      ...this.#schemas.link(value),
     }));
     const postgres = parsed.postgres && !('value' in parsed.postgres) ? parsed.postgres : undefined;
     const intended = (Object.keys(policies) as PolicyName[]).filter((name) => parsed[policies[name].key]);
@@ -112,6 +116,7 @@ export class ServiceLinker {
         ...(postgres?.connects?.value === 'at-start' && { mustConnectFirst: true }),
       },
       kafka: { port: this.#linkPort(parsed.kafka?.port) },
+      ...(this.#needsRegistry && { registry: { port: this.#linkPort(parsed.registry?.port) } }),
       recoveryTimeout: parsed['recovery-timeout'] ?? serviceDefaults.recoveryTimeout,
       startTimeout: parsed['start-timeout'] ?? serviceDefaults.startTimeout,
       ...(parsed['watch-time'] !== undefined && { watchTime: parsed['watch-time'] }),
@@ -119,6 +124,12 @@ export class ServiceLinker {
       sources: this.#files.sources,
       parallel: parsed.parallel?.value ?? true,
     };
+  }
+
+  /** Valid once all sections are linked. */
+  get #needsRegistry(): boolean {
+    const isInTemplate = [...this.#templateNames].some((name) => name.startsWith('registry.'));
+    return isInTemplate || this.#schemas.hasSchemas || this.#parsed.registry !== undefined;
   }
 
   /** Links the sections that can refer to each other's addresses. */
@@ -151,7 +162,15 @@ export class ServiceLinker {
       .map((process) => ({ ...process, listens: false }));
     const command = (command: ParsedCommand) =>
       this.#linkCommand(command, this.#databases.resolveForCommand(command.database), 'input');
-    const input = linkInput(parsed.input, { ...scope, topics, processes, helpers: declaredHelpers, env, command });
+    const input = linkInput(parsed.input, {
+      ...scope,
+      schemas: this.#schemas,
+      topics,
+      processes,
+      helpers: declaredHelpers,
+      env,
+      command,
+    });
     const isPortUsed = ({ name, port, run, env: processEnv }: ServiceProcess) => {
       if (port !== null) return true;
       const usesOwnPort = [run, ...Object.values(processEnv)].flatMap(templateNames).includes('port');

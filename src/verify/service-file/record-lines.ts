@@ -29,6 +29,11 @@ export function parseRecordLines(text: string, maxRecords: number): RecordLine[]
   return records.length > 0 ? records : otherFileProblems.noLines;
 }
 
+/** Returns the line of each record, counting from 1. */
+export function listRecordLineNumbers(text: string): number[] {
+  return text.split('\n').flatMap((line, index) => (line.trim() === '' ? [] : index + 1));
+}
+
 /**
  * Whether the whole text is one JSON array. A single-line array is a valid record, because a service may accept
  * batches.

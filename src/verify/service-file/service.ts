@@ -1,4 +1,5 @@
 import type { Headers } from '../../common/model/record.js';
+import type { SchemaFiles } from '../../servers/wire/registry/schema-files.js';
 
 /**
  * A string with `${...}` placeholders for a schedule's addresses and paths. `src/verify/service-file/template.ts` fills
@@ -21,7 +22,7 @@ export interface Service {
   readonly databases?: readonly string[];
   /** The setup steps of all databases, in order. */
   readonly setup: readonly SetupStep[];
-  readonly topics: readonly { readonly name: string; readonly partitions: number }[];
+  readonly topics: readonly ({ readonly name: string; readonly partitions: number } & RecordSchemas)[];
   /** Environment variables for the setup commands and every process. */
   readonly env: Readonly<Record<string, Template>>;
   /** The values of the `${env-files.FILE.NAME}` templates, by template name. They may be secrets. */
@@ -68,6 +69,8 @@ export interface Service {
     readonly mustConnectFirst?: true;
   };
   readonly kafka: { readonly port: number | null };
+  /** Set if the service gets a schema registry. */
+  readonly registry?: { readonly port: number | null };
   /** How long a difference must persist before it is reported, in milliseconds. */
   readonly recoveryTimeout: number;
   /** How long startup may take, in milliseconds. */
@@ -212,7 +215,13 @@ export interface SavedPart {
   readonly from: string;
 }
 
-export interface SendInput extends InputBase {
+/** The schemas with which a value and a key are encoded when they are sent. */
+export interface RecordSchemas {
+  readonly schema?: SchemaFiles | undefined;
+  readonly keySchema?: SchemaFiles | undefined;
+}
+
+export interface SendInput extends InputBase, RecordSchemas {
   readonly kind: 'send';
   readonly topic: string;
   /** If null, the key determines the partition, as in the Java client. A record without a key goes to partition 0. */

@@ -62,6 +62,7 @@ function availableNames({ processes, stubs, databases }: TemplateScope): string[
     ...withPrefix('postgres', POSTGRES_PARTS),
     ...databases.flatMap((name) => withPrefix(`databases.${name}`, POSTGRES_PARTS)),
     ...withPrefix('kafka', KAFKA_PARTS),
+    ...withPrefix('registry', STUB_PARTS),
     ...processes.flatMap((name) => withPrefix(`processes.${name}`, PROCESS_PARTS)),
     ...stubs.flatMap((name) => withPrefix(`stubs.${name}`, STUB_PARTS)),
     'port',

@@ -3,7 +3,11 @@ import { flattenValue } from '../compare/entries.js';
 import { choosePartition } from '../model/inputs.js';
 import { rowTexts } from '../model/side-effect.js';
 import { createCopy, repeatCount } from '../service-file/counter.js';
+import { findRecordMismatch } from '../service-file/link-schemas.js';
 import { type CopyableInput, inferIds, listValues, numericIdStep, replaceIds } from './input-ids.js';
+
+/** No schedule has more rounds. */
+const lateRound = 1000;
 
 /** One input of a stress schedule. */
 export interface StressInput {
@@ -43,7 +47,8 @@ export class InputSource {
     this.prelude = indexes.slice(0, start);
     this.sources = repeatedInputs.length > 0 ? repeatedInputs : indexes.slice(start);
     this.maxRounds = Math.min(...repeatedInputs.map((index) => repeatCount(input[index])));
-    this.#ids = new Set(this.sources.flatMap((source) => inferIds(baseline, this.#original(source), source)));
+    const ids = this.sources.flatMap((source) => inferIds(baseline, this.#original(source), source));
+    this.#ids = new Set(ids.filter((id) => this.#mayReplace(id)));
   }
 
   /** Returns one copy of each source, in the order of the service file. Round 0 has the inputs as they are. */
@@ -65,6 +70,14 @@ export class InputSource {
         sharedIds: varyingValues.flatMap(({ text }) => (otherValues.has(text) ? text : [])),
         orderingKey: this.#findOrderingKey(content),
       };
+    });
+  }
+
+  /** A schema may have no room for another id, as an enum or a large int has not. */
+  #mayReplace(id: string): boolean {
+    return this.sources.every((source) => {
+      const copy = replaceIds(this.#original(source), new Set([id]), lateRound, this.baseline.checker.roles);
+      return copy.kind !== 'send' || findRecordMismatch(copy) === null;
     });
   }
 

@@ -234,6 +234,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['servers/postgres'],
   pg: ['servers/postgres', 'servers/wire', 'modules', 'library'],
   acorn: ['modules'],
+  avsc: ['servers/wire'],
   hysnappy: ['servers/wire'],
   lz4js: ['servers/wire'],
   zstddec: ['servers/wire'],

@@ -2,6 +2,7 @@ import { serviceFiles } from '../../../src/cli/commands/new/examples.js';
 import { applyEdit, type Edit } from '../../support/examples/edits.js';
 import { springFiles } from '../../support/examples/spring-files.js';
 import { readText } from '../../support/pages.js';
+import { avroServices } from './avro.js';
 import { charges } from './charges.js';
 import { jobQueues } from './job-queues.js';
 
@@ -64,6 +65,7 @@ export const services: Readonly<Record<string, TestedService>> = {
     build: 'go build -o bin/stock',
     findings: ['Lost'],
   },
+  ...avroServices,
   debezium: {
     source: 'test/weekly/corpus/debezium',
     files: [

@@ -28,6 +28,7 @@ export function defineVerify(program: Command): Command {
     .argument('<service>', verifyHelp.service)
     .allowExcessArguments()
     .option('--send <topic=file...>', verifyHelp.send)
+    .option('--schema <topic=file...>', verifyHelp.schema)
     .option('--setup <path...>', verifyHelp.setup)
     .option('--postgres <local|url>', verifyHelp.postgres)
     .option('--kafka <host:port>', help.serve.kafka, parseAddress)

@@ -1,5 +1,6 @@
 // Formats suggested configuration changes, as service file lines or as an equivalent command line.
 
+import { groupBy } from '../../../verify/compare/groups.js';
 import type { Service } from '../../../verify/service-file/service.js';
 import type { Invocation, ReportView } from './view.js';
 
@@ -63,8 +64,12 @@ export function splitSend(send: string): { topic: string; path: string } {
   return { topic: send.slice(0, separatorIndex), path: send.slice(separatorIndex + 1) };
 }
 
-function toServiceFileLines({ target, send, setup }: Invocation): string[] {
+function toServiceFileLines({ target, send, schema = [], setup }: Invocation): string[] {
+  const topicLines = [...groupBy(schema.map(splitSend), ({ topic }) => topic)].map(
+    ([topic, files]) => `  ${yamlText(topic)}: { schema: [${files.map(({ path }) => yamlText(path)).join(', ')}] }`,
+  );
   return [
+    ...(topicLines.length > 0 ? ['topics:', ...topicLines] : []),
     ...(setup.length > 0 ? [`setup: [${setup.map(yamlText).join(', ')}]`] : []),
     'processes:',
     `  service: { run: ${yamlText(target)} }`,

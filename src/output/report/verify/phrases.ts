@@ -181,6 +181,13 @@ export function rejectedRequestText(rejectedRequest: RejectedRequest, { lang, wo
       ? words.noRoute(refusal.stub, request)
       : words.noValue(refusal.stub, request, refusal.name);
   }
+  if (rejectedRequest.server === 'registry') {
+    const { refusal } = rejectedRequest;
+    const request = ellipsize(refusal.request, displayLimits.name);
+    return refusal.reason === 'unsupported'
+      ? words.unsupportedByRegistry(request)
+      : words.rejectedByRegistry(request, refusal.why[lang]);
+  }
   const serveWords = serveWordings[lang];
   return rejectedRequest.server === 'kafka'
     ? refusalText(rejectedRequest.refusal, serveWords)

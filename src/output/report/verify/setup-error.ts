@@ -310,12 +310,21 @@ function explainRunError(
     case 'refused': {
       const [firstSentence = '', ...otherSentences] = rejectedRequestText(setupError, view).split(sentenceBoundary);
       return {
-        summary: setupError.server === 'stub' ? firstSentence : words.refused(setupError.server, firstSentence),
+        summary:
+          setupError.server === 'stub' || setupError.server === 'registry'
+            ? firstSentence
+            : words.refused(setupError.server, firstSentence),
         advice: otherSentences.length > 0 ? [{ text: otherSentences.join('. ') }] : [],
       };
     }
     case 'slot-not-read':
       return { summary: words.slotNotRead(setupError.source), advice: [{ text: words.readSlotAtStart }] };
+    case 'schema-mismatch':
+      return {
+        summary: words.schemaMismatch(setupError.topic, setupError.expected[view.lang], setupError.field),
+        advice: [{ text: words.checkSavedValues }],
+        hasNoLog: true,
+      };
     case 'too-many-rows':
       return {
         summary: words.tooManyRows(setupError.table, setupError.limit),

@@ -16,6 +16,8 @@ export interface Invocation {
   readonly target: string;
   /** The `--send` values, each as `topic=path`. */
   readonly send: readonly string[];
+  /** The `--schema` values, in the same form. */
+  readonly schema?: readonly string[];
   readonly setup: readonly string[];
 }
 

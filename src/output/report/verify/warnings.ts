@@ -81,7 +81,8 @@ export function lateWarnings(verification: ReportedVerification, view: ReportVie
     database === undefined || entry.includes('/') ? '' : ` ${words.tableOfDatabase(qualifyTable(database, 'outbox'))}`;
   const rejectionWarnings = rejectedRequests.map((request): Warning => {
     const text = rejectedRequestText(request, view);
-    const sentence = request.server === 'stub' ? text : words.refused(request.server, text);
+    const sentence =
+      request.server === 'kafka' || request.server === 'postgres' ? words.refused(request.server, text) : text;
     return { code: 'refused', sentence, details: [] };
   });
   const unusedEntrySentences = [

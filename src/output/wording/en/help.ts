@@ -104,6 +104,7 @@ export const help = {
     service:
       'a service file (.yaml), or a quoted command that starts the service; it receives DATABASE_URL, PG* and KAFKA_BROKERS',
     send: 'without a service file: the input topic and a file with one JSON record per line; can be repeated',
+    schema: 'without a service file: a topic and the Avro or JSON schema of its values; starts a schema registry',
     setup: 'without a service file: SQL files or migration folders that prepare the database',
     postgres:
       'local starts a temporary server; postgres://user@host/database creates test databases on your server (default: local)',

@@ -10,6 +10,7 @@ export const en = {
   noInput:
     'the service needs input; add --send TOPIC=FILE with one JSON record per line, or pass a service file, as in "inbox-sim verify service.yaml"',
   wrongSend: (found: string) => `--send needs a topic and a file, such as orders=events.jsonl; found "${found}"`,
+  wrongSchema: (found: string) => `--schema needs a topic and a file, such as orders=order.avsc; found "${found}"`,
   invalidRecoveryTimeout: (found: string) =>
     `--recovery-timeout needs a duration from 1ms to 1h, such as 30s; found "${found}"`,
   flagBesideFile: (flag: string, key: string) =>

@@ -110,6 +110,10 @@ export const advice = {
     `the service uses a replication slot (${source}), but in this run it did not start reading the slot within the start timeout`,
   readSlotAtStart:
     'Input is not sent until the slot is being read, so the relay must connect to it at startup. If startup is slow, increase "start-timeout".',
+  schemaMismatch: (topic: string, expected: string, field: string) =>
+    `a record for ${topic} does not fit its schema: expected ${expected}${field && ` in "${field}"`}`,
+  checkSavedValues:
+    'The record uses a saved value, so it could not be checked earlier. Correct the record or its "save" entry.',
   tooManyRows: (table: string, limit: number) => `the table ${table} has more than ${limit} rows`,
   fewerRows: 'verify compares all rows many times. In the setup, insert only the rows that the input needs.',
 

@@ -209,6 +209,9 @@ export const verify = {
     `${kinds === '' ? '' : `Not covered in this run: ${kinds}. `}Only stress schedules combine independent faults, or more than two inputs in a race. Other faults target only two inputs of each kind. If handling one input causes the same side effect many times, at most three of them get faults.`,
   noRoute: (stub: string, request: string) =>
     `The HTTP stub "${stub}" has no route for ${request} and returned 404. Add the route to its "routes".`,
+  unsupportedByRegistry: (request: string) =>
+    `The schema registry of verify does not support ${request}, and answered with 404.`,
+  rejectedByRegistry: (request: string, why: string) => `The schema registry rejected ${request}: ${why}.`,
   noValue: (stub: string, request: string, name: string) =>
     `The response of the HTTP stub "${stub}" uses \${${name}}, but ${request} has no text, number or boolean there. The stub left it empty, or null in JSON.`,
   helpers: (helperNames: string) =>

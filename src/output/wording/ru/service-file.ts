@@ -10,6 +10,7 @@ export const ru = {
   noInput:
     'сервису нужны входные данные; добавьте --send ТОПИК=ФАЙЛ, где в каждой строке файла одна запись JSON, или укажите файл сервиса: "inbox-sim verify service.yaml"',
   wrongSend: (found) => `для --send нужны топик и файл, например orders=events.jsonl; найдено: «${found}»`,
+  wrongSchema: (found) => `для --schema нужны топик и файл, например orders=order.avsc; найдено: «${found}»`,
   invalidRecoveryTimeout: (found) =>
     `для --recovery-timeout нужна длительность от 1ms до 1h, например 30s; найдено: «${found}»`,
   flagBesideFile: (flag, key) => `${flag} работает только с командой; в файле сервиса для этого есть ключ "${key}"`,

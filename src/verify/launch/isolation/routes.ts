@@ -24,6 +24,7 @@ export function planRoutes(service: Service, outside: Addresses): { routes: Rout
   for (const helper of Object.values(outside.helpers ?? {})) if (helper.outside) route(helper.outside, helper.port);
   const inside = {
     ...(outside.clientKafka && { clientKafka: route(outside.clientKafka) }),
+    ...(outside.registry && { registry: route(outside.registry, service.registry?.port) }),
     postgres: outside.postgres && route(outside.postgres, service.postgres.port),
     kafka: route(outside.kafka, service.kafka.port),
     stubs: Object.fromEntries(stubs),

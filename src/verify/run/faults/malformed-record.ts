@@ -25,12 +25,12 @@ export class MalformedRecordInjection extends Injection {
     const { content } = this.fault;
     harness.journal.add({ kind: 'garbage', topic: nextRecord.topic, ...(content && { content }) });
     await harness.client.produce({
-      ...nextRecord,
+      kind: 'send',
+      topic: nextRecord.topic,
       ...malformedRecord,
       ...(content && { value: oddValues[content] }),
       partition: harness.client.partitionOf(nextRecord),
       headers: [],
-      ...(content && { binary: [] }),
     });
     this.recordHit();
   }

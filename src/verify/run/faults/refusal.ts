@@ -60,6 +60,7 @@ export class RefusalInjection extends Injection {
   #refuseRecords(refused: RefusedSend): void {
     const { servers } = this.context.harness;
     const code = 'MESSAGE_TOO_LARGE';
+    const decode = (text: string | null) => servers.registry?.decodeText(text) ?? text;
     const rule: Parameters<typeof servers.port.faults.arm>[0] = {
       operation: 'produce',
       times: always,
@@ -69,7 +70,10 @@ export class RefusalInjection extends Injection {
         !isInput({ clientId }) &&
         records.length > 0 &&
         records.every(({ topic }) => isSameSideEffect({ kind: 'produce', topic }, refused.send)) &&
-        this.#holdsInputAlone(records.map(recordTexts), refused),
+        this.#holdsInputAlone(
+          records.map((record) => recordTexts(record).map(decode)),
+          refused,
+        ),
     };
     servers.onFired.set(rule, () => this.#record({ kind: 'fault', change: refused.send, fault: 'error', code }));
     servers.port.faults.arm(rule);

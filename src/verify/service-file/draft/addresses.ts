@@ -38,6 +38,7 @@ interface Target {
 }
 
 const nameHints: readonly (readonly [RegExp, Role])[] = [
+  [/SCHEMA_?REG/, 'registry'],
   [/REGISTRY|CONNECT_|ZOOKEEPER|MONGO|MYSQL|MARIA|CLICKHOUSE|INFLUX|RABBIT|AMQP|MQTT|CELERY|JMX/, 'unsupported'],
   [/REDIS/, 'redis'],
   [/KAFKA|BROKER|BOOTSTRAP|REDPANDA/, 'kafka'],
@@ -198,6 +199,8 @@ export class AddressMapper {
     const [, portSetting = ''] = this.#settings.find(([other]) => other === name.replace(/[A-Z]+$/, 'PORT')) ?? [];
     const isOwn = isListenAddress || this.#container.ports.has(port || portSetting) || ownHostName.test(name);
     if (isLocal && isOwn && (hint === undefined || port !== '')) return { role: 'self' };
+    // Redpanda and others serve a registry from the broker's own container.
+    if (hint === 'registry') return { role: 'registry' };
     const container = containers.find(({ hosts, publishedPorts }) =>
       isLocal ? publishedPorts.has(port) : hosts.includes(host),
     );
@@ -216,7 +219,7 @@ export class AddressMapper {
   }
 
   #address({ role, container }: Target, port = ''): { readonly host: string; readonly port: string } | undefined {
-    if (role === 'postgres' || role === 'kafka')
+    if (role === 'postgres' || role === 'kafka' || role === 'registry')
       return { host: template(`${role}.host`), port: template(`${role}.port`) };
     if (role === 'self') return { host: '127.0.0.1', port: this.#mapOwnPort(port) };
     if ((role !== 'process' && role !== 'redis') || !container) return undefined;
@@ -259,11 +262,13 @@ export class AddressMapper {
     const isPostgres = /postgres|^pgx?\d?$/i.test(scheme);
     const isHttp = /^https?$/i.test(scheme);
     if (authority === '' && /^(?:file|sqlite)/.test(scheme)) return undefined;
-    const otherHint = /^(?:plaintext|kafka|ssl|sasl_\w+|tcp|rediss?)$/i.test(scheme) ? this.#hint(name) : 'unsupported';
+    const usesHint = /^(?:plaintext|kafka|ssl|sasl_\w+|tcp|rediss?)$/i.test(scheme) || this.#hint(name) === 'registry';
+    const otherHint = usesHint ? this.#hint(name) : 'unsupported';
     const hint = isPostgres ? 'postgres' : otherHint;
     const target = this.#findTarget(name, authority, hint);
     if (isPostgres)
       return this.#mapPostgresUrl(this.#copyScheme(scheme, 'postgresql'), target.container, path.slice(1), query);
+    if (target.role === 'registry') return template('registry.url');
     const copyPath = () => (path === '/' ? '/' : this.#copy(path));
     const address = this.#address(target, /:(\d+)/.exec(authority)?.[1]);
     if (target.role === 'kafka' && !isHttp)

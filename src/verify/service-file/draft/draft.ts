@@ -54,6 +54,7 @@ export function draftService(path: string, files: DraftFiles, lang: Language): D
   for (const { name, ignoredKeys } of [...withRole('process'), ...withRole('job'), ...withRole('postgres')])
     if (ignoredKeys.length > 0) host.mark(draftTexts.ignoredKeys(name, ignoredKeys.join(', ')));
   const envFiles = sources.listEnvFiles(JSON.stringify([setup, [...processes]]));
+  if (JSON.stringify([...processes]).includes('${registry.')) host.mark(draftTexts.schemas);
   host.mark(draftTexts.input);
 
   const { databases } = network;

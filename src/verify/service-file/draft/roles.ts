@@ -9,13 +9,14 @@ import { draftTexts } from './texts.js';
 import { splitWords } from './words.js';
 
 /** A `job` prepares a server and exits. A `tool` only observes or supports one. */
-export type Role = 'postgres' | 'kafka' | 'redis' | 'process' | 'job' | 'tool' | 'unsupported';
+export type Role = 'postgres' | 'kafka' | 'redis' | 'registry' | 'process' | 'job' | 'tool' | 'unsupported';
 
 /** These match the last part of an image name, or with a slash its last two parts. */
 const serverImages: readonly (readonly [RegExp, Role])[] = [
   [/(?:^|\/)(?:postgres(?:ql)?|postgis|timescaledb(?:-ha)?|pgvector|example-postgres|pgbouncer)$/, 'postgres'],
   [/(?:^|\/)(?:(?:cp-|cp-enterprise-)?kafka(?:-native)?|cp-server|confluent-local|redpanda)$/, 'kafka'],
   [/(?:^|\/)(?:redis|valkey)$/, 'redis'],
+  [/(?:^|\/)(?:(?:cp-)?schema-registry|apicurio-registry[\w-]*|karapace)$/, 'registry'],
 ];
 const toolImage =
   /zookeeper|[-/]ui$|kafdrop|akhq|kowl|console|control-center|manager|pgadmin|adminer|pgweb|exporter|prometheus|grafana|kibana|loki|promtail|insight/;

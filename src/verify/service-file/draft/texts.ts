@@ -22,6 +22,10 @@ export const draftTexts = {
     en: `Left out, because verify does not need them: ${names}`,
     ru: `Пропущены, потому что не нужны для verify: ${names}`,
   }),
+  schemas: {
+    en: 'verify provides the schema registry. Give each input topic its schema, as in "topics: {orders: {schema: ./order.avsc}}".',
+    ru: 'Schema registry запускает сам verify. Укажите схему каждого входного топика, например "topics: {orders: {schema: ./order.avsc}}".',
+  },
   input: {
     en: 'Add two or three records or requests to "input".',
     ru: 'Добавьте в "input" две-три записи или запроса.',

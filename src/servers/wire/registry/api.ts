@@ -1,0 +1,210 @@
+// The part of Confluent's REST API that serializers use:
+// https://docs.confluent.io/platform/current/schema-registry/develop/api.html
+
+import { isJsonObject, parseJson } from '../../../common/model/json.js';
+import type { LocalText } from '../../../common/model/text.js';
+import { InvalidSchema } from './avro/schema.js';
+import { schemaProblems } from './avro/texts.js';
+import { schemaTypes } from './schema-files.js';
+import type { Reference, SchemaDefinition, SchemaStore, StoredSchema, SubjectVersion } from './store.js';
+
+export interface RegistryRequest {
+  readonly method: string;
+  /** With the query string. */
+  readonly path: string;
+  readonly body: string;
+}
+
+export interface RegistryResponse {
+  readonly status: number;
+  /** JSON, or the text of a schema. */
+  readonly body: string;
+  readonly problem?: RegistryProblem;
+}
+
+/** `request` is the method and the path. */
+export type RegistryProblem = { readonly request: string } & (
+  | { readonly reason: 'unsupported' }
+  | { readonly reason: 'invalid-schema'; readonly why: LocalText }
+);
+
+interface Call {
+  /** The path segments that the stars of the route stand for. */
+  readonly parameters: readonly string[];
+  readonly query: URLSearchParams;
+  readonly json: Readonly<Record<string, unknown>>;
+}
+
+/** The first three digits of `code` are the HTTP status. */
+class ApiError extends Error {
+  constructor(
+    readonly code: number,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+class Unsupported extends Error {}
+
+const defaultCompatibility = 'BACKWARD';
+const base64 = /^[\w+/=\s]*$/;
+
+export class RegistryApi {
+  /** By subject, or by the empty string for all. They are only stored. */
+  readonly #compatibilityLevels = new Map<string, unknown>();
+  /** A string result is sent as it is, and any other as JSON. */
+  readonly #routes: Readonly<Record<string, (call: Call) => unknown>> = {
+    GET: () => ({}),
+    'GET schemas': () => this.#allVersions.map(describeVersion),
+    'GET schemas types': () => schemaTypes,
+    'GET schemas ids *': (call) => describeSchema(this.#findSchema(call)),
+    'GET schemas ids * schema': (call) => this.#findSchema(call).text,
+    'GET schemas ids * subjects': (call) => this.#findUses(call).map(({ subject }) => subject),
+    'GET schemas ids * versions': (call) => this.#findUses(call).map(({ subject, version }) => ({ subject, version })),
+    'GET subjects': () => this.store.subjects,
+    'GET subjects * versions': (call) => this.#findVersions(call).map(({ version }) => version),
+    'GET subjects * versions *': (call) => describeVersion(this.#findVersion(call)),
+    'GET subjects * versions * schema': (call) => this.#findVersion(call).schema.text,
+    'POST subjects * versions': (call) => describeVersion(this.store.register(subjectOf(call), readDefinition(call))),
+    'POST subjects *': (call) => describeVersion(this.#lookUp(call)),
+    'POST compatibility subjects * versions': () => ({ is_compatible: true, messages: [] }),
+    'POST compatibility subjects * versions *': () => ({ is_compatible: true, messages: [] }),
+    'GET config': (call) => this.#getConfig(call),
+    'GET config *': (call) => this.#getConfig(call),
+    'PUT config': (call) => this.#setConfig(call),
+    'PUT config *': (call) => this.#setConfig(call),
+    'GET mode': () => ({ mode: 'READWRITE' }),
+    'GET mode *': () => ({ mode: 'READWRITE' }),
+    'GET contexts': () => ['.'],
+    // Newer serializers ask whether a topic has a subject of its own, and otherwise derive one from its name.
+    'GET associations resources * *': () => [],
+  };
+
+  constructor(private readonly store: SchemaStore) {}
+
+  respond({ method, path, body }: RegistryRequest): RegistryResponse {
+    const [barePath = '', ...query] = path.split('?');
+    const request = `${method} ${path}`;
+    try {
+      const words = [method, ...barePath.split('/').filter(Boolean).map(decodeSegment)];
+      const json = parseJson(body);
+      const result = this.#route(words, new URLSearchParams(query.join('?')), isJsonObject(json) ? json : {});
+      return { status: 200, body: typeof result === 'string' ? result : JSON.stringify(result) };
+    } catch (error) {
+      if (error instanceof ApiError) return errorResponse(error.code, error.message);
+      if (error instanceof InvalidSchema) {
+        const problem = { reason: 'invalid-schema', request, why: error.problem } as const;
+        return { ...errorResponse(42201, `Invalid schema: ${error.message}`), problem };
+      }
+      if (!(error instanceof Unsupported)) throw error;
+      const response = errorResponse(404, `The schema registry of inbox-sim does not support ${request}`);
+      return { ...response, problem: { reason: 'unsupported', request } };
+    }
+  }
+
+  #route(words: readonly string[], query: URLSearchParams, json: Call['json']): unknown {
+    for (const [route, handle] of Object.entries(this.#routes)) {
+      const pattern = route.split(' ');
+      const matches =
+        pattern.length === words.length && pattern.every((word, index) => word === '*' || word === words[index]);
+      if (matches) return handle({ parameters: words.filter((_, index) => pattern[index] === '*'), query, json });
+    }
+    throw new Unsupported();
+  }
+
+  get #allVersions(): SubjectVersion[] {
+    return this.store.subjects.flatMap((subject) => this.store.versionsOf(subject));
+  }
+
+  #findSchema({ parameters: [id], query }: Call): StoredSchema {
+    const schema = this.store.findById(Number(id));
+    if (!schema) throw new ApiError(40403, `Schema ${id} not found`);
+    checkFormat(schema, query);
+    return schema;
+  }
+
+  #findUses(call: Call): SubjectVersion[] {
+    const wanted = this.#findSchema(call);
+    return this.#allVersions.filter(({ schema }) => schema === wanted);
+  }
+
+  #findVersions(call: Call): readonly SubjectVersion[] {
+    const versions = this.store.versionsOf(subjectOf(call));
+    if (versions.length === 0) throw new ApiError(40401, `Subject '${subjectOf(call)}' not found.`);
+    return versions;
+  }
+
+  #findVersion(call: Call): SubjectVersion {
+    const [subject = '', version] = call.parameters;
+    this.#findVersions(call);
+    const found = this.store.findVersion(subject, version === 'latest' ? -1 : Number(version));
+    if (!found) throw new ApiError(40402, `Version ${version} not found.`);
+    checkFormat(found.schema, call.query);
+    return found;
+  }
+
+  #lookUp(call: Call): SubjectVersion {
+    this.#findVersions(call);
+    const found = this.store.lookUp(subjectOf(call), readDefinition(call));
+    if (!found) throw new ApiError(40403, 'Schema not found');
+    return found;
+  }
+
+  #getConfig(call: Call): object {
+    const subject = subjectOf(call);
+    const level = this.#compatibilityLevels.get(subject);
+    if (level === undefined && subject !== '' && call.query.get('defaultToGlobal') !== 'true')
+      throw new ApiError(40408, `Subject '${subject}' does not have subject-level compatibility configured`);
+    return { compatibilityLevel: level ?? this.#compatibilityLevels.get('') ?? defaultCompatibility };
+  }
+
+  #setConfig(call: Call): object {
+    const { compatibility } = call.json;
+    if (typeof compatibility !== 'string') throw new Unsupported();
+    this.#compatibilityLevels.set(subjectOf(call), compatibility);
+    return { compatibility };
+  }
+}
+
+const subjectOf = ({ parameters: [subject = ''] }: Call): string => subject;
+
+function decodeSegment(segment: string): string {
+  try {
+    return decodeURIComponent(segment);
+  } catch {
+    return segment;
+  }
+}
+
+/** A schema is returned as it was stored, because converting Protobuf would need a compiler. */
+function checkFormat({ type, text }: StoredSchema, query: URLSearchParams): void {
+  if (type === 'PROTOBUF' && query.get('format') === 'serialized' && !base64.test(text)) throw new Unsupported();
+}
+
+function readDefinition({ json: { schema, schemaType, references } }: Call): SchemaDefinition {
+  const type = schemaTypes.find((candidate) => candidate === (schemaType || 'AVRO'));
+  if (typeof schema !== 'string') throw new InvalidSchema(schemaProblems.missingKey('schema', {}));
+  if (!type) throw new InvalidSchema(schemaProblems.missingKey('schemaType', {}));
+  return { type, text: schema, references: Array.isArray(references) ? references.map(readReference) : [] };
+}
+
+function readReference(json: unknown): Reference {
+  const { name, subject, version } = isJsonObject(json) ? json : ({} as Call['json']);
+  if (typeof name === 'string' && typeof subject === 'string' && typeof version === 'number')
+    return { name, subject, version };
+  throw new InvalidSchema(schemaProblems.missingKey('references', {}));
+}
+
+/** Older clients reject unknown keys, so the type is left out for Avro, and so is an empty list of references. */
+function describeSchema({ type, text, references }: StoredSchema): object {
+  return { ...(type !== 'AVRO' && { schemaType: type }), ...(references.length > 0 && { references }), schema: text };
+}
+
+function describeVersion({ subject, version, schema }: SubjectVersion): object {
+  return { subject, version, id: schema.id, ...describeSchema(schema) };
+}
+
+function errorResponse(code: number, message: string): RegistryResponse {
+  return { status: Number(String(code).slice(0, 3)), body: JSON.stringify({ error_code: code, message }) };
+}

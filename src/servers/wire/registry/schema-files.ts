@@ -1,0 +1,36 @@
+// A schema as the user gives it: the file that has it, and the files that it refers to.
+
+import { isJsonObject, parseJson } from '../../../common/model/json.js';
+import { datumFromJson, Mismatch } from './avro/from-json.js';
+import { parseAvroSchema } from './avro/schema.js';
+import type { AvroType } from './avro/types.js';
+
+export const schemaTypes = ['AVRO', 'PROTOBUF', 'JSON'] as const;
+export type SchemaType = (typeof schemaTypes)[number];
+
+export interface SchemaFiles {
+  readonly type: SchemaType;
+  /** The last file is the schema. Each `name` is the path as it is written. */
+  readonly files: readonly { readonly name: string; readonly text: string }[];
+}
+
+export function detectSchemaType(name: string, text: string): SchemaType {
+  if (/\.proto$/i.test(name)) return 'PROTOBUF';
+  const json = /\.avsc$/i.test(name) ? null : parseJson(text);
+  return isJsonObject(json) && (json.$schema !== undefined || json.type === 'object') ? 'JSON' : 'AVRO';
+}
+
+const avroTypes = new WeakMap<SchemaFiles, AvroType>();
+
+/** @throws InvalidSchema */
+export function avroTypeOf(schema: SchemaFiles): AvroType {
+  const type = avroTypes.get(schema) ?? parseAvroSchema(schema.files.map(({ text }) => text));
+  avroTypes.set(schema, type);
+  return type;
+}
+
+/** Only Avro values are checked. */
+export function findMismatch(text: string, schema: SchemaFiles): Mismatch | null {
+  const result = schema.type === 'AVRO' ? datumFromJson(text, avroTypeOf(schema)) : null;
+  return result instanceof Mismatch ? result : null;
+}

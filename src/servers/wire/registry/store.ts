@@ -1,0 +1,144 @@
+// The schemas and subjects of a registry.
+
+import { compareStrings } from '../../../common/base/compare.js';
+import { isJsonObject, parseJson } from '../../../common/model/json.js';
+import { InvalidSchema, parseAvroSchema } from './avro/schema.js';
+import { schemaProblems } from './avro/texts.js';
+import { type AvroType, avroLimits } from './avro/types.js';
+import type { SchemaFiles, SchemaType } from './schema-files.js';
+
+export interface Reference {
+  readonly name: string;
+  readonly subject: string;
+  readonly version: number;
+}
+
+export interface SchemaDefinition {
+  readonly type: SchemaType;
+  readonly text: string;
+  readonly references: readonly Reference[];
+}
+
+export interface StoredSchema extends SchemaDefinition {
+  readonly id: number;
+  /** Null for the other types of schema. */
+  readonly avroType: AvroType | null;
+}
+
+export interface SubjectVersion {
+  readonly subject: string;
+  readonly version: number;
+  readonly schema: StoredSchema;
+}
+
+/** No compatibility rule is checked. */
+export class SchemaStore {
+  /** Ids count from 1. */
+  readonly #schemas: StoredSchema[] = [];
+  readonly #schemasByContent = new Map<string, StoredSchema>();
+  readonly #subjects = new Map<string, SubjectVersion[]>();
+
+  get subjects(): string[] {
+    return [...this.#subjects.keys()].sort(compareStrings);
+  }
+
+  findById(id: number): StoredSchema | undefined {
+    return this.#schemas[id - 1];
+  }
+
+  versionsOf(subject: string): readonly SubjectVersion[] {
+    return this.#subjects.get(subject) ?? [];
+  }
+
+  /** Version -1 is the latest. */
+  findVersion(subject: string, version: number): SubjectVersion | undefined {
+    const versions = this.versionsOf(subject);
+    return version === -1 ? versions.at(-1) : versions[version - 1];
+  }
+
+  /**
+   * An equal schema keeps its id in every subject, and its version in this one.
+   * @throws InvalidSchema
+   */
+  register(subject: string, definition: SchemaDefinition): SubjectVersion {
+    const key = contentKey(definition);
+    let schema = this.#schemasByContent.get(key);
+    if (!schema) {
+      schema = { ...definition, id: this.#schemas.length + 1, avroType: this.#parse(definition) };
+      this.#schemas.push(schema);
+      this.#schemasByContent.set(key, schema);
+    }
+    const versions = this.#subjects.get(subject) ?? [];
+    this.#subjects.set(subject, versions);
+    const registered = versions.find((version) => version.schema === schema);
+    if (registered) return registered;
+    const added = { subject, version: versions.length + 1, schema };
+    versions.push(added);
+    return added;
+  }
+
+  /**
+   * A client sends an Avro schema as its library prints it, with other properties and with references inlined. So any
+   * version with the same structure matches.
+   * @throws InvalidSchema
+   */
+  lookUp(subject: string, definition: SchemaDefinition): SubjectVersion | undefined {
+    const versions = this.versionsOf(subject);
+    const equalSchema = this.#schemasByContent.get(contentKey(definition));
+    const exactMatch = versions.find(({ schema }) => schema === equalSchema);
+    const avroType = exactMatch ? null : this.#parse(definition);
+    if (!avroType) return exactMatch;
+    const structure = structureKey(avroType);
+    return versions.findLast(({ schema }) => schema.avroType && structureKey(schema.avroType) === structure);
+  }
+
+  #parse(definition: SchemaDefinition): AvroType | null {
+    const referenced = new Set<StoredSchema>();
+    const addReferences = ({ references }: SchemaDefinition) => {
+      for (const { subject, version } of references) {
+        const schema = this.findVersion(subject, version)?.schema;
+        if (!schema) throw new InvalidSchema(schemaProblems.unknownReference(subject, version));
+        if (!referenced.has(schema)) addReferences(schema);
+        referenced.add(schema);
+      }
+    };
+    addReferences(definition);
+    return definition.type === 'AVRO' ? parseAvroSchema([...referenced, definition].map(({ text }) => text)) : null;
+  }
+}
+
+/** @throws InvalidSchema if the store would not accept the last file. */
+export function checkSchemaFiles({ type, files }: SchemaFiles): void {
+  const texts = files.map(({ text }) => text);
+  if (type === 'AVRO') parseAvroSchema(texts);
+  contentKey({ type, text: texts.at(-1) ?? '', references: [] });
+}
+
+/** Is equal for schemas that differ only in whitespace, or in the order of JSON keys. */
+function contentKey({ type, text, references }: SchemaDefinition): string {
+  if (text.length > avroLimits.schemaChars) throw new InvalidSchema(schemaProblems.tooLong);
+  const json = type === 'PROTOBUF' ? text.replace(/\s+/g, ' ').trim() : parseJson(text);
+  if (json === undefined) throw new InvalidSchema(schemaProblems.notJson);
+  return JSON.stringify([type, sortKeys(json, 0), references]);
+}
+
+function sortKeys(json: unknown, depth: number): unknown {
+  // Each level of types takes up to three levels of JSON.
+  if (depth > 4 * avroLimits.depth) throw new InvalidSchema(schemaProblems.tooDeep);
+  if (Array.isArray(json)) return json.map((item) => sortKeys(item, depth + 1));
+  if (!isJsonObject(json)) return typeof json === 'object' ? String(json) : json;
+  const names = Object.keys(json).sort(compareStrings);
+  return { members: names.map((name) => [name, sortKeys(json[name], depth + 1)]) };
+}
+
+/** Is equal for types whose values are written and read in the same way. */
+function structureKey(type: AvroType): string {
+  const seenNames = new Set<string>();
+  return JSON.stringify(type, (key, value: AvroType) => {
+    if (key === 'defaultValue') return undefined;
+    if (value?.kind !== 'record') return value;
+    if (seenNames.has(value.name)) return value.name;
+    seenNames.add(value.name);
+    return value;
+  });
+}

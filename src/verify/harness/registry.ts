@@ -1,0 +1,105 @@
+// One schedule's schema registry. This module loads avsc, so import it only for a service that needs it.
+
+import { posix } from 'node:path';
+import { present } from '../../common/base/assert.js';
+import type { RowChange } from '../../common/model/sql.js';
+import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
+import { textToBytes } from '../../servers/kafka/protocol/record-text.js';
+import { Mismatch } from '../../servers/wire/registry/avro/from-json.js';
+import { RecordCodec } from '../../servers/wire/registry/record-codec.js';
+import type { SchemaFiles } from '../../servers/wire/registry/schema-files.js';
+import { openRegistry, type RegistryOptions } from '../../servers/wire/registry/server.js';
+import { type Reference, SchemaStore, type StoredSchema } from '../../servers/wire/registry/store.js';
+import { CannotVerify } from '../model/setup-error.js';
+import type { Table } from '../model/state.js';
+import { contentToBytes } from '../service-file/bytes.js';
+import type { RecordSchemas, Service } from '../service-file/service.js';
+
+/** Stores the schemas of the service file, encodes the inputs, and decodes whatever has the registry's header. */
+export class Registry {
+  readonly #store = new SchemaStore();
+  readonly #codec = new RecordCodec(this.#store);
+  readonly #stored = new Map<SchemaFiles, StoredSchema>();
+
+  constructor({ topics, input }: Service) {
+    const records = input.flatMap((item) => (item.kind === 'send' ? item : []));
+    // The topic's own schema goes last, so that it is the latest version.
+    for (const record of records) {
+      const topic = topics.find(({ name }) => name === record.topic);
+      if (record.schema !== topic?.schema) this.#register(record.topic, { schema: record.schema });
+      if (record.keySchema !== topic?.keySchema) this.#register(record.topic, { keySchema: record.keySchema });
+    }
+    for (const topic of topics) this.#register(topic.name, topic);
+  }
+
+  listen(options: RegistryOptions): ReturnType<typeof openRegistry> {
+    return openRegistry(this.#store, options);
+  }
+
+  /** @throws CannotVerify if a saved value does not fit. The loader has checked everything else. */
+  encode(content: Uint8Array, schema: SchemaFiles, topic: string): Uint8Array {
+    const result = this.#codec.encode(content, present(this.#stored.get(schema), 'schema'));
+    if (!(result instanceof Mismatch)) return result;
+    throw new CannotVerify({ kind: 'schema-mismatch', topic, field: result.field, expected: result.expected });
+  }
+
+  decodeEvent(event: BrokerEvent): BrokerEvent {
+    if (event.kind !== 'batch-appended') return event;
+    const decode = (bytes: Uint8Array | null) => {
+      const text = bytes && this.#codec.decode(bytes);
+      return text === null ? bytes : textToBytes(text);
+    };
+    const records = event.batch.records.map((record) => ({
+      ...record,
+      key: decode(record.key),
+      value: decode(record.value),
+    }));
+    return { ...event, batch: { ...event.batch, records } };
+  }
+
+  /** Decodes the text form of a key, a value or a bytea. */
+  readonly decodeText = (text: string | null): string | null => {
+    const isHex = text?.startsWith('\\x00');
+    if (text === null || (!isHex && !text.startsWith('\0'))) return text;
+    return this.#codec.decode(contentToBytes(text, isHex)) ?? text;
+  };
+
+  /** An outbox or a dead-letter table may hold encoded records. */
+  decodeTables(tables: readonly Table[]): Table[] {
+    return tables.map((table) => ({ ...table, rows: table.rows.map((row) => row.map(this.decodeText)) }));
+  }
+
+  decodeRows(rows: readonly RowChange[]): RowChange[] {
+    const decode = (row: RowChange['after']) => row?.map(this.decodeText) ?? null;
+    return rows.map((change) => ({ ...change, before: decode(change.before), after: decode(change.after) }));
+  }
+
+  #register(topic: string, { schema, keySchema }: RecordSchemas): void {
+    if (schema) this.#registerFiles(topic, 'value', schema);
+    if (keySchema) this.#registerFiles(topic, 'key', keySchema);
+  }
+
+  /** Uses the subjects of all three name strategies, for a service that only looks its schemas up. */
+  #registerFiles(topic: string, part: 'key' | 'value', schema: SchemaFiles): void {
+    const { type, files } = schema;
+    const references: Reference[] = [];
+    for (const file of files.slice(0, -1)) {
+      const subject = posix.normalize(file.name);
+      const { version, schema: stored } = this.#store.register(subject, {
+        type,
+        text: file.text,
+        references: [...references],
+      });
+      references.push({ name: recordName(stored) ?? subject, subject, version });
+    }
+    const definition = { type, text: present(files.at(-1), 'file').text, references };
+    const stored = this.#store.register(`${topic}-${part}`, definition).schema;
+    const name = recordName(stored);
+    for (const subject of name === undefined ? [] : [name, `${topic}-${name}`])
+      this.#store.register(subject, definition);
+    this.#stored.set(schema, stored);
+  }
+}
+
+const recordName = ({ avroType }: StoredSchema): string | undefined =>
+  avroType && 'name' in avroType ? avroType.name : undefined;
