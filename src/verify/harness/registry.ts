@@ -1,6 +1,5 @@
 // One schedule's schema registry. This module loads avsc, so import it only for a service that needs it.
 
-import { posix } from 'node:path';
 import { present } from '../../common/base/assert.js';
 import type { RowChange } from '../../common/model/sql.js';
 import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
@@ -8,6 +7,7 @@ import { textToBytes } from '../../servers/kafka/protocol/record-text.js';
 import { Mismatch } from '../../servers/wire/registry/avro/from-json.js';
 import { RecordCodec } from '../../servers/wire/registry/record-codec.js';
 import type { SchemaFiles } from '../../servers/wire/registry/schema-files.js';
+import { findReferenceName, listRecordNames } from '../../servers/wire/registry/schema-names.js';
 import { openRegistry, type RegistryOptions } from '../../servers/wire/registry/server.js';
 import { type Reference, SchemaStore, type StoredSchema } from '../../servers/wire/registry/store.js';
 import { CannotVerify } from '../model/setup-error.js';
@@ -83,23 +83,15 @@ export class Registry {
   #registerFiles(topic: string, part: 'key' | 'value', schema: SchemaFiles): void {
     const { type, files } = schema;
     const references: Reference[] = [];
+    const texts = files.map(({ text }) => text);
     for (const file of files.slice(0, -1)) {
-      const subject = posix.normalize(file.name);
-      const { version, schema: stored } = this.#store.register(subject, {
-        type,
-        text: file.text,
-        references: [...references],
-      });
-      references.push({ name: recordName(stored) ?? subject, subject, version });
+      const name = findReferenceName(type, file, texts);
+      const { version } = this.#store.register(name, { type, text: file.text, references: [...references] });
+      references.push({ name, subject: name, version });
     }
-    const definition = { type, text: present(files.at(-1), 'file').text, references };
-    const stored = this.#store.register(`${topic}-${part}`, definition).schema;
-    const name = recordName(stored);
-    for (const subject of name === undefined ? [] : [name, `${topic}-${name}`])
-      this.#store.register(subject, definition);
-    this.#stored.set(schema, stored);
+    const definition = { type, text: present(texts.at(-1), 'file'), references };
+    this.#stored.set(schema, this.#store.register(`${topic}-${part}`, definition).schema);
+    for (const name of listRecordNames(type, definition.text))
+      for (const subject of [name, `${topic}-${name}`]) this.#store.register(subject, definition);
   }
 }
-
-const recordName = ({ avroType }: StoredSchema): string | undefined =>
-  avroType && 'name' in avroType ? avroType.name : undefined;

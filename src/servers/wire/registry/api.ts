@@ -66,7 +66,10 @@ export class RegistryApi {
     'GET subjects * versions': (call) => this.#findVersions(call).map(({ version }) => version),
     'GET subjects * versions *': (call) => describeVersion(this.#findVersion(call)),
     'GET subjects * versions * schema': (call) => this.#findVersion(call).schema.text,
-    'POST subjects * versions': (call) => describeVersion(this.store.register(subjectOf(call), readDefinition(call))),
+    // Java clients before 6.0.3 reject any other key.
+    'POST subjects * versions': (call) => ({
+      id: this.store.register(subjectOf(call), readDefinition(call)).schema.id,
+    }),
     'POST subjects *': (call) => describeVersion(this.#lookUp(call)),
     'POST compatibility subjects * versions': () => ({ is_compatible: true, messages: [] }),
     'POST compatibility subjects * versions *': () => ({ is_compatible: true, messages: [] }),

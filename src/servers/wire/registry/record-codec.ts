@@ -1,6 +1,5 @@
 // Converts between JSON and the registry's wire format: a zero byte, the schema id, and the encoded value.
 
-import { present } from '../../../common/base/assert.js';
 import { BinaryCodec } from './avro/binary.js';
 import { datumFromJson, Mismatch } from './avro/from-json.js';
 import { datumToJson } from './avro/to-json.js';
@@ -10,6 +9,9 @@ import type { SchemaStore, StoredSchema } from './store.js';
 const headerSize = 5;
 /** The list of message indexes that selects the first message of a Protobuf schema. */
 const firstMessage = Buffer.of(0);
+
+/** Confluent's serializers write a value that is only bytes without its length. */
+const isUnframed = ({ kind }: AvroType): boolean => kind === 'bytes';
 
 export class RecordCodec {
   readonly #codecs = new Map<AvroType, BinaryCodec>();
@@ -24,7 +26,8 @@ export class RecordCodec {
     if (type === 'PROTOBUF') return content[0] === 0 ? content : Buffer.concat([header, firstMessage, content]);
     if (!avroType) return Buffer.concat([header, content]);
     const datum = datumFromJson(Buffer.from(content).toString(), avroType);
-    return datum instanceof Mismatch ? datum : Buffer.concat([header, this.#codecOf(avroType).encode(datum)]);
+    if (datum instanceof Mismatch) return datum;
+    return Buffer.concat([header, isUnframed(avroType) ? (datum as Buffer) : this.#codecOf(avroType).encode(datum)]);
   }
 
   /** Returns JSON, or a string without its quotes. Returns null for anything but Avro or JSON with a known schema. */
@@ -34,9 +37,10 @@ export class RecordCodec {
     const schema = this.store.findById(bytes.readUInt32BE(1));
     const body = bytes.subarray(headerSize);
     if (schema?.type === 'JSON') return /^[[{]/.test(body.toString('utf8', 0, 1)) ? body.toString() : null;
-    const datum = schema?.avroType ? this.#codecOf(schema.avroType).decode(body) : undefined;
+    if (!schema?.avroType) return null;
+    const datum = isUnframed(schema.avroType) ? body : this.#codecOf(schema.avroType).decode(body);
     if (datum === undefined) return null;
-    const json = datumToJson(datum, present(schema?.avroType, 'type'));
+    const json = datumToJson(datum, schema.avroType);
     return json.startsWith('"') ? JSON.parse(json) : json;
   }
 

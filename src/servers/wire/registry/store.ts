@@ -6,6 +6,7 @@ import { InvalidSchema, parseAvroSchema } from './avro/schema.js';
 import { schemaProblems } from './avro/texts.js';
 import { type AvroType, avroLimits } from './avro/types.js';
 import type { SchemaFiles, SchemaType } from './schema-files.js';
+import { listMessageNames } from './schema-names.js';
 
 export interface Reference {
   readonly name: string;
@@ -78,18 +79,16 @@ export class SchemaStore {
   }
 
   /**
-   * A client sends an Avro schema as its library prints it, with other properties and with references inlined. So any
-   * version with the same structure matches.
+   * A client sends a schema as its library prints it, with other properties, comments or references. So an Avro schema
+   * matches any version with the same structure, and a Protobuf schema any with the same messages.
    * @throws InvalidSchema
    */
   lookUp(subject: string, definition: SchemaDefinition): SubjectVersion | undefined {
     const versions = this.versionsOf(subject);
     const equalSchema = this.#schemasByContent.get(contentKey(definition));
     const exactMatch = versions.find(({ schema }) => schema === equalSchema);
-    const avroType = exactMatch ? null : this.#parse(definition);
-    if (!avroType) return exactMatch;
-    const structure = structureKey(avroType);
-    return versions.findLast(({ schema }) => schema.avroType && structureKey(schema.avroType) === structure);
+    const outline = exactMatch ? null : outlineOf({ ...definition, avroType: this.#parse(definition) });
+    return outline ? versions.findLast(({ schema }) => outlineOf(schema) === outline) : exactMatch;
   }
 
   #parse(definition: SchemaDefinition): AvroType | null {
@@ -129,6 +128,11 @@ function sortKeys(json: unknown, depth: number): unknown {
   if (!isJsonObject(json)) return typeof json === 'object' ? String(json) : json;
   const names = Object.keys(json).sort(compareStrings);
   return { members: names.map((name) => [name, sortKeys(json[name], depth + 1)]) };
+}
+
+function outlineOf({ type, text, avroType }: Omit<StoredSchema, 'id'>): string | null {
+  if (avroType) return structureKey(avroType);
+  return type === 'PROTOBUF' ? listMessageNames(text).join() : null;
 }
 
 /** Is equal for types whose values are written and read in the same way. */

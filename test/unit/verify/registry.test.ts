@@ -1,0 +1,63 @@
+import { expect, onTestFinished, test } from 'vitest';
+import type { RegistryProblem } from '../../../src/servers/wire/registry/api.js';
+import type { SchemaFiles } from '../../../src/servers/wire/registry/schema-files.js';
+import { Registry } from '../../../src/verify/harness/registry.js';
+import type { SendInput } from '../../../src/verify/service-file/service.js';
+import { record, shop } from '../../support/verify/shop.js';
+import { table } from './compare/states.js';
+
+const avro = (text: string): SchemaFiles => ({ type: 'AVRO', files: [{ name: 'a.avsc', text }] });
+const order = avro('{"type":"record","name":"Order","namespace":"shop","fields":[{"name":"n","type":"int"}]}');
+const bill: SchemaFiles = {
+  type: 'PROTOBUF',
+  files: [
+    { name: './protos/money.proto', text: 'message Money {}' },
+    { name: './protos/bill.proto', text: 'package shop; import "common/money.proto"; message Bill {}' },
+  ],
+};
+const topics = [
+  { name: 'orders', partitions: 1, schema: order },
+  { name: 'bills', partitions: 1, schema: bill },
+];
+const service = shop('', { topics, input: [{ ...(record('e1', 1) as SendInput), schema: avro('"string"') }] });
+
+test("a service finds the file's schemas by every name strategy, with any credentials", async () => {
+  const problems: RegistryProblem[] = [];
+  const onProblem = (problem: RegistryProblem) => problems.push(problem);
+  const server = await new Registry(service).listen({ port: 0, onProblem, onBug: () => expect.unreachable() });
+  onTestFinished(() => server.close());
+  const get = async (path: string) => {
+    const response = await fetch(`http://127.0.0.1:${server.address.port}${path}`, { headers: { authorization: 'x' } });
+    return response.json();
+  };
+  expect(await get('/subjects')).toEqual([
+    'bills-shop.Bill',
+    'bills-value',
+    'common/money.proto',
+    'orders-shop.Order',
+    'orders-value',
+    'shop.Bill',
+    'shop.Order',
+  ]);
+  expect(await get('/subjects/orders-value/versions/latest')).toMatchObject({
+    version: 2,
+    schema: order.files[0]?.text,
+  });
+  await get('/exporters');
+  expect(problems).toEqual([{ reason: 'unsupported', request: 'GET /exporters' }]);
+});
+
+test('a column is decoded only if it is a whole value of a known schema', () => {
+  const cells = ['\\x000000000206', '\\x00000000020606', '\\x000000000906', 'text', null];
+  const [decoded] = new Registry(service).decodeTables([
+    table('outbox: payload bytea', ...cells.map((cell) => [cell])),
+  ]);
+  expect(decoded?.rows.flat()).toEqual(['{"n":3}', ...cells.slice(1)]);
+});
+
+test('a saved value that does not fit is a setup error', () => {
+  const encode = () => new Registry(service).encode(Buffer.from('{"n":"x"}'), order, 'orders');
+  expect(encode).toThrow(
+    expect.objectContaining({ setupError: expect.objectContaining({ topic: 'orders', field: 'n' }) }),
+  );
+});
