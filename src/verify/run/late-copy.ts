@@ -1,6 +1,6 @@
 import type { Baseline } from '../baseline/baseline.js';
 import type { Difference } from '../compare/difference.js';
-import { rowEntry } from '../compare/entries.js';
+import { placeKey, rowEntry } from '../compare/entries.js';
 import type { Harness } from '../harness/harness.js';
 import { firstInputs } from '../model/inputs.js';
 import type { LateCopyFeed, Schedule } from '../model/schedule.js';
@@ -8,6 +8,9 @@ import { Goal } from './goal.js';
 import { buildFinding, isFinding, type UnconfirmedFinding } from './recovery.js';
 import { type DriverContext, type Excuse, type ExcuseContext, ScheduleDriver } from './schedule-driver.js';
 import { feedInOrder } from './without-fault.js';
+
+type Changed = Extract<Difference, { kind: 'changed' }>;
+type ChangedField = Changed['fields'][number];
 
 /** Sends a copy of one input after all the others. */
 export class LateCopyDriver extends ScheduleDriver {
@@ -48,6 +51,7 @@ export class LateCopyDriver extends ScheduleDriver {
 export function excuseLateCopy({ candidate, schedule: { feed }, baseline }: ExcuseContext): Excuse | null {
   const { diagnosis, differences } = candidate.finding;
   if (feed.way !== 'late-copy' || diagnosis.name === 'stuck' || differences.length === 0) return null;
+  if (differences.some((difference) => isCountedAgain(difference, feed.input, baseline))) return null;
   const restored = differences.filter((difference) => isRestored(difference, feed.input, baseline));
   if (restored.length > 0)
     return { name: 'overwritten', isRestored: true, differences: [...new Set([...restored, ...differences])] };
@@ -55,27 +59,47 @@ export function excuseLateCopy({ candidate, schedule: { feed }, baseline }: Excu
   return diagnosis.name === 'doubled' ? null : { name: 'overwritten', isRestored: false, differences };
 }
 
+/** Whether a row that remembers only its last id has the copy's id again, and numbers that it never had. */
+function isCountedAgain(difference: Difference, input: number, baseline: Baseline): boolean {
+  if (difference.kind !== 'changed') return false;
+  const restored = findRestoredFields(difference, input, baseline);
+  const isId = ({ field }: ChangedField) => baseline.checker.roles.mayHoldId(field);
+  const isNewNumber = (changed: ChangedField) =>
+    !restored.includes(changed) && [changed.found, changed.expected].every((text) => /^-?[\d.]+$/.test(text ?? ''));
+  return restored.length > 0 && restored.every(isId) && difference.fields.some(isNewNumber);
+}
+
 /** Whether the place is back to how the copied input left it, although a later input changed that. */
-function isRestored(difference: Difference, input: number, { runs, checker }: Baseline): boolean {
-  const { checkpoints } = runs[0];
-  const earlier = checkpoints[input + 1]?.state;
-  const final = checkpoints.at(-1)?.state;
-  const { place } = difference;
+function isRestored(difference: Difference, input: number, baseline: Baseline): boolean {
   // An inbox that holds the id again shows only that the service had forgotten it.
-  if (!earlier || !final || checker.roles.kindOf(place) === 'inbox') return false;
-  const laterChanges = checker
-    .compare(earlier, final)
-    .filter((change) => change.place.kind === place.kind && change.place.name === place.name);
+  if (baseline.checker.roles.kindOf(difference.place) === 'inbox') return false;
+  const laterChanges = listLaterChanges(difference, input, baseline);
   if (difference.kind === 'extra') return !difference.isCopy && laterChanges.some(({ kind }) => kind === 'missing');
   if (difference.kind !== 'changed') return false;
   // Only the last PUT or DELETE of a URL is compared.
-  if (place.kind === 'stub') return laterChanges.some(({ kind }) => kind === 'changed');
-  const table = earlier.tables.find(({ name }) => place.kind === 'table' && name === place.name);
-  const isChangedLater = (field: string) =>
-    laterChanges.some((change) => change.kind === 'changed' && change.fields.some((other) => other.field === field));
+  if (difference.place.kind === 'stub') return laterChanges.some(({ kind }) => kind === 'changed');
+  return findRestoredFields(difference, input, baseline).length > 0;
+}
+
+function findRestoredFields(difference: Changed, input: number, baseline: Baseline): ChangedField[] {
+  const { place } = difference;
+  const earlier = baseline.runs[0].checkpoints[input + 1]?.state;
+  const table = earlier?.tables.find(({ name }) => place.kind === 'table' && name === place.name);
   const earlierLeaves = table?.rows.flatMap((row) => rowEntry(table, row).leaves) ?? [];
-  return difference.fields.some(
-    ({ field, found }) =>
-      isChangedLater(field) && earlierLeaves.some(({ path, text }) => path === field && text === found),
+  const laterFields = listLaterChanges(difference, input, baseline).flatMap((change) =>
+    change.kind === 'changed' ? change.fields.map(({ field }) => field) : [],
   );
+  return difference.fields.filter(
+    ({ field, found }) =>
+      laterFields.includes(field) && earlierLeaves.some(({ path, text }) => path === field && text === found),
+  );
+}
+
+/** Returns what the inputs after this one change in the same place of the baseline. */
+function listLaterChanges({ place }: Difference, input: number, { runs, checker }: Baseline): Difference[] {
+  const { checkpoints } = runs[0];
+  const earlier = checkpoints[input + 1]?.state;
+  const final = checkpoints.at(-1)?.state;
+  const changes = earlier && final ? checker.compare(earlier, final) : [];
+  return changes.filter((change) => placeKey(change.place) === placeKey(place));
 }

@@ -150,6 +150,13 @@ export const dependencies = {
       await store(db, payment, 'paid');
     });
   },
+  // The same, with the id in the row of a total.
+  'last-id-in-row': () =>
+    applying(async (db, { id, account, amount }) => {
+      const add = 'UPDATE payments SET id = $1, amount = amount + $3 WHERE account = $2 AND id <> $1';
+      const open = 'INSERT INTO payments SELECT $1, $2, $3 WHERE NOT EXISTS (SELECT FROM payments)';
+      for (const statement of [add, open]) await db.query(statement, [id, account, amount]);
+    }),
   'last-write-wins': (isFixed) =>
     applying(async (db, payment) => {
       if (isFixed && !(await isNew(db, payment))) return;
