@@ -8,9 +8,11 @@ import { selection } from './selection.js';
 /**
  * verify does not identify these bugs, or stops with a setup error. docs/reference/verify/README.md lists their categories.
  */
-export const missed = '02 20 45 49 50 52 54 56 57 61 63 65 66 69 70 71 72 73 74'.split(' ');
-/** These are races inside a process, which a stress run hits only with some timing. */
-export const foundByChance = ['42'];
+export const missed = '02 20 45 49 52 54 56 57 61 63 65 66 69 70 71 72 73 74 77 78 80 83 87'.split(' ');
+/** These bugs show only as the warning Blocked, which many fixed versions get too. */
+const foundAsBlocked = ['50', '81'];
+/** A race inside a process, and a bug that depends on the wall clock. A run hits them only with some timing. */
+export const foundByChance = ['42', '85'];
 
 export const numberOf = (folder: string): string => folder.replace(/^reported\/(\d+).*/, '$1');
 
@@ -25,10 +27,12 @@ export function buildReported(): void {
   execSync(commands.join(' && '), { cwd: join(import.meta.dirname, 'reported'), stdio: 'inherit' });
 }
 
-/** The outcome labels in the report summary, excluding those for an unprocessable record. */
+/** The outcome labels in the report summary, excluding those for an unprocessable record unless they show the bug. */
 export async function verdictOf(folder: string, ...args: string[]) {
   const flags = ['--yes', '--verbose', '--patience', '4s', ...selection.flags];
   const { code, out, err } = await inboxSim(join(import.meta.dirname, folder), 'verify', ...args, ...flags);
-  const warnings = [...out.matchAll(/^ {2}! (?!Blocked|Dropped).*|^! .*\d\s+other\s+warning/gm)].map(([line]) => line);
+  const ignored = foundAsBlocked.includes(numberOf(folder)) ? /^ {2}! Dropped/ : /^ {2}! (?:Blocked|Dropped)/;
+  const lines = out.match(/^ {2}! .*|^! .*\d\s+other\s+warning/gm) ?? [];
+  const warnings = lines.filter((line) => !ignored.test(line));
   return { code, warnings, report: out + err };
 }
