@@ -36,7 +36,7 @@ export const schemaKeys = {
     'The file with the Avro, Protobuf or JSON schema of the values. If it refers to other files, list those first.',
     oneOrMore(text),
   ),
-  'key-schema': key('The same for the keys. Without it, keys are sent as text.', oneOrMore(text)),
+  'key-schema': key('The file with the schema of the keys. Without it, keys are sent as text.', oneOrMore(text)),
 };
 
 const savedParts = {

@@ -153,7 +153,7 @@ export const serviceFileGrammar = mapping({
   postgres: key('How the service uses PostgreSQL. Write "none" if it has no database.', postgres),
   kafka: key('How the service connects to Kafka.', mapping({ port: fixedPort })),
   registry: key(
-    'How the service connects to the schema registry, which starts if a schema or "${registry.url}" is used.',
+    'How the service connects to the schema registry, which starts if a schema or ${registry.url} is used.',
     mapping({ port: fixedPort }),
   ),
   input: requiredKey('The records, requests and commands to send to the service, in order.', withSpan(list(input))),
