@@ -23,7 +23,7 @@ export function detectSchemaType(name: string, text: string): SchemaType {
 const avroTypes = new WeakMap<SchemaFiles, AvroType>();
 
 /** @throws InvalidSchema */
-export function avroTypeOf(schema: SchemaFiles): AvroType {
+function avroTypeOf(schema: SchemaFiles): AvroType {
   const type = avroTypes.get(schema) ?? parseAvroSchema(schema.files.map(({ text }) => text));
   avroTypes.set(schema, type);
   return type;
