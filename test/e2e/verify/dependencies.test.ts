@@ -64,3 +64,27 @@ describe('a service that gets unusual or late input', { tags: 'slow' }, () => {
     ['stale-write fixed', { 'race-1': 'same', 'race-3': 'same' }, requests(), {}],
   ]);
 });
+
+describe('a service that calls an API, as a whole', { tags: 'slow' }, () => {
+  const { verify } = useOwnServer();
+
+  test.concurrent('gets a late reply after 25 s, which is longer than its session timeout', { timeout }, async () => {
+    const settings = { stubs, env: { ...env, CALL_TIMEOUT: '600000' } };
+    const { results } = await verify(pairedService('declines-timeout', records, settings), {
+      replay: ['late-reply-1'],
+    });
+    expect(results.map(({ outcome }) => outcome)).toEqual([
+      { kind: 'same', bound: { name: 'no-timeout', milliseconds: 25_000 } },
+    ]);
+    expect(results[0]?.timeline.filter(({ kind }) => kind === 'call')).toHaveLength(records.length);
+  });
+
+  test.concurrent('gets only one 429 and one refusal from the supplements in a quick run', { timeout }, async () => {
+    const service = pairedService('second-path fixed', records, { ...withPeer, ...patient });
+    const { results } = await verify(service, {
+      isQuick: true,
+      scheduleFilter: ({ isSupplement }) => isSupplement === true,
+    });
+    expect(results.map(({ schedule }) => schedule.id)).toEqual(['rate-limit-1', 'refusal-1']);
+  });
+});

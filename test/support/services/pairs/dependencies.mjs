@@ -3,7 +3,7 @@ import { publish } from '../kafka.mjs';
 import { every, logError, retrying } from '../loops.mjs';
 
 /** Long enough for a stub to answer on a busy machine. */
-const callTimeout = 5000;
+const callTimeout = Number(process.env.CALL_TIMEOUT ?? 5000);
 
 /** Returns the status of the response. */
 async function post(path, payment) {
