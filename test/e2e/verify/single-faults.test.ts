@@ -112,10 +112,10 @@ describe.concurrent('a schedule', { timeout }, () => {
     expect(verdictsOf(verification)).toEqual({ lost: 'outage-1' });
   });
 
-  test('is not run if the input changes nothing, and the setup error includes the log', { tags: 'slow' }, async () => {
+  test('is not run if the only input fails, and the error includes the log', { tags: 'slow' }, async () => {
     const service = shop('swallow', { input: [{ ...record('e1', 2), value: '{"id":"e1"}' } as Input] });
     await expect(runTestVerification(service, databases)).rejects.toMatchObject({
-      setupError: { kind: 'nothing-changed' },
+      setupError: { kind: 'inputs-fail', failure: { code: '23502' } },
       log: expect.arrayContaining([expect.stringContaining('violates not-null constraint')]),
     });
   });
