@@ -7,29 +7,47 @@ import { posix } from 'node:path';
 const usableShareOfMemoryLimit = 0.75;
 const controlGroups = '/sys/fs/cgroup';
 
+type ReadFile = (path: string) => string;
+
 /** macOS and containers count reclaimable cache as used memory, so a fixed share is assumed to be free there. */
 export function readFreeBytes(): number {
   const free = Math.max(freemem(), process.platform === 'darwin' ? totalmem() / 4 : 0);
-  return Math.min(free, usableShareOfMemoryLimit * (process.constrainedMemory() || Number.POSITIVE_INFINITY));
+  return Math.min(free, usableShareOfMemoryLimit * readMemoryLimit());
 }
 
 /** The memory that this process and its children may hold together, if they hold `usedBytes` now. */
 export function readUsableBytes(usedBytes: number): number {
-  const containerBytes = process.constrainedMemory() || Number.POSITIVE_INFINITY;
-  return Math.min(usedBytes + readFreeBytes(), usableShareOfMemoryLimit * containerBytes);
+  return Math.min(usedBytes + readFreeBytes(), usableShareOfMemoryLimit * readMemoryLimit());
+}
+
+/** The hard limit. `process.constrainedMemory()` also counts a soft one, and ignores the parent groups. */
+export function readMemoryLimit(read: ReadFile = readIfPresent): number {
+  const files = [
+    ...listGroupFolders(read, '').map((folder) => `${folder}/memory.max`),
+    ...listGroupFolders(read, 'memory').map((folder) => `${folder}/memory.limit_in_bytes`),
+  ];
+  return Math.min(...files.map((file) => Number(read(file))).filter((bytes) => bytes > 0));
 }
 
 /** Node 20 counts all cores of the host, even if a container may use only some of their time. */
-export function countUsableCores(read = readIfPresent, cores = availableParallelism()): number {
-  const [, ownGroup = '/'] = /^0::(.*)$/m.exec(read('/proc/self/cgroup')) ?? [];
-  const folders = ownGroup.split('/').map((_, index, names) => posix.join(controlGroups, ...names.slice(0, index + 1)));
+export function countUsableCores(read: ReadFile = readIfPresent, cores = availableParallelism()): number {
   const quotas = [
-    ...folders.map((folder) => read(`${folder}/cpu.max`).split(' ')),
-    // Version 1 of the control groups has two files.
-    [read(`${controlGroups}/cpu/cpu.cfs_quota_us`), read(`${controlGroups}/cpu/cpu.cfs_period_us`)],
+    ...listGroupFolders(read, '').map((folder) => read(`${folder}/cpu.max`).split(' ')),
+    ...listGroupFolders(read, 'cpu').map((folder) => [
+      read(`${folder}/cpu.cfs_quota_us`),
+      read(`${folder}/cpu.cfs_period_us`),
+    ]),
   ];
   const limits = quotas.map(([quota, period]) => Number(quota) / Number(period)).filter((share) => share > 0);
   return Math.max(1, Math.floor(Math.min(cores, ...limits)));
+}
+
+/** The control group of this process and its parents. Version 1 has a tree for each controller; version 2 names none. */
+function listGroupFolders(read: ReadFile, controller: string): string[] {
+  const memberships = [...read('/proc/self/cgroup').matchAll(/^\d+:([^:\n]*):(.*)$/gm)];
+  const [, , ownGroup = '/'] = memberships.find(([, names = '']) => names.split(',').includes(controller)) ?? [];
+  const names = ownGroup.split('/');
+  return names.map((_, index) => posix.join(controlGroups, controller, ...names.slice(0, index + 1)));
 }
 
 function readIfPresent(path: string): string {
