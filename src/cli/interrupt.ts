@@ -67,6 +67,11 @@ export function watchInterrupts(): void {
   for (const [signal, handler] of handlers) process.on(signal, handler);
 }
 
+/** Adds the handlers again after another thread has removed them. */
+export function restoreSignalHandlers(): void {
+  if (hasSignalHandlers) for (const [signal, handler] of handlers) process.off(signal, handler).on(signal, handler);
+}
+
 /**
  * Runs blocking work, such as parsing a large file, with the handlers removed, so that a signal kills the process at
  * once. Use it only while there is nothing to clean up or report.

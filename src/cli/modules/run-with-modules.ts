@@ -17,7 +17,7 @@ import { listCurrentModules, listUnusedPrograms, withModules } from '../../modul
 import { checkEntriesUsed, loadEntries, type NamedEntry } from '../../modules/scope/named-entries.js';
 import { describeCrashWarning, listCrashWarnings } from '../../output/report/findings/crash-warnings.js';
 import { exitCodes } from '../exit-codes.js';
-import { withoutSignalHandlers } from '../interrupt.js';
+import { restoreSignalHandlers, withoutSignalHandlers } from '../interrupt.js';
 import { writeStderr } from '../stderr.js';
 import type { WatchdogSettings } from './watchdog.js';
 
@@ -105,6 +105,6 @@ function startWatchdog(): Worker | null {
     exitCode: exitCodes.unexpected,
   };
   const worker = new Worker(new URL('./watchdog.js', import.meta.url), { workerData, execArgv: [] });
-  worker.unref();
+  worker.on('message', restoreSignalHandlers).unref();
   return worker;
 }

@@ -3,7 +3,7 @@
 import { closeSync, writeSync } from 'node:fs';
 import { Session } from 'node:inspector';
 import { basename } from 'node:path';
-import { workerData } from 'node:worker_threads';
+import { parentPort, workerData } from 'node:worker_threads';
 
 export interface WatchdogSettings {
   /** Odd while a module runs. */
@@ -26,12 +26,15 @@ function removeSignalHandlers(): void {
   const session = new Session();
   // During a turn, the methods of `process` reach only the module's own listeners.
   const expression = `for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
-    process.removeAllListeners(signal);
     const { listeners, removeListener } = Object.getPrototypeOf(process);
     for (const listener of listeners.call(process, signal)) removeListener.call(process, signal, listener);
   }`;
   session.connectToMainThread();
-  session.post('Runtime.evaluate', { expression }, () => session.disconnect());
+  session.post('Runtime.evaluate', { expression }, () => {
+    session.disconnect();
+    // The main thread gets this only if the turn ends after all, as on a busy machine.
+    parentPort?.postMessage('removed');
+  });
 }
 
 function stopMainThread(): void {

@@ -100,7 +100,8 @@ export class WorkerProcess implements TrialWorker {
   }
 
   #receive(message: FromWorker): void {
-    if (this.#isStopped) return;
+    // Under `node --watch`, Node reports each loaded file over the same channel.
+    if (this.#isStopped || !('kind' in message)) return;
     if (message.kind === 'memory') this.bytes = message.bytes;
     else this.isIdle = true;
     if (message.kind === 'done') this.#onDone?.(message.result);

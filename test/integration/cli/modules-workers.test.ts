@@ -41,6 +41,11 @@ const marksProcess = `import { existsSync, writeFileSync } from 'node:fs';
 const isWorker = existsSync('main');
 writeFileSync(isWorker ? \`worker-\${process.pid}\` : 'main', '');`;
 
+/** One turn takes long, as on a busy machine. */
+const stallsOnce = `${marksProcess}
+const wait = Atomics.wait.bind(Atomics, new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+const stalls = isWorker ? [] : [2000];`;
+
 const files = {
   'short.yaml': createScenario('[duplicates, outages, replay]'),
   'all.yaml': createScenario('all'),
@@ -48,6 +53,7 @@ const files = {
   'logs.mjs': createHandler(`${logFullDisk} throw error;`),
   'drops.mjs': createHandler("if (error.code !== '53100') throw error;"),
   'marks.mjs': createHandler('throw error;', marksProcess),
+  'stalls.mjs': createHandler('throw error;', stallsOnce).replace('try {', 'wait(stalls.pop() ?? 0); try {'),
   'spins.mjs': createHandler('throw error;', `${marksProcess} while (isWorker);`),
   'refuses.mjs': createHandler('throw error;', `${marksProcess} if (isWorker) throw new Error('the port is taken');`),
 };
@@ -119,6 +125,15 @@ test('a worker that cannot load the code ends the search without a verdict', { t
   }),
 );
 
+test('a worker may report its files, as under node --watch', { tags: 'slow' }, () =>
+  withFiles(async (run) => {
+    vi.stubEnv('WATCH_REPORT_DEPENDENCIES', '1');
+    const command = 'short.yaml --module logs.mjs --faults none --workers 2';
+    const { result, adoptedCount } = await withWorkersAhead(() => run(command)).finally(vi.unstubAllEnvs);
+    expect([result.code, adoptedCount > 1]).toEqual([0, true]);
+  }),
+);
+
 function listWorkers(folder: string): number[] {
   return readdirSync(folder).flatMap((name) =>
     name.startsWith('worker-') ? Number(name.slice('worker-'.length)) : [],
@@ -157,6 +172,11 @@ describe('no worker outlives the command', { tags: ['posix', 'slow'] }, () => {
     });
     expect([code, err.includes('worker')]).toEqual([143, false]);
     expect(out).toContain('payments · module billing');
+  });
+
+  test('after a signal that follows a slow turn', async () => {
+    const { code, out } = await interrupt('stalls.mjs', (command) => process.kill(command, 'SIGTERM'));
+    expect([code, out]).toEqual([143, expect.stringContaining('payments · module billing')]);
   });
 
   test('after the command is killed, even in an endless loop', async () => {
