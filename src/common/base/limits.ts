@@ -81,6 +81,8 @@ export const limits = {
       shortMilliseconds: 1000,
       /** After a long restart, these pauses precede the next input. */
       reconnectWaits: [1000, 60_000, 3_600_000],
+      /** The longest single wait for the timers of two instances, before they race. */
+      wakeMilliseconds: 64_000,
     },
   },
   /** A replay returns no record later than this after its first delivery. */

@@ -29,6 +29,8 @@ export type ModuleBehavior =
   | 'asynchronous-commit'
   /** It has listened, or taken a session lock. */
   | 'keeps-session'
+  /** It has taken a session lock. */
+  | 'holds-lock'
   | 'listens'
   | 'exits'
   /** A timer other than those of kafkajs and of a pool. */

@@ -24,7 +24,7 @@ import type { TransformedScript, Transformer } from './transform.js';
 export type ImportStyle = 'node' | 'source' | 'require';
 
 export interface CompiledFile {
-  /** Takes `parameters`, and then `clientDate`. For an ES module, it returns a generator: one step defines the exports, the next runs the code. */
+  /** Takes `parameters`, and then the globals of kafkajs. For an ES module, it returns a generator: one step defines the exports, the next runs the code. */
   readonly run: ReturnType<typeof compileFunction>;
   /** Null for CommonJS. */
   readonly imports: readonly StaticImport[] | null;
@@ -55,6 +55,11 @@ function isUndeclaredModule(source: string): boolean {
   }
 }
 
+function listOwnGlobals(file: string): string[] {
+  if (isKafkajsFile(file, 'jitter')) return ['Date', 'Math'];
+  return isKafkajsFile(file, 'any') ? ['Date'] : [];
+}
+
 function compileCode(file: string, code: string, names: readonly string[], lineOffset = 0) {
   try {
     return compileFunction(redirectImports(code), names, { filename: file, lineOffset });
@@ -71,7 +76,7 @@ function describeCode(file: string, source: string, { code, maps }: Transformed)
 }
 
 function compileCommonJs(file: string, source: string, code = source): CompiledFile {
-  const run = compileCode(file, code, isKafkajsFile(file, 'any') ? [...parameters, 'Date'] : parameters);
+  const run = compileCode(file, code, [...parameters, ...listOwnGlobals(file)]);
   return {
     ...describeCode(file, source, { code, maps: [] }),
     run,

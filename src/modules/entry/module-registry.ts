@@ -2,10 +2,7 @@
 
 import Module from 'node:module';
 import { pathToFileURL } from 'node:url';
-import { clientDate } from '../kafka/client-date.js';
-import { watchSeeks } from '../kafka/seeks.js';
-import { patchLoadedFile } from '../postgres/query-origins.js';
-import { replaceLogTransport } from '../sandbox/log-file-patches.js';
+import { clientDate, clientMath } from '../kafka/client-globals.js';
 import type { ImportStyle } from './compile.js';
 import { EntryLoadError, MissingModule } from './load-error.js';
 import { ModuleEvaluation } from './module-evaluation.js';
@@ -19,7 +16,7 @@ import {
   sortNames,
   toTypeScriptNamespace,
 } from './namespaces.js';
-import { type ImportKind, typeScriptFile } from './resolve.js';
+import type { ImportKind } from './resolve.js';
 import { type ServiceFile, type ServiceFiles, withoutGuards } from './service-files.js';
 import type { StartGlobals } from './start-globals.js';
 
@@ -124,9 +121,7 @@ export class ModuleRegistry {
       throw error;
     }
     module.loaded = true;
-    patchLoadedFile(path, module.exports);
-    watchSeeks(path, module.exports);
-    replaceLogTransport(path, module);
+    for (const patch of file.patches) patch(module);
     return module.exports;
   }
 
@@ -164,7 +159,7 @@ export class ModuleRegistry {
   }
 
   #runCommonJs(file: ServiceFile, module: CommonModule): void {
-    if (!typeScriptFile.test(file.path)) {
+    if (!file.isTypeScript) {
       this.#run(file, module);
       return;
     }
@@ -190,6 +185,7 @@ export class ModuleRegistry {
       file.path,
       file.folder,
       clientDate,
+      clientMath,
     );
   }
 
@@ -259,7 +255,7 @@ export class ModuleRegistry {
   }
 
   #linkCommonJs(file: ServiceFile, style: ImportStyle): LinkedModule {
-    const isTypeScript = typeScriptFile.test(file.path);
+    const { isTypeScript } = file;
     const isBuild = isTypeScript && style === 'node';
     const isSource = isTypeScript && !isBuild;
     const linked = isBuild ? this.#linkedBuilds : this.#linked;

@@ -1,10 +1,14 @@
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
+import { findSeekPatch } from '../kafka/seeks.js';
+import { findDriverPatch } from '../postgres/query-origins.js';
 import { programContext } from '../sandbox/guards.js';
+import { findTransportPatch } from '../sandbox/log-file-patches.js';
+import type { FilePatch } from '../sandbox/patches.js';
 import { outsideSandbox } from '../sandbox/sandbox.js';
 import { turnCounter } from '../sandbox/turn.js';
 import { type CompiledFile, compileFile } from './compile.js';
-import { type ImportKind, resolveImport } from './resolve.js';
+import { type ImportKind, resolveImport, typeScriptFile } from './resolve.js';
 import { sourceMaps } from './source-maps.js';
 import { Transformer } from './transform.js';
 
@@ -13,6 +17,9 @@ export interface ServiceFile {
   readonly path: string;
   readonly folder: string;
   readonly isBuiltIn: boolean;
+  readonly isTypeScript: boolean;
+  /** What each start does to the file's module, once it has run. */
+  readonly patches: readonly FilePatch[];
   readonly nodeRequire: NodeJS.Require;
   readonly resolved: Record<ImportKind, Map<string, ServiceFile | null>>;
   compiled?: CompiledFile;
@@ -40,6 +47,8 @@ export class ServiceFiles {
       path,
       folder: dirname(path),
       isBuiltIn,
+      isTypeScript: typeScriptFile.test(path),
+      patches: [findDriverPatch(path), findSeekPatch(path), findTransportPatch(path)].filter((patch) => patch !== null),
       nodeRequire: isBuiltIn ? this.main.nodeRequire : createRequire(path),
       resolved: { import: new Map(), require: new Map() },
     };

@@ -1,9 +1,8 @@
 import { seededRandom } from '../../common/base/random.js';
 import type { Instant } from '../../common/base/time.js';
 import type { ModuleBehavior } from '../../common/model/program-module.js';
-import { findDirectCaller, isCalledByClient, isCalledByLibrary } from '../call-stack.js';
-import { isClientReadingClock } from '../kafka/client-date.js';
-import { isKafkajsFile } from '../kafka/kafkajs-files.js';
+import { isCalledByClient, isCalledByLibrary } from '../call-stack.js';
+import { isClientReadingClock } from '../kafka/client-globals.js';
 import type { AmbientSource, InputHistory } from './input-history.js';
 
 interface AmbientOwner {
@@ -57,8 +56,6 @@ export class AmbientValues {
   }
 
   openRandom(): () => number {
-    // Otherwise every start would draw a seed, and no two starts would be alike.
-    if (this.owner.isEntry && isKafkajsFile(findDirectCaller().file, 'jitter')) return () => 2 ** 31;
     this.#noteReader('Math.random()');
     if (!this.#random) this.owner.history.addRead('Math.random()');
     const random = this.#random ?? this.#spareRandom;

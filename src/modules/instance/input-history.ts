@@ -58,7 +58,7 @@ function digestText(text: string): string {
 export class InputHistory {
   #id = '';
   /** The inputs that the program may have noticed, except for the latest one. */
-  readonly #noticed = createHash('sha256');
+  #noticed = createHash('sha256');
   #latest = '';
   readonly #unread: string[] = [];
   #outputs: unknown[] = [];
@@ -88,6 +88,16 @@ export class InputHistory {
     this.#latest = '';
     // Only a search marks inputs, and its pool may then choose other sessions than that of a plain run.
     this.#id = digestText(`${this.#id}unread`);
+  }
+
+  /** Returns a function that leaves the inputs since this call out of `memoryId`, because they have changed nothing. */
+  saveMemory(): () => void {
+    const noticed = this.#noticed.copy();
+    const latest = this.#latest;
+    return () => {
+      this.#noticed = noticed;
+      this.#latest = latest;
+    };
   }
 
   /** Call it when the program could find out that the unread inputs have arrived. Returns false if there are none. */

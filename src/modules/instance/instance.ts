@@ -24,6 +24,7 @@ import { TimerQueue, type VirtualTimer } from '../sandbox/timers.js';
 import { runTurn } from '../sandbox/turn.js';
 import type { ObservedModule } from '../scope/observed-module.js';
 import { AmbientValues } from './ambient-values.js';
+import { watchSweep } from './idle-sweeps.js';
 import { InputHistory } from './input-history.js';
 import type { OperationRequest, OperationSource, ProgramProcess } from './operation-source.js';
 import { ProgramLog } from './program-log.js';
@@ -46,6 +47,7 @@ interface Input {
   readonly input: unknown;
   readonly act: () => void;
   readonly timerOrigin: string | null;
+  readonly timer?: VirtualTimer;
 }
 
 /** One start of a program. It runs the program's code, one input at a time, and collects what the program asks for. */
@@ -81,7 +83,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   openKafka!: (peer: KafkaPeer) => KafkaConnection;
   /** Set by the loop of an entry. */
   noteSeek!: (seek: Seek) => void;
-  /** Set by the loop of an entry; see `Members.findClockLead`. */
+  /** Set by the loop of an entry. It changes what the program reads, but not when a timer is due. */
   findClockLead = () => 0;
   readonly #inputs: Input[] = [];
   readonly #deferred: (() => unknown)[] = [];
@@ -113,6 +115,10 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   /** Whether the current turn is its last. */
   get hasEnded(): boolean {
     return this.#failure !== null || this.exitedAt !== null;
+  }
+
+  get hasFollowUp(): boolean {
+    return this.#inputs.length + this.#deferred.length > 0;
   }
 
   get isEntry(): boolean {
@@ -203,6 +209,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
       if (!next) continue;
       this.turns++;
       this.#ambient.beginTurn();
+      const endSweep = watchSweep(this, next.timer);
       this.history.addInput(next.input);
       this.#clockReadsInTurn = 0;
       this.#timerOrigin = next.timerOrigin;
@@ -211,6 +218,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
       const timers = this.timers.pending.toSorted((one, other) => one.id - other.id);
       for (const { id, delay } of timers) this.history.addOutput([id, delay], `timer ${delay} ms`);
       this.history.checkReaction();
+      endSweep();
       this.#noteBehaviors();
     }
     if (this.#failure) throw this.#failure;
@@ -302,6 +310,6 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     const timer = this.timers.takeDue();
     if (!timer) return undefined;
     this.onTimer(timer);
-    return { input: timer.id, act: timer.callback, timerOrigin: timer.origin };
+    return { input: timer.id, act: timer.callback, timerOrigin: timer.origin, timer };
   }
 }

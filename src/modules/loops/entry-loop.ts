@@ -13,6 +13,10 @@ import { type RunUntil, WorkLoop } from './work-loop.js';
 /** Follows a service, which runs its own loop. A unit of work lasts from a fetch until its consumer polls again. */
 export class EntryLoop extends WorkLoop {
   readonly broker = new ServiceBroker(this.instance, this.records);
+  /** How far the service's clock is ahead while its pools close their idle connections. */
+  idleMilliseconds = 0;
+  /** The first turn after its consumer began to poll. */
+  firstPollTurn: number | null = null;
   /** Whether the client has got records since it last polled. */
   #hasBatch = false;
   /** The latest operation of this unit of work that failed. */
@@ -22,7 +26,7 @@ export class EntryLoop extends WorkLoop {
     super(instance);
     instance.openKafka = (peer) => this.broker.connect(peer);
     instance.noteSeek = (seek) => this.broker.polls.noteSeek(seek);
-    instance.findClockLead = () => this.broker.members.findClockLead();
+    instance.findClockLead = () => this.idleMilliseconds + this.broker.members.findClockLead();
     this.start(
       () => entry.evaluate(),
       () => {
@@ -75,18 +79,6 @@ export class EntryLoop extends WorkLoop {
     const { positions } = this.broker.polls;
     const assigned = this.instance.process.consumer?.client.assigned() ?? [];
     return positions.length < assigned.length || positions.some((position) => this.records.hasFailedAt(position));
-  }
-
-  /** Otherwise Node would exit, and the service would be restarted. */
-  get keepsNodeRunning(): boolean {
-    const { timers, sessions, isListening } = this.instance;
-    // A broker closes an idle connection after 10 minutes. That is too late for a relay to recover from a restart of PostgreSQL.
-    const idlesOnKafka = this.hasOwnLoop && this.hasSeenRestart && this.broker.isConnected;
-    const usesKafka = idlesOnKafka || this.broker.polls.isWaiting || this.instance.calls.length > 0;
-    const hasTimer = timers.pending.some((timer) => timer.origin !== null && timer.hasRef());
-    // A pool closes each idle session with a timer.
-    const keepsSession = sessions.size > timers.pending.filter(({ origin }) => origin === null).length;
-    return isListening || usesKafka || hasTimer || keepsSession;
   }
 
   override get progress(): unknown {
@@ -181,6 +173,7 @@ export class EntryLoop extends WorkLoop {
     if (!isResting) this.isBusy = true;
     else if (this.isBusy) {
       this.hasStarted = true;
+      this.firstPollTurn ??= this.instance.turns + 1;
       this.endUnit(this.#hasBatch ? 'handled' : 'idle');
       this.#hasBatch = false;
     }

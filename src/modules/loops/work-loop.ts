@@ -45,8 +45,6 @@ export abstract class WorkLoop {
   hasPolled = false;
   /** Whether any operation has failed since the start. */
   hasSeenError = false;
-  /** Whether a restart of PostgreSQL has hit it since the start. */
-  hasSeenRestart = false;
   /** How the latest unit of work ended. */
   result: WorkResult = 'idle';
   /** The number of consecutive polls that found work, or of an entry's attempts at the same records. */
@@ -60,7 +58,6 @@ export abstract class WorkLoop {
     this.records = new HeldRecords(instance);
     this.busyLoop = new BusyLoopDetector(instance.process.world, instance.module.busySites);
     instance.noteRestart = () => {
-      this.hasSeenRestart = true;
       this.hasSeenError = true;
       this.facts.hadFault = true;
       this.facts.hadError = true;

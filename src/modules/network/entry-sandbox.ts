@@ -14,8 +14,6 @@ export interface EntrySandbox extends Sandbox, SocketOwner {
   isListening: boolean;
   openKafka(peer: KafkaPeer): KafkaConnection;
   noteSeek(seek: Seek): void;
-  /** Runs `act` in a later turn. */
-  post(input: unknown, act: () => void): void;
   fail(failure: ModuleFailed): void;
 }
 

@@ -56,7 +56,7 @@ export class EntrySocket extends MemorySocket {
     if (typeof callback === 'function') this.once('connect', () => callback.call(this));
     this.#address = path ?? `${host ?? 'localhost'}:${port}`;
     this.connecting = true;
-    // No bytes show the protocol yet. Another driver gets the error of a server that is starting up instead.
+    // No bytes show the protocol yet. Another driver gets the error of a server that is shutting down instead.
     if (this.owner.gate.state === 'down' && isCalledByDriver()) {
       this.refuseConnection(port ?? defaultPostgresPort);
       return this;

@@ -37,6 +37,20 @@ export interface Checkout extends Borrower {
   isReplaced: boolean;
 }
 
+export interface Leak {
+  readonly checkout: Checkout;
+  /** Whether it belongs to the start of the service, which then went on. No later work can repeat it. */
+  readonly isLimited: boolean;
+}
+
+export function describeLimitedLeak(program: string, location: string | null): LocalText {
+  const culprit = location ? `${program} (${location})` : program;
+  return {
+    en: `${culprit} can leak a client while the service starts: it is taken from the pool, and never released. The service goes on without it.`,
+    ru: `${culprit} может потерять клиент при запуске сервиса: он взят из пула и не возвращён. Сервис продолжает работу без него.`,
+  };
+}
+
 function describeOpenTransaction(program: string, location: string | null): LocalText {
   const culprit = location ? `${program} (${location})` : program;
   return {
@@ -52,12 +66,20 @@ export class Checkouts {
   readonly #peaks = new Map<string | null, number>();
   /** The pools that were full when the program asked for a client, and have got none back since. */
   readonly #exhaustedPools = new Set<pg.Pool>();
+  /** The latest turn in which each piece of code took a client. */
+  readonly #lastTurns = new Map<string, number>();
+  /** The turn of the first statement that did more than open a session. */
+  #firstWorkTurn = Number.POSITIVE_INFINITY;
 
   constructor(readonly instance: OperationSource & { readonly timers: TimerQueue }) {}
 
   /** Call it before the pool handles a request for a client. */
   noteRequest(pool: pg.Pool): void {
     if (pool.idleCount === 0 && pool.totalCount >= pool.options.max) this.#exhaustedPools.add(pool);
+  }
+
+  noteWork(): void {
+    this.#firstWorkTurn = Math.min(this.#firstWorkTurn, this.instance.turns);
   }
 
   /** Call it before the program gets the client. `borrower` is null if the client is not checked for a leak. */
@@ -74,17 +96,24 @@ export class Checkouts {
     };
   }
 
-  /** Call it when the program has nothing left to do. */
-  listLeaks(): Checkout[] {
+  /** Call it when the program has nothing left to do. For a consumer, its start ended in the turn `firstPollTurn`. */
+  listLeaks(firstPollTurn: number | null): Leak[] {
     const held = [...this.#held];
     const isStuck = (pool: pg.Pool) =>
       this.#exhaustedPools.has(pool) && !held.some((other) => other.pool === pool && this.#awaitsTimer(other));
-    return held.filter((checkout) => {
-      const { session, pool, overtakenInTurn, isReplaced } = checkout;
-      if (session.isDedicated && session.socket.isOpen) return false;
-      const isAbandoned = isReplaced || overtakenInTurn > findLastUse(checkout);
-      return (isAbandoned && !this.#awaitsTimer(checkout)) || isStuck(pool);
+    return held.flatMap((checkout) => {
+      const { session, pool, isReplaced } = checkout;
+      if (session.isDedicated && session.socket.isOpen) return [];
+      if (isStuck(pool)) return { checkout, isLimited: false };
+      if (!(isReplaced || isOvertaken(checkout)) || this.#awaitsTimer(checkout)) return [];
+      return { checkout, isLimited: this.#belongsToStart(checkout, firstPollTurn ?? this.#firstWorkTurn) };
     });
+  }
+
+  /** A library takes all its clients at one line, so only the client itself shows what it was for. */
+  #belongsToStart(checkout: Checkout, workTurn: number): boolean {
+    if (findLastUse(checkout) >= workTurn) return false;
+    return checkout.isByLibrary || (this.#lastTurns.get(checkout.callers) ?? 0) < workTurn;
   }
 
   #add(pool: pg.Pool, session: PooledSession, borrower: Borrower): Checkout {
@@ -95,6 +124,7 @@ export class Checkouts {
       for (const other of others) other.isReplaced ||= !other.session.socket.isOpen;
     }
     const takenInTurn = this.instance.turns;
+    this.#lastTurns.set(borrower.callers, takenInTurn);
     const checkout = { ...borrower, pool, session, takenInTurn, overtakenInTurn: 0, isReplaced: false };
     this.#held.add(checkout);
     return checkout;
@@ -130,4 +160,9 @@ export class Checkouts {
 
 function findLastUse({ session, takenInTurn }: Checkout): number {
   return Math.max(takenInTurn, session.repliedInTurn);
+}
+
+/** A reply begins its turn, so any client of the same turn was taken after it. */
+function isOvertaken({ overtakenInTurn, takenInTurn, session }: Checkout): boolean {
+  return overtakenInTurn > takenInTurn && overtakenInTurn >= session.repliedInTurn;
 }

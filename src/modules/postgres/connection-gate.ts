@@ -2,6 +2,7 @@
 // `pg_ctl stop -m fast`; `test/suites/conformance/postgres/restart.test.ts` compares them.
 
 import { limits } from '../../common/base/limits.js';
+import type { Instant } from '../../common/base/time.js';
 import type { PostgresState } from '../../common/model/names.js';
 import { WireError } from '../../servers/wire/postgres/wire-error.js';
 import type { InputHistory } from '../instance/input-history.js';
@@ -18,11 +19,6 @@ export function createRefusedError(port: unknown): Error {
   return Object.assign(new Error(`connect ECONNREFUSED ${address}:${port}`), fields);
 }
 
-export function createStartingError(): WireError {
-  const failure = { code: '57P03', constraint: null, position: null, message: 'the database system is starting up' };
-  return new WireError(failure, 'FATAL');
-}
-
 interface GateOwner extends Pick<OperationSource, 'process' | 'post'> {
   readonly history: InputHistory;
   readonly timers: TimerQueue;
@@ -33,11 +29,26 @@ interface GateOwner extends Pick<OperationSource, 'process' | 'post'> {
 export class ConnectionGate {
   /** The refusals since the clock last moved. */
   #recent = { clock: 0, count: 0 };
+  /** When the server ended the program's sessions; null once it has refused a connection. */
+  #shutdownAt: Instant | null = null;
 
   constructor(readonly owner: GateOwner) {}
 
-  get state(): PostgresState {
-    return this.owner.process.world.postgresState;
+  /** The server still listens when the first immediate reconnect arrives. */
+  get state(): PostgresState | 'stopping' {
+    const { world } = this.owner.process;
+    return world.postgresState === 'down' && this.#shutdownAt === world.now() ? 'stopping' : world.postgresState;
+  }
+
+  /** Call it when a shutdown ends a session of the program. */
+  noteShutdown(): void {
+    this.#shutdownAt = this.owner.process.world.now();
+    this.owner.noteRestart();
+  }
+
+  createUnavailableError(): WireError {
+    const message = `the database system is ${this.state === 'starting' ? 'starting up' : 'shutting down'}`;
+    return new WireError({ code: '57P03', constraint: null, position: null, message }, 'FATAL');
   }
 
   /** Runs `fail` in a later turn. A refusal takes no time, unless the program retries without a pause. */
@@ -48,6 +59,7 @@ export class ConnectionGate {
     if (this.#recent.clock !== clock) this.#recent = { clock, count: 0 };
     const isDelayed = ++this.#recent.count > atOnce;
     owner.history.addInput([this.state, isDelayed]);
+    this.#shutdownAt = null;
     owner.noteRestart();
     if (isDelayed) owner.timers.add(fail, milliseconds, false, timerOrigin);
     else owner.post('refused', fail);

@@ -4,7 +4,14 @@
 import type pg from 'pg';
 import { identifyUserCallers, isCalledByLibrary, isUserLocation, locateCaller } from '../call-stack.js';
 import { findRunningEntry } from '../network/entry-sandbox.js';
-import { type AnyFunction, Patch, patchFunction, sharePatches, wrapFunction } from '../sandbox/patches.js';
+import {
+  type AnyFunction,
+  type FilePatch,
+  Patch,
+  patchFunction,
+  sharePatches,
+  wrapFunction,
+} from '../sandbox/patches.js';
 import { running } from '../sandbox/sandbox.js';
 import { type Driver, listLoadedCopies, loadDriver, mainFile } from './driver-choice.js';
 import type { ProgramSession } from './session.js';
@@ -42,7 +49,28 @@ export function locateCheckout(): string | null {
   return poolQuery ? poolQuery.location : locateCaller();
 }
 
-/** Adds no promise reaction before the program's own, because that could reorder its operations. */
+/**
+ * Sees the result of `connect` through the pool's promise constructor. A reaction to the promise itself could reorder the
+ * program's operations, and would count as a handler of its rejection.
+ */
+function watchResolution(pool: pg.Pool, connect: AnyFunction, onClient: (client: pg.PoolClient) => void): unknown {
+  const PoolPromise: PromiseConstructor = Reflect.get(pool, 'Promise');
+  const construct = (_target: unknown, [start]: AnyFunction[]) =>
+    new PoolPromise((resolve, reject) => {
+      const deliver = (client: pg.PoolClient) => {
+        onClient(client);
+        resolve(client);
+      };
+      start?.(deliver, reject);
+    });
+  Reflect.set(pool, 'Promise', new Proxy(PoolPromise, { construct }));
+  try {
+    return connect();
+  } finally {
+    Reflect.set(pool, 'Promise', PoolPromise);
+  }
+}
+
 function checkOut(pool: pg.Pool, connect: AnyFunction, callback: AnyFunction | undefined): unknown {
   const origin = poolQuery;
   const entry = findRunningEntry();
@@ -57,30 +85,31 @@ function checkOut(pool: pg.Pool, connect: AnyFunction, callback: AnyFunction | u
     if (client && socket instanceof MemorySocket)
       socket.owner.checkouts.track(pool, client, socket.host as ProgramSession, borrower);
   };
-  if (!callback) {
-    const promise = connect();
-    promise.then(track, () => {});
-    return promise;
-  }
+  if (!callback) return watchResolution(pool, connect, track);
   return connect((error: unknown, client: pg.PoolClient | undefined, release: unknown) => {
     track(client);
     return withPoolQuery(origin, () => callback(error, client, client?.release ?? release));
   });
 }
 
-function createPatches({ Pool, Client }: Driver): Patch[] {
+function createPoolPatches(prototype: object): Patch[] {
   return [
-    patchFunction(Pool.prototype, 'query', (_sandbox, parameters, real) => {
+    patchFunction(prototype, 'query', (_sandbox, parameters, real) => {
       const origin = { location: locateCaller() };
       const result = withPoolQuery(origin, () => real(...parameters));
       return refineOrigin(origin, result);
     }),
-    new Patch(Pool.prototype, 'connect', (original) => {
+    new Patch(prototype, 'connect', (original) => {
       return function connect(this: pg.Pool, callback?: AnyFunction) {
         return running.sandbox ? checkOut(this, original.bind(this), callback) : original.call(this, callback);
       };
     }),
-    wrapFunction(Client.prototype, 'query', ([query], real, client: Partial<pg.Client>) => {
+  ];
+}
+
+function createClientPatches(prototype: object): Patch[] {
+  return [
+    wrapFunction(prototype, 'query', ([query], real, client: Partial<pg.Client>) => {
       const socket = client.connection?.stream;
       if (!(socket instanceof MemorySocket)) return real();
       const origin = poolQuery ?? { location: locateCaller() };
@@ -90,20 +119,33 @@ function createPatches({ Pool, Client }: Driver): Patch[] {
   ];
 }
 
-/** Call it for each file that a start of an entry has evaluated. Its copy of node-postgres ends with that start. */
-export function patchLoadedFile(file: string, exports: unknown): void {
-  if (mainFile.test(file)) for (const patch of createPatches(exports as Driver)) patch.apply();
+const poolFile = /[\\/]node_modules[\\/]pg-pool[\\/]index\.js$/;
+
+function applyAll(patches: readonly Patch[]): void {
+  for (const patch of patches) patch.apply();
 }
 
-const patchers = new WeakMap<Driver, () => () => void>();
+export function findDriverPatch(file: string): FilePatch | null {
+  if (mainFile.test(file)) return ({ exports }) => applyAll(createClientPatches((exports as Driver).Client.prototype));
+  if (poolFile.test(file)) return ({ exports }) => applyAll(createPoolPatches((exports as Driver['Pool']).prototype));
+  return null;
+}
+
+const patchers = new WeakMap<object, () => () => void>();
+
+/** Several copies of node-postgres may share one pg-pool. */
+function patchOnce(prototype: object, createPatches: (prototype: object) => Patch[]): () => void {
+  const patch = patchers.get(prototype) ?? sharePatches(createPatches(prototype));
+  patchers.set(prototype, patch);
+  return patch();
+}
 
 /** Patches `drivers` and every other loaded copy of node-postgres. Returns a function that reverts that. */
 export function trackQueryOrigins(drivers: readonly Driver[]): () => void {
-  const reverts = [...drivers, ...listLoadedCopies().map(loadDriver)].map((driver) => {
-    const patch = patchers.get(driver) ?? sharePatches(createPatches(driver));
-    patchers.set(driver, patch);
-    return patch();
-  });
+  const reverts = [...drivers, ...listLoadedCopies().map(loadDriver)].flatMap(({ Pool, Client }) => [
+    patchOnce(Object.getPrototypeOf(Pool.prototype), createPoolPatches),
+    patchOnce(Client.prototype, createClientPatches),
+  ]);
   return () => {
     for (const revert of reverts) revert();
   };

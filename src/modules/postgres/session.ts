@@ -16,6 +16,7 @@ import type { ModuleChoice } from '../../simulator/engine/participants/module-ru
 import { isUserLocation } from '../call-stack.js';
 import type { OperationSource } from '../instance/operation-source.js';
 import { mayReadApplicationName, setApplicationNameSql } from './application-name.js';
+import { type Holdings, mayChangeHoldings, readHoldings } from './session-holdings.js';
 import type { MemorySocket, SocketHost } from './socket.js';
 
 /** The name of a process's nth concurrent session, counted from 1. */
@@ -24,7 +25,6 @@ export function nameSession(process: string, number: number): string {
 }
 
 const dataException = '22000';
-const sessionStatePattern = /\blisten\b|advisory_lock/i;
 const asynchronousCommitPattern = /\bsynchronous_commit\W+(?:to\W+)?(?:off|false|no|0)\b/i;
 
 type Reply = HostReply<HostResult> & { readonly notices?: readonly SqlNotice[] | undefined };
@@ -66,8 +66,10 @@ export class ProgramSession implements SocketHost {
   transaction: HostSession['transaction'] = 'none';
   /** Null until the first statement. */
   connection: Connection | null = null;
-  /** Whether it has listened or taken a session lock, for which a program keeps a client. */
-  isDedicated = false;
+  /** What it had when it was last outside a transaction. */
+  holdings: Holdings = { listens: false, holdsLock: false };
+  /** Whether its latest statement tried to take a session lock without waiting. */
+  hasTriedLock = false;
   /** Whether its latest statement was a BEGIN that failed. */
   hasFailedBegin = false;
   /** Where the program issued the latest statement. */
@@ -78,6 +80,7 @@ export class ProgramSession implements SocketHost {
   #beginLocation: string | null = null;
   /** The statements so far, as long as they all belong to the opening of the session. */
   #openingStatements: Set<string> | null = new Set();
+  #mayHaveNewHoldings = false;
   #isClosed = false;
 
   constructor(
@@ -89,6 +92,11 @@ export class ProgramSession implements SocketHost {
 
   get database(): string {
     return this.instance.process.database.name;
+  }
+
+  /** Whether a program has a reason to keep its client. */
+  get isDedicated(): boolean {
+    return this.holdings.listens || this.holdings.holdsLock;
   }
 
   get isEndingTransaction(): boolean {
@@ -108,13 +116,15 @@ export class ProgramSession implements SocketHost {
     const request = { name: operation, statement, parameters: shown, tracedParameters: [], source: null, typed };
     this.#pendingOperation = operation;
     if (asynchronousCommitPattern.test(statement)) instance.module.behaviors.add('asynchronous-commit');
-    this.isDedicated ||= sessionStatePattern.test(statement);
-    if (this.isDedicated) instance.module.behaviors.add('keeps-session');
+    this.hasTriedLock = label.startsWith('SELECT pg_try_advisory_lock');
+    this.#mayHaveNewHoldings ||= mayChangeHoldings(statement) || mayChangeHoldings(this.#schemaSql);
+    const opening = this.#classifyOpening(statement, isImplicit === true);
+    if (!opening) this.socket.owner.checkouts.noteWork();
     const reply = await instance.request({
       locate: () => ({ label, location: this.#locate(operation) }),
       content: [this.number, statement, parameters],
       summary: parameters.length > 0 ? `${statement} ${JSON.stringify(shown)}` : statement,
-      opening: this.#classifyOpening(statement, isImplicit === true),
+      opening,
       createCall: () => {
         const call = new ModuleSqlCall(instance.process.world, this.connect(), request);
         if (this.applicationName && this.#mayReadName(statement)) call.applicationName = this.applicationName;
@@ -125,6 +135,7 @@ export class ProgramSession implements SocketHost {
         this.transaction = call.transaction;
         this.hasFailedBegin = operation === 'begin' && result.kind !== 'value';
         if (this.#isClosed) this.close();
+        else if (this.#mayHaveNewHoldings && this.transaction === 'none') instance.defer(() => this.#updateHoldings());
         if (result.kind === 'value') {
           const value = result.value as SqlResult;
           return { kind: 'done', value: toHostResult(value), notices: value.notices };
@@ -192,12 +203,24 @@ export class ProgramSession implements SocketHost {
     return this.location;
   }
 
+  async #updateHoldings(): Promise<void> {
+    const { behaviors } = this.instance.module;
+    this.#mayHaveNewHoldings = false;
+    this.holdings = (await readHoldings(this.connect())) ?? this.holdings;
+    if (this.isDedicated) behaviors.add('keeps-session');
+    if (this.holdings.holdsLock) behaviors.add('holds-lock');
+  }
+
   #mayReadName(statement: string): boolean {
     if (mayReadApplicationName(statement)) return this.transaction !== 'aborted';
+    // A default or a trigger may read it. In a transaction, the session has had the name since before its BEGIN.
+    return this.transaction === 'none' && mayReadApplicationName(this.#schemaSql);
+  }
+
+  get #schemaSql(): string {
     const { databases } = this.instance.process.world.options.scenario;
     const { schema } = databases.find(({ name }) => name === this.database) ?? {};
-    // A default or a trigger may read it. In a transaction, the session has had the name since before its BEGIN.
-    return this.transaction === 'none' && schema?.kind === 'custom' && mayReadApplicationName(schema.sql);
+    return schema?.kind === 'custom' ? schema.sql : '';
   }
 
   /** The server's side exists from the first call on. */

@@ -12,7 +12,7 @@ import { encodeMessage, stringField } from '../../servers/wire/postgres-framing/
 import { locateCaller } from '../call-stack.js';
 import { ProgramEnded } from '../sandbox/sandbox.js';
 import type { Checkouts } from './checkouts.js';
-import { type ConnectionGate, createRefusedError, createStartingError } from './connection-gate.js';
+import { type ConnectionGate, createRefusedError } from './connection-gate.js';
 import { isIgnoredSetting } from './ignored-options.js';
 import { type ProtocolPeer, ProtocolSession } from './protocol.js';
 
@@ -41,6 +41,8 @@ export interface SocketOwner {
   reportRealResource(resource: string): void;
   reportUnsupported(feature: string): void;
   reportIgnoredOption(name: string): void;
+  /** Runs `act` in a later turn. */
+  post(input: unknown, act: () => void): void;
   /** Runs `work` outside the sandbox, where an error is not attributed to the program. */
   defer(work: () => unknown): void;
 }
@@ -53,6 +55,8 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
   readonly queuedQueries: { readonly origin: QueryOrigin; readonly text: string }[] = [];
   /** Null until the client has connected. */
   host: SocketHost | null = null;
+  /** Whether it keeps Node running while it is open. */
+  isReferenced = true;
   #session: ProtocolSession | null = null;
   #input: Buffer = Buffer.alloc(0);
   #output: Buffer[] = [];
@@ -93,10 +97,12 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
   }
 
   ref(): this {
+    this.isReferenced = true;
     return this;
   }
 
   unref(): this {
+    this.isReferenced = false;
     return this;
   }
 
@@ -121,14 +127,15 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
     this.#flush();
   }
 
-  /** Closes the connection from the server's side. */
+  /** Closes the connection from the server's side. As on a real socket, the client handles the error before it sees the end. */
   hangUp(error?: WireError): void {
     if (this.#isClosed) return;
     if (error) this.send(errorResponse(error));
     this.#flush();
     this.#isClosed = true;
     this.once('end', () => this.destroy());
-    this.push(null);
+    if (error) this.owner.post('closed', () => this.destroyed || this.push(null));
+    else this.push(null);
   }
 
   override _read(): void {}
@@ -199,7 +206,8 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
       return;
     }
     if (this.owner.gate.state !== 'up') {
-      this.owner.gate.refuse(() => this.hangUp(createStartingError()));
+      const error = this.owner.gate.createUnavailableError();
+      this.owner.gate.refuse(() => this.hangUp(error));
       return;
     }
     const parameters = readParameters(body);

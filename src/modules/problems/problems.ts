@@ -65,6 +65,11 @@ const entryMigrationAdvice: LocalText = {
   ru: 'Если это часть миграции, перенесите готовую схему в ключ "schema" базы. Затем пропустите миграцию: отключите её в настройках сервиса (например, "synchronize" в TypeORM) или добавьте в "schema" строки её таблицы истории, чтобы ей нечего было применять.',
 };
 
+const extensionAdvice: LocalText = {
+  en: 'Create the extension in the "schema" of the database; CREATE EXTENSION IF NOT EXISTS then does nothing. In TypeORM, you can also set "installExtensions: false".',
+  ru: 'Создайте расширение в ключе "schema" базы: тогда CREATE EXTENSION IF NOT EXISTS ничего не делает. В TypeORM можно также указать "installExtensions: false".',
+};
+
 const functionExit: LocalText = {
   en: 'called process.exit(), although none of its operations failed.',
   ru: 'вызвал process.exit(), хотя все его операции прошли успешно.',
@@ -152,7 +157,7 @@ export const problems = {
     }),
   refusedSql(culprit: Culprit, words: string, code: string): ModuleFailed {
     const schemaAdvice = runsEntry(culprit) ? entryMigrationAdvice : migrationAdvice;
-    const advice = adviseOnRefusedCall(words, code) ?? schemaAdvice;
+    const advice = adviseOnRefusedCall(words, code) ?? (words === 'CREATE EXTENSION' ? extensionAdvice : schemaAdvice);
     return failUnsupported(culprit, {
       en: `sent ${words}, which inbox-sim does not run for a program. ${advice.en}`,
       ru: `отправил ${words}, а программам inbox-sim этого не разрешает. ${advice.ru}`,

@@ -5,7 +5,7 @@ import type { Members } from '../kafka/members.js';
 import { checkOtherGroups } from '../kafka/missing-setup.js';
 import { kafkaProblems } from '../kafka/problems.js';
 import type { WorkLoop } from '../loops/work-loop.js';
-import type { Checkout } from '../postgres/checkouts.js';
+import { type Checkout, type Checkouts, describeLimitedLeak } from '../postgres/checkouts.js';
 import { getSocket } from '../postgres/pool.js';
 import type { ProgramSession } from '../postgres/session.js';
 import { problems } from '../problems/problems.js';
@@ -33,8 +33,7 @@ export function checkFinished(process: ModuleProcess, world: World): void {
   // A poller may sleep inside its function.
   const maySleep = work.role === 'poller' && (hasTimer || isListening || work.hasOwnLoop);
   const leak = findLeak(process, work);
-  const lostClient = instance.checkouts.listLeaks().findLast((checkout) => !isLibraryLeak(process, checkout));
-  if (lostClient) throw problems.leakedClient({ name, location: lostClient.location });
+  checkCheckouts(process, instance.checkouts);
   // A loop that is still starting may hold its client on purpose.
   const mayKeepClient = work.isBusy && instance.timers.pending.some(movesClock);
   if (leak && !mayKeepClient) throw problems.leakedClient({ name, location: leak.location });
@@ -48,6 +47,15 @@ export function checkFinished(process: ModuleProcess, world: World): void {
     throw problems.neverFinished({ name, location: instance.lastLocation });
   const open = sessions.find(({ transaction, connection }) => transaction !== 'none' && connection?.inTransaction);
   if (open && !mayKeepClient) throw problems.openTransaction({ name, location: open.location });
+}
+
+function checkCheckouts(process: ModuleProcess, checkouts: Checkouts): void {
+  const { name, module, entryLoop } = process;
+  for (const { checkout, isLimited } of checkouts.listLeaks(entryLoop?.firstPollTurn ?? null).toReversed()) {
+    if (isLibraryLeak(process, checkout)) continue;
+    if (!isLimited) throw problems.leakedClient({ name, location: checkout.location });
+    module.warn(describeLimitedLeak(module.name, checkout.location));
+  }
 }
 
 function checkGroups(process: ModuleProcess, { hasSubscribed, otherGroups }: Members, work: WorkLoop): void {
@@ -64,7 +72,9 @@ function checkGroups(process: ModuleProcess, { hasSubscribed, otherGroups }: Mem
 function findLeak(process: ModuleProcess, { context }: WorkLoop): { readonly location: string | null } | undefined {
   for (const [client, checkout] of context?.pool.checkedOut ?? []) {
     const session = getSocket(client).host as ProgramSession;
-    if (!isLibraryLeak(process, { ...checkout, session }) && !session.isDedicated) return checkout;
+    // A standby keeps its client to try again.
+    const isKept = session.isDedicated || session.hasTriedLock;
+    if (!isLibraryLeak(process, { ...checkout, session }) && !isKept) return checkout;
   }
   return undefined;
 }

@@ -23,6 +23,7 @@ import { EntryLoop } from '../loops/entry-loop.js';
 import { FunctionLoop } from '../loops/function-loop.js';
 import { problems } from '../problems/problems.js';
 import type { ObservedModule } from '../scope/observed-module.js';
+import { expireIdleHandles, keepsNodeRunning } from './handles.js';
 import type { ModuleState } from './module-state.js';
 import { isQueuedBehind } from './request-order.js';
 import { shutDown } from './shutdown.js';
@@ -82,12 +83,29 @@ export class ModuleProcess extends Process {
 
   override get isLeftRunning(): boolean {
     const { entryLoop } = this;
-    if (this.spec.program === 'poller') return entryLoop?.keepsNodeRunning ?? true;
+    if (entryLoop) return this.#dependsOnHandles && keepsNodeRunning(entryLoop);
+    if (this.spec.program === 'poller') return true;
     if (this.state !== 'ready') return false;
-    if (entryLoop) return entryLoop.keepsNodeRunning && entryLoop.isStalled;
     // After a failed operation, a function may rely on its restart, for example to get a new client.
     const work = this.#state?.work;
     return work?.failures.isStuck === true && !work.hasSeenError;
+  }
+
+  /** A consumer that works is restarted anyway. */
+  get #dependsOnHandles(): boolean {
+    return this.spec.program === 'poller' || (this.state === 'ready' && this.entryLoop?.isStalled === true);
+  }
+
+  override async expireIdleHandles(): Promise<void> {
+    const { entryLoop, current } = this;
+    if (!entryLoop || !current || !this.#dependsOnHandles || this.state === 'frozen') return;
+    await expireIdleHandles(entryLoop, current);
+    await this.settle();
+  }
+
+  get holdsSessionLock(): boolean {
+    const sessions = [...(this.#state?.instance.sessions.values() ?? [])];
+    return sessions.some(({ holdings, socket }) => holdings.holdsLock && socket.isOpen);
   }
 
   override get hasExited(): boolean {
@@ -154,7 +172,7 @@ export class ModuleProcess extends Process {
   override async end(how: 'crashed' | 'stopped'): Promise<void> {
     const state = this.#state;
     if (!state) return;
-    if (this.entryLoop?.keepsNodeRunning === false && how === 'stopped') this.module.behaviors.add('exits');
+    if (how === 'stopped' && this.entryLoop && !keepsNodeRunning(this.entryLoop)) this.module.behaviors.add('exits');
     if (how === 'stopped' && this.state !== 'frozen') await shutDown(this, state);
     this.#state = null;
     await super.end(how);

@@ -64,7 +64,7 @@ export class WorldModules implements ModuleRuntime {
     for (const { current } of this.#processes) {
       for (const session of current?.instance.sessions.values() ?? []) {
         session.connect();
-        current?.instance.noteRestart();
+        current?.instance.gate.noteShutdown();
       }
     }
   }

@@ -102,6 +102,10 @@ export class TimerActivity {
     return movesClock(timer) && silent < max.silent && idle < max.idle && total < max.total;
   }
 
+  hasSentOperation({ origin }: VirtualTimer): boolean {
+    return (this.#counts.get(origin ?? '')?.total ?? 0) > 0;
+  }
+
   /** The clock must not jump over a heartbeat, or a lease would expire without any fault. */
   isHeartbeat({ origin }: Pick<VirtualTimer, 'origin'>): boolean {
     return this.#counts.get(origin ?? '')?.isHeartbeat ?? false;

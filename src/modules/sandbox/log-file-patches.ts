@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { type EntrySandbox, patchForEntry } from '../network/entry-sandbox.js';
 import { describeReadLog } from '../problems/sandbox-problems.js';
 import { standardError } from './log-patches.js';
-import type { Patch } from './patches.js';
+import type { FilePatch, Patch } from './patches.js';
 
 /** By module, because a file would survive a crash. */
 const logFiles = new WeakMap<object, Set<string>>();
@@ -19,11 +19,16 @@ function openLog({ module }: EntrySandbox, file: unknown): number {
   return standardError;
 }
 
+const isAppendOnly = (flags: unknown) => flags === 'a' || flags === 'as';
+
 const pinoTransport = /[\\/]node_modules[\\/]pino[\\/]lib[\\/]transport\.js$/;
 
-/** Call it for each file that an entry has evaluated. A transport of pino only passes the log to a worker thread. */
-export function replaceLogTransport(file: string, module: { exports: unknown }): void {
-  if (!pinoTransport.test(file)) return;
+/** A transport of pino only passes the log to a worker thread. */
+export function findTransportPatch(file: string): FilePatch | null {
+  return pinoTransport.test(file) ? replaceTransport : null;
+}
+
+function replaceTransport(module: { exports: unknown }): void {
   module.exports = () => {
     const stream = new Writable({ write: (line, _encoding, done) => void process.stderr.write(line, done) });
     process.nextTick(() => stream.emit('ready'));
@@ -37,16 +42,24 @@ const reads = ['openSync', 'readFileSync', 'existsSync', 'accessSync', 'readdirS
 export const logFilePatches: readonly Patch[] = [
   ...reads.map((name) =>
     patchForEntry(fs, name, (entry, [file, flags], _receiver, real) => {
-      if (name === 'openSync' && flags === 'a') return openLog(entry, file);
+      if (name === 'openSync' && isAppendOnly(flags)) return openLog(entry, file);
       for (const log of logFiles.get(entry.module) ?? [])
         if (toPath(file) === (name === 'readdirSync' ? dirname(log) : log))
           entry.fail(describeReadLog(entry.caller, log));
       return real();
     }),
   ),
+  ...Object.entries({ appendFileSync: 'a', writeFileSync: 'w' }).map(([name, defaultFlag]) =>
+    patchForEntry(fs, name, (entry, [file, data, options], _receiver, real) => {
+      const isLog = typeof file === 'number' ? file === standardError : isAppendOnly(options?.flag ?? defaultFlag);
+      if (!isLog) return real();
+      if (typeof file !== 'number') openLog(entry, file);
+      return void process.stderr.write(data);
+    }),
+  ),
   // A stream accepts data before it has opened its file.
   patchForEntry(fs.WriteStream.prototype, 'write', (_entry, parameters, stream, real) =>
-    stream.flags === 'a' ? Reflect.apply(process.stderr.write, process.stderr, parameters) : real(),
+    isAppendOnly(stream.flags) ? Reflect.apply(process.stderr.write, process.stderr, parameters) : real(),
   ),
   // A logger creates its folder first. Any other write to that folder is refused.
   patchForEntry(fs, 'mkdirSync', () => {}),

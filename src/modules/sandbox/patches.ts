@@ -7,6 +7,9 @@ export type AnyFunction = (...parameters: any[]) => any;
 // biome-ignore lint/suspicious/noExplicitAny: a patch stands in for a function with any signature
 export type Simulation = (sandbox: Sandbox, parameters: any[], real: AnyFunction) => unknown;
 
+/** Changes a module that one start of an entry has evaluated. The module ends with that start, so nothing is reverted. */
+export type FilePatch = (module: { exports: unknown }) => void;
+
 /** Replaces a property with a stand-in that behaves like the original outside a program. */
 export class Patch {
   #original: unknown;

@@ -6,6 +6,7 @@ import type { VirtualTimer } from './timers.js';
 
 interface WaitOptions {
   readonly signal?: AbortSignal | undefined;
+  readonly ref?: boolean | undefined;
 }
 
 function createAbortError(signal: AbortSignal | undefined): Error {
@@ -13,7 +14,7 @@ function createAbortError(signal: AbortSignal | undefined): Error {
   return Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
 }
 
-function wait(start: (finish: () => void) => VirtualTimer, value: unknown, { signal }: WaitOptions = {}) {
+function wait(start: (finish: () => void) => VirtualTimer, value: unknown, { signal, ref }: WaitOptions = {}) {
   return new Promise((resolve, reject) => {
     const abort = () => {
       timer.close();
@@ -23,6 +24,7 @@ function wait(start: (finish: () => void) => VirtualTimer, value: unknown, { sig
       signal?.removeEventListener('abort', abort);
       resolve(value);
     });
+    if (ref === false) timer.unref();
     if (signal?.aborted) abort();
     else signal?.addEventListener('abort', abort, { once: true });
   });
@@ -42,7 +44,7 @@ export async function* repeat(
   sandbox: Sandbox,
   delay: unknown,
   value: unknown,
-  { signal }: WaitOptions = {},
+  { signal, ref }: WaitOptions = {},
 ): AsyncGenerator {
   let firings = 0;
   let wake = () => {};
@@ -51,6 +53,7 @@ export async function* repeat(
     wake();
   };
   const timer = sandbox.timers.add(fire, delay, true, identifyTimerOrigin(delay));
+  if (ref === false) timer.unref();
   const abort = () => {
     timer.close();
     wake();

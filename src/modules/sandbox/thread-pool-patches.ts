@@ -10,6 +10,8 @@ import type { AnyFunction, Patch } from './patches.js';
 const pathReads = ['readFile', 'readdir', 'readlink', 'realpath', 'access', 'stat', 'lstat'];
 /** A stream uses these. The guard of `openSync` refuses to open a file for writing. */
 const descriptorReads = ['open', 'read', 'fstat', 'close'];
+/** Their synchronous forms accept a log file, and refuse any other write. */
+const logWrites = ['mkdir', 'appendFile', 'writeFile'];
 const codecs = Object.keys(zlib).filter((name) => `${name}Sync` in zlib);
 
 function runSync({ timers }: EntrySandbox, target: object, name: string, values: unknown[], callback: AnyFunction) {
@@ -39,13 +41,13 @@ async function instantiate([source, imports]: Parameters<AnyFunction>): Promise<
 }
 
 export const threadPoolPatches: readonly Patch[] = [
-  ...patchCallbacks(fs, [...pathReads, ...descriptorReads, 'mkdir']),
+  ...patchCallbacks(fs, [...pathReads, ...descriptorReads, ...logWrites]),
   patchForEntry(fs, 'createReadStream', (_entry, parameters) => Reflect.construct(fs.ReadStream, parameters)),
   patchForEntry(webAssembly, 'compile', async (_entry, [bytes]) => new webAssembly.Module(bytes)),
   patchForEntry(webAssembly, 'instantiate', (_entry, parameters) => instantiate(parameters)),
   ...patchCallbacks(zlib, codecs),
   ...patchCallbacks(crypto, ['pbkdf2', 'scrypt', 'hkdf']),
-  ...[...pathReads, 'mkdir'].map((name) =>
+  ...[...pathReads, ...logWrites].map((name) =>
     patchForEntry(fs.promises, name, (entry, parameters) => {
       return new Promise((resolve, reject) =>
         runSync(entry, fs, name, parameters, (error, result) => (error ? reject(error) : resolve(result))),

@@ -48,7 +48,7 @@ function patchTimerFunctions(target: object): Patch[] {
 function createAbortTimeout(sandbox: Sandbox, delay: unknown): AbortSignal {
   const controller = new AbortController();
   const abort = () => controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
-  sandbox.timers.add(abort, delay, false, identifyTimerOrigin(delay));
+  sandbox.timers.add(abort, delay, false, identifyTimerOrigin(delay)).unref();
   return controller.signal;
 }
 

@@ -124,8 +124,19 @@ export class TimerQueue {
   takeDue(): VirtualTimer | undefined {
     const [timer] = this.#timers;
     if (!timer || timer.dueAt > this.now()) return undefined;
-    this.#timers = this.#timers.slice(1);
-    if (timer.repeats) this.schedule(timer);
+    this.#take(timer);
     return timer;
+  }
+
+  /** Runs a timer before it is due, unless it has been cleared. */
+  fire(timer: VirtualTimer): void {
+    if (!this.#timers.includes(timer)) return;
+    this.#take(timer);
+    timer.callback();
+  }
+
+  #take(timer: VirtualTimer): void {
+    this.#timers = this.#timers.filter((other) => other !== timer);
+    if (timer.repeats) this.schedule(timer);
   }
 }

@@ -107,8 +107,11 @@ class Recovery {
     for (const process of world.processes.values()) if (process.hasExited) await process.restart();
     if (findUnreadEvents(world.recorder.monitor.world).size === 0) return;
     // Only a restart redelivers a record that a consumer left uncommitted.
-    for (const process of world.processes.values())
-      if (process.consumer && !process.isLeftRunning) await process.restart();
+    for (const process of world.processes.values()) {
+      if (!process.consumer) continue;
+      await process.expireIdleHandles();
+      if (!process.isLeftRunning) await process.restart();
+    }
     await world.settleGroups();
   }
 

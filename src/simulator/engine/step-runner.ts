@@ -8,7 +8,7 @@ import { toStepSubject } from '../scenario/steps/registry.js';
 import type { StepBegan, StepSubject, TraceEvent } from '../trace/event.js';
 import { errorNotes } from './expectations/error-notes.js';
 import type { ExpectationChecker } from './expectations/expectation-checker.js';
-import { findCodeLine, findInvalidSql, mayBeDataError } from './expectations/invalid-sql.js';
+import { findCodeLine, findInvalidSql, findSqlExcuse } from './expectations/invalid-sql.js';
 import { checkStep, findStepOperations } from './expectations/step-expectations.js';
 import { checkWaits } from './expectations/wait-expectations.js';
 import { ProgramStopped } from './external-handler/program-stopped.js';
@@ -245,7 +245,8 @@ export class StepRunner {
       const line = codeLine ?? stepLine;
       const expectation = { line, subject: 'error', expected: ['-'], found: [code], met: false };
       recorder.emit({ kind: 'expectation', ...expectation, isInvalidSql: true });
-      if (mayBeDataError(operation, options.scenario)) recorder.hints.push({ kind: 'data-error', line, code });
+      const excuse = findSqlExcuse(operation, options.scenario);
+      if (excuse) recorder.hints.push({ kind: excuse, line, code });
       const note = { step: this.#stepNumber, line, message, statement: null, position: null, missingValue };
       const earlierIndex = recorder.notes.findIndex((other) => other.step === note.step && other.message === message);
       if (earlierIndex < 0) recorder.notes.push(note);

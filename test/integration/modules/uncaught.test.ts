@@ -1,8 +1,10 @@
+import { dirname } from 'node:path';
 import pg from 'pg';
 import { describe, expect, test } from 'vitest';
 import { exploreScenario, type Handler, runScenario, ScenarioError } from '../../../src/index.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { writeFiles } from '../../support/write-files.js';
+import { jobs, withWorker } from './postgres/services.js';
 
 const yaml = `
 id: charges
@@ -123,4 +125,16 @@ describe('an uncaught error after a fault', () => {
       expect([grade.code, grade.err]).toEqual([1, expect.stringContaining(problem)]);
     }),
   );
+});
+
+test('the Markdown report warns about the crash of an entry', () => {
+  const code = 'for (const pool = openPool(); ; await sleep(1000)) await finish(pool);';
+  return withWorker(code, async ({ worker = '' }) => {
+    const cwd = dirname(worker);
+    writeFiles(cwd, { 'jobs.yaml': jobs });
+    const { out } = await cli('explore jobs.yaml --entry worker=main.cjs --depth 1 --format markdown'.split(' '), {
+      cwd,
+    });
+    expect(out).toContain('\n- Warning: after a fault, worker (main.cjs:1) crashes with an uncaught error');
+  });
 });

@@ -22,11 +22,15 @@ export const invariantByCode: Readonly<Record<string, string>> = {
   'needs-restart': 'drained',
 };
 
+/** Custom invariants, by the built-in one that they stand for in a scenario without a topic. */
+const builtInByCustom: Readonly<Record<string, string>> = { 'booked-once': 'one-row-per-event' };
+
 export function findDisagreements(
   { bugs }: Pick<Findings, 'bugs'>,
-  { verdict, violated }: Pick<ExplorationResult, 'verdict' | 'violated'>,
+  { verdict, violated: names }: Pick<ExplorationResult, 'verdict' | 'violated'>,
   reasons: Reasons = {},
 ): string[] {
+  const violated = names.map((name) => builtInByCustom[name] ?? name);
   const confirmed = [...new Set(bugs.map(({ code }) => invariantByCode[code] ?? code))];
   const missed = confirmed.filter((invariant) => !violated.includes(invariant));
   const searchOnly = violated.filter((invariant) => !confirmed.includes(invariant));

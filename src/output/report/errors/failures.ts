@@ -33,8 +33,8 @@ export function scenarioFailedText(
   return [
     `${locationPrefix(included ?? { file, line })}${escapeControlChars(subject)}: ${escapeControlChars(problemText(problem, wording))}`,
     ...frameLines(statement),
-    ...(failed instanceof InvalidSqlFound && failed.mayBeDataError
-      ? [wording.failure.dataError(failed.found.code)]
+    ...(failed instanceof InvalidSqlFound && failed.excuse
+      ? [hintText({ kind: failed.excuse, line, code: failed.found.code }, wording)]
       : []),
   ].join('\n');
 }
@@ -125,7 +125,8 @@ export function notesText(
 }
 
 export function hintText(hint: Hint, wording: Wording): string {
-  return hint.kind === 'data-error' ? wording.failure.dataError(hint.code) : engineCrashText(hint.statement, wording);
+  if (hint.kind === 'engine-crash') return engineCrashText(hint.statement, wording);
+  return hint.kind === 'data-error' ? wording.failure.dataError(hint.code) : wording.failure.caughtError(hint.code);
 }
 
 export function engineCrashText(statement: string, { failure }: Wording): string {

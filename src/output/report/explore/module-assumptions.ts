@@ -116,6 +116,11 @@ const upDatabase: LocalText = {
   ru: 'PostgreSQL не перезапускается, поэтому переподключение не проверено; его проверяет условие "outages"',
 };
 
+const noRaceAfterRestart: LocalText = {
+  en: 'only one instance runs after a restart of PostgreSQL, so a leader that has lost its lock is not tested; the condition "races" tests it',
+  ru: 'после перезапуска PostgreSQL работает один инстанс, поэтому лидер, потерявший блокировку, не проверен; его проверяет условие "races"',
+};
+
 /** A module reports no outcomes, so these invariants read its writes. */
 const inferredProgress: Partial<Record<InvariantName, LocalText>> = {
   'contiguous-checkpoint': {
@@ -167,6 +172,10 @@ function listAssumptions(exploration: CheckedExploration): Assumption[] {
     ...assume(hasShown('acks-1'), keptLeader(1)),
     ...assume(hasShown('asynchronous-commit'), cleanShutdown),
     ...assume(!hasHeld(exploration, 'outages'), upDatabase, hasShown('keeps-session')),
+    ...assume(
+      hasHeld(exploration, 'outages') && !hasHeld(exploration, 'races') && hasShown('holds-lock'),
+      noRaceAfterRestart,
+    ),
     ...assume(hasEntry, supervised, hasShown('exits')),
     ...assume(hasEntry && scenario.topics.length > 0, reliableHousekeeping, false),
     ...assume(hasEntry && scenario.topics.length > 0, limitedRetries, hasShown('outlasts-fault')),

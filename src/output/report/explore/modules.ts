@@ -7,6 +7,7 @@ import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { ProcessSpec } from '../../../simulator/scenario/setup.js';
 import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
+import { describeCrashWarning, listCrashWarnings } from '../findings/crash-warnings.js';
 import { operationName } from '../narration/reply.js';
 
 /** What the modules use that the simulation ignores or was not tested with. The caller must escape the texts. */
@@ -14,9 +15,13 @@ export function listModuleWarnings({ processes }: Scenario, language: Language):
   return [...new Set(processes.flatMap(({ module }) => module?.warnings.map((warning) => warning[language]) ?? []))];
 }
 
+/** One text for each paragraph. The crashes of entries come first. */
 export function moduleWarningTexts(scenario: Scenario, language: Language): string[] {
   const label = { en: 'Warning:', ru: 'Предупреждение:' };
-  return listModuleWarnings(scenario, language).map((warning) => escapeControlChars(`${label[language]} ${warning}`));
+  return [
+    ...listCrashWarnings(scenario.processes).flatMap((crash) => describeCrashWarning(crash, language).split('\n')),
+    ...listModuleWarnings(scenario, language).map((warning) => escapeControlChars(`${label[language]} ${warning}`)),
+  ];
 }
 
 export const routesHint: LocalText = {

@@ -8,7 +8,6 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Exploration } from '../../../simulator/explore/exploration.js';
 import type { BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
-import { describeCrashWarning, listCrashWarnings } from '../findings/crash-warnings.js';
 import { logLines } from '../findings/external-handler.js';
 import { assumptionTexts } from './assumptions.js';
 import { describeBugPattern } from './bug-patterns.js';
@@ -86,11 +85,6 @@ function resultLines(
     ...checklistLines(exploration, context),
     ...untestedTexts(exploration, 'warning', wording).flatMap((text) =>
       wrapParagraph(text, 3, columns).map(paint.warning),
-    ),
-    ...listCrashWarnings(exploration.scenario.processes).flatMap((crash) =>
-      describeCrashWarning(crash, lang)
-        .split('\n')
-        .flatMap((line) => wrapParagraph(line, 3, columns).map(paint.warning)),
     ),
     ...moduleWarningTexts(exploration.scenario, lang).flatMap((text) =>
       wrapParagraph(text, 3, columns).map(paint.warning),

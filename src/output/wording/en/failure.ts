@@ -35,6 +35,8 @@ export const failure = {
     `${table} has no column "${column}"; it has ${knownNames}`,
   dataError: (code: string) =>
     `If the SQL is valid and the data causes this error, add "expected-errors: ${code}" to the process.`,
+  caughtError: (code: string) =>
+    `If your code catches this error on purpose, add "expected-errors: ${code}" to the process.`,
   engineCrash: 'the embedded PostgreSQL stopped during this statement:',
   tryRealServer: 'To use a real server, add --postgres local to "run" or "test".',
   afterTheSteps: 'after the steps',

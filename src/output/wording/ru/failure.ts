@@ -17,6 +17,8 @@ export const failure = {
   transactionLeftOpen: 'в SQL схемы не закрыта транзакция',
   noTable: (table, knownNames) => `таблицы "${table}" нет${knownNames === '' ? '' : `; есть ${knownNames}`}`,
   noColumn: (table, column, knownNames) => `в ${table} нет столбца "${column}"; есть ${knownNames}`,
+  caughtError: (code) =>
+    `Если ваш код намеренно перехватывает эту ошибку, добавьте процессу "expected-errors: ${code}".`,
   dataError: (code) => `Если SQL верный, а ошибку вызывают данные, добавьте процессу "expected-errors: ${code}".`,
   engineCrash: 'встроенный PostgreSQL остановился на этом запросе:',
   tryRealServer: 'Для запуска на настоящем сервере добавьте --postgres local к "run" или "test".',

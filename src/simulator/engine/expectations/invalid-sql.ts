@@ -11,6 +11,7 @@ import { invalidStatementCodes, listDeclaredErrors } from '../../scenario/declar
 import type { Scenario, Step } from '../../scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import { findMissingValue, findRejectedName, type MissingValue } from '../../trace/missing-value.js';
+import type { SqlExcuse } from '../recorder.js';
 import { ScenarioFailed } from '../scenario-failed.js';
 import type { World } from '../world/world.js';
 
@@ -24,7 +25,7 @@ export interface InvalidStatement {
 /** Invalid SQL stopped a search. */
 export class InvalidSqlFound extends ScenarioFailed implements ReplayableError {
   schedule: FailedSchedule | null = null;
-  readonly mayBeDataError: boolean;
+  readonly excuse: SqlExcuse | null;
 
   constructor(
     readonly found: InvalidStatement,
@@ -34,7 +35,7 @@ export class InvalidSqlFound extends ScenarioFailed implements ReplayableError {
     const statement = quoteStatement(found.operation, scenario);
     const line = findCodeLine(found.operation, scenario) ?? findStepLine(found.operation, scenario);
     super(actor, line, { kind: 'postgres', message: found.message, missingValue: found.missingValue }, statement);
-    this.mayBeDataError = mayBeDataError(found.operation, scenario);
+    this.excuse = findSqlExcuse(found.operation, scenario);
   }
 }
 
@@ -58,9 +59,14 @@ export function findInvalidSql(
   });
 }
 
-/** Whether a process's statement may be valid after all: an error that a value causes has no position in the text. */
-export function mayBeDataError({ actor, error }: OperationDone, { processes }: Scenario): boolean {
-  return !error?.position && Boolean(findInstanceSpec(actor, processes));
+/**
+ * Why a process's statement may be intended after all. An error that a value causes has no position in the text, and a
+ * module may look for a table by querying it.
+ */
+export function findSqlExcuse({ actor, error }: OperationDone, { processes }: Scenario): SqlExcuse | null {
+  const spec = findInstanceSpec(actor, processes);
+  if (spec && !error?.position) return 'data-error';
+  return spec?.module ? 'caught-error' : null;
 }
 
 /**

@@ -144,6 +144,9 @@ export class Process extends Participant<ProcessIncarnation> {
     return false;
   }
 
+  /** Call it before `isLeftRunning`. Lets an idle entry close the connections that would not keep it running for long. */
+  async expireIdleHandles(): Promise<void> {}
+
   /** Whether a module has ended its own process, after which its supervisor restarts it. */
   get hasExited(): boolean {
     return false;

@@ -64,6 +64,7 @@ export class StepExecutor {
 
   /** A restart would hide a lost wake-up, or that a module's loop or consumer has died. */
   async #restartUnlessAsleep(process: Process): Promise<void> {
+    await process.expireIdleHandles();
     const isAsleep = process.notificationWait?.isAsleepWithoutTimeout;
     if (process.state === 'dead' || !(isAsleep || process.isLeftRunning)) return process.restart();
     if (process.state === 'frozen') await process.thaw();

@@ -12,6 +12,7 @@ import { type Input, repeatOf, toSteps, type Workload } from './inputs.js';
 import { secondIsCopy } from './pairs.js';
 import { listOrderControls, listReadTopics, planSplit, planSpread } from './partition-split.js';
 import { deriveRace, describeRace, isRequestTo, listRacers, type Racer } from './racers.js';
+import { planRestartRaces } from './runs/restart-race.js';
 import { listSamples, noteInputLimit, selectInputs } from './samples.js';
 import { createSearchTrial, type SearchSpec } from './search-trial.js';
 import type { ConditionPlan, PlanContext, Trial } from './trial.js';
@@ -69,7 +70,7 @@ export function planRaces(plan: PlanContext): ConditionPlan {
     ...racers.flatMap((racer) => planSplit(workload, racer).notes),
     ...noteInputLimit(workload),
   ];
-  return { kind: 'trials', trials: [...trials, ...spreadTrials], notes };
+  return { kind: 'trials', trials: [...trials, ...spreadTrials, ...planRestartRaces(plan, racers)], notes };
 }
 
 function toRace(workload: Workload, racer: Racer, inputs: readonly Input[], ...situation: LocalText[]): SearchSpec {

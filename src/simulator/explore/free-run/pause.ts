@@ -26,6 +26,8 @@ export class ModulePause {
   /** Call it after the clock has moved. */
   begin(): void {
     this.#hasBegun = true;
+    // Nobody could overtake a single module.
+    if (this.loops.size < 2) return;
     for (const [name, { choices, awaitsServer, hasFoundWork }] of this.loops) {
       const hasOperation = choices.some(({ action }) => action !== 'fetch' && action !== 'start');
       // A fingerprint does not include the messages that arrive for a frozen process.

@@ -200,6 +200,7 @@ export class Explorer {
     this.#isStateObserved = true;
     this.server.takeQueries();
     const brokerReads = run.world.modules?.brokerReads;
+    const { idCount } = run.world;
     const result = await tryMove(run, move);
     const queries = this.server.takeQueries();
     this.work.addMoves(run);
@@ -207,6 +208,7 @@ export class Explorer {
     this.space.recordMove(state, edge, {
       to: typeof result === 'string' ? result : this.interner.capture(run),
       isDatabaseOnly: isDatabaseOnly(events) && brokerReads === run.world.modules?.brokerReads,
+      isOnlyTime: events.every(({ kind }) => kind === 'clock-advanced') && idCount === run.world.idCount,
       wakesIdle,
       interests: run.world.recorder.monitor.interests(events),
       queries,

@@ -8,6 +8,7 @@ import type { PendingQuery, Query, StateTracker } from '../reply-cache/server-st
 import { nameOfKey, numberOfKey } from '../reply-cache/session-key.js';
 import type { GlobalState, StatePart } from './global-state.js';
 import { type LocalHit, LocalTransitionCache, type MoveParticipants, type Waiter } from './local-transition-cache.js';
+import { PauseTransitions } from './pause-transitions.js';
 
 /** Why a move has no next state: PostgreSQL rejected it, or its step cannot be taken yet. */
 export type MoveFailure = RefusalKey | 'impossible';
@@ -17,6 +18,8 @@ export interface ExecutedMove {
   readonly to: GlobalState | MoveFailure;
   /** Whether the move involved only the mover and its database sessions. */
   readonly isDatabaseOnly: boolean;
+  /** Whether only time has passed: it caused no other event, and drew no id. */
+  readonly isOnlyTime: boolean;
   /** Whether idle processes should look for work again. */
   readonly wakesIdle: boolean;
   /** For each invariant, which inputs it reads to process this move. */
@@ -41,6 +44,7 @@ interface JointTransition extends Pick<GlobalState, 'serverStateId' | 'shared'> 
  */
 export class TransitionCache {
   readonly #local: LocalTransitionCache;
+  readonly #pauses: PauseTransitions;
   readonly #joint = new Map<string, JointTransition | MoveFailure>();
   /** Maps the state of an idle process to its state after waking up. */
   readonly #woken = new Map<LocalPart, LocalPart>();
@@ -53,11 +57,14 @@ export class TransitionCache {
     readonly server: StateTracker,
   ) {
     this.#local = new LocalTransitionCache(server);
+    this.#pauses = new PauseTransitions(server);
   }
 
   /** Returns the next state, a cached failure, a query that must run first, or null if the move must be run. */
   lookUp(from: GlobalState, move: Move): GlobalState | MoveFailure | PendingQuery | null {
     if (changesAnything(move)) return null;
+    const paused = move.action === 'advance' && this.#pauses.lookUp(from);
+    if (paused) return paused;
     const mover = this.#moverIndex(move);
     const participants = this.#participantsOf(from, mover);
     let pending: PendingQuery | null = null;
@@ -85,6 +92,8 @@ export class TransitionCache {
       if (this.lookUp(from, move) !== to) this.#joint.set(this.#jointKey(from, mover, move), to);
       return;
     }
+    if (move.action === 'advance' && executed.isOnlyTime && executed.queries.length === 0)
+      this.#pauses.record(from, to);
     const joint = hit ? null : this.#recordJoint(from, mover, move, to);
     for (const [index, invariant] of from.invariants.entries()) {
       const key = hit ? this.#invariantKey(hit, index, from, move) : `joint ${joint?.id}`;

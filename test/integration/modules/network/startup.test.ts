@@ -27,6 +27,10 @@ test('WebAssembly compiles inside the simulation', async () => {
 test('a log file is not written', async () => {
   const code = `${imports}
     fs.mkdirSync(__dirname + '/logs');
+    fs.appendFileSync(file, ' ');
+    fs.writeFileSync(file, ' ', { flag: 'a' });
+    await fs.promises.appendFile(file, ' ');
+    await new Promise((resolve) => fs.appendFile(file, ' ', resolve));
     const log = fs.createWriteStream(file, { flags: 'a' });
     log.write(' ');
     log.end(' ', () => note('closed'));`;
@@ -48,7 +52,8 @@ test.each(['fs.existsSync(file)', 'await fs.promises.readFile(file)', 'fs.readdi
 
 test.each([
   ['fs.openSync', "fs.open(file, 'w', () => {})"],
-  ['fs.promises.writeFile', "await fs.promises.writeFile(file, '')"],
+  ['fs.appendFileSync', "fs.appendFileSync(file, '', { flag: 'w' })"],
+  ['fs.writeFileSync', "await fs.promises.writeFile(file, '')"],
   ['process.chdir', 'process.chdir(__dirname)'],
 ])('%s stops the run', async (resource, code) => {
   expect(await runService(`${imports} try {\n${code} } catch {}`)).toContain(
@@ -108,4 +113,14 @@ test.each([
     exploreScenario({ yaml }, { entries, faults: ['lost-reply'] }),
   );
   expect(result.verdict).toBe(verdict);
+});
+
+test.each([
+  ['CREATE EXTENSION IF NOT EXISTS citext', 'Create the extension in the "schema" of the database'],
+  ['SELECT FROM missing', 'add "expected-errors: 42P01" to the process'],
+])('the advice for %s, whose error the service catches', async (sql, advice) => {
+  const code = `await notePool.query('${sql}').catch(() => {});`;
+  const yaml = `${notes}invariants: [drained]\n`;
+  const search = withService(code, {}, (entries) => exploreScenario({ yaml }, { entries }));
+  expect(await search.catch(({ message }: Error) => message.replace(/\s+/g, ' '))).toContain(advice);
 });

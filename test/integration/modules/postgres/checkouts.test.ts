@@ -1,6 +1,8 @@
+import type { PoolClient } from 'pg';
 import { describe, expect, test } from 'vitest';
-import { exploreScenario } from '../../../../src/index.js';
+import { exploreScenario, type Poller, runScenario } from '../../../../src/index.js';
 import { withSlowRows } from '../../../support/slow.js';
+import { notes, runService, withService } from '../network/service.js';
 import { jobs, judge, payments, surviving, withWorker } from './services.js';
 
 const leakAt = (line: number) => `worker (main.cjs:${line}) leaked a client`;
@@ -111,4 +113,107 @@ test.each([
   );
   const warned = [...text.matchAll(/Warning: worker \(main.cjs:(\d+)\) returns a client/g)];
   expect([verdict, warned.map(([, line]) => Number(line))]).toEqual(['held', lines]);
+});
+
+describe('a client that a repeated record leaves behind', () => {
+  const yaml = payments
+    .replace('e1 } }', 'e1 } }, { value: { event_id: e1 } }, { value: { event_id: e2 } }')
+    .replace(
+      'CREATE TABLE inbox',
+      "CREATE FUNCTION watch() RETURNS void LANGUAGE sql AS 'LISTEN jobs'; CREATE TABLE inbox",
+    );
+  const run = (statements: readonly string[], pool = 'openPool()') => {
+    const code = `
+      const pool = ${pool};
+      await consume({ eachMessage: async ({ message }) => {
+        const client = await pool.connect();
+        for (const sql of ${JSON.stringify(statements)}) await client.query(sql);
+        if ((await pay(client, message)).rowCount > 0) client.release();
+      } });`;
+    return withWorker(code, (entries) => runScenario({ yaml }, { entries })).then(
+      () => 'kept',
+      ({ message }: Error) => (message.includes(leakAt(4)) ? 'leaked' : message),
+    );
+  };
+
+  test.each([
+    [[], 'leaked'],
+    [["SELECT 'listen'"], 'leaked'],
+    [['LISTEN jobs', 'UNLISTEN *'], 'leaked'],
+    [['BEGIN', 'LISTEN jobs', 'ROLLBACK'], 'leaked'],
+    [['SELECT pg_advisory_lock(1)', 'SELECT pg_advisory_unlock(1)'], 'leaked'],
+    [['SELECT pg_advisory_xact_lock(1)'], 'leaked'],
+    [['SELECT pg_advisory_lock_shared(1)'], 'kept'],
+    [['BEGIN', 'LISTEN jobs', 'COMMIT'], 'kept'],
+    [['SELECT watch()'], 'kept'],
+  ])('after %j is %s', async (statements, verdict) => {
+    expect(await run(statements)).toBe(verdict);
+  });
+
+  test('is also leaked from pg-pool', async () => {
+    expect(await run([], "new (require('pg-pool'))()")).toBe('leaked');
+  });
+});
+
+describe('a leak while the service starts', () => {
+  const library = {
+    'node_modules/orm/index.js': `exports.query = async (pool, sql) => {
+      const client = await pool.connect();
+      await client.query(sql);
+      client.release();
+    };`,
+  };
+  const ownQuery =
+    'async (pool, sql) => { const client = await pool.connect(); await client.query(sql); client.release(); }';
+  const search = (query: string, laterWork: string) => {
+    const code = `
+      const query = ${query};
+      const pool = new pg.Pool().on('connect', (client) => client.on('error', () => {}));
+      const sleep = () => new Promise((resolve) => setTimeout(resolve, 1000));
+      await null;
+      while (await query(pool, 'SELECT version()').then(() => false, () => true)) await sleep();
+      for (;; await sleep()) await ${laterWork}.catch(() => {});`;
+    return withService(code, library, (entries) =>
+      exploreScenario({ yaml: jobs }, { entries, faults: ['error'] }),
+    ).then(
+      ({ verdict, text }) => [verdict, text.includes('can leak a client')],
+      ({ message }: Error) => message.includes('leaked a client') || message,
+    );
+  };
+  const sql = "'UPDATE jobs SET done = true WHERE NOT done'";
+
+  test.each([
+    ['in the code of the service', ownQuery],
+    ['in a library', "require('orm').query"],
+  ])('is a warning %s', async (_, query) => {
+    expect(await search(query, `pool.query(${sql})`)).toEqual(['held', true]);
+  });
+
+  test('fails if later work repeats it', { tags: 'slow' }, async () => {
+    expect(await search("require('orm').query", `query(pool, ${sql})`)).toBe(true);
+  });
+});
+
+test('a function may keep a client to try for a lock again', async () => {
+  const worker: Poller = ({ pool }) => {
+    let client: PoolClient | undefined;
+    return async () => {
+      client ??= await pool.connect();
+      await client.query('SELECT pg_try_advisory_lock(1)');
+    };
+  };
+  const yaml = notes
+    .replace('processes:', 'actors: { Leader: { database: app } }\nprocesses:')
+    .replace('steps:', 'steps:\n  - Leader: SELECT pg_advisory_lock(1)');
+  const { trace } = await runScenario({ yaml }, { programs: { worker } });
+  expect(trace.final.tables).toEqual({ app: { notes: [] } });
+});
+
+test('a connect() that nobody awaits is an unhandled rejection', async () => {
+  const code = `
+    process.on('unhandledRejection', ({ code }) => setTimeout(note, 1000, code));
+    new pg.Pool().connect();`;
+  const yaml = notes.replace('steps:\n', 'steps:\n  - postgres: down\n  - advance: 1ms\n  - postgres: up\n');
+  const delayed = `await new Promise((resolve) => setTimeout(resolve, 1)); ${code}`;
+  expect(await runService(delayed, {}, yaml)).toEqual(['ECONNREFUSED']);
 });

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import pg from 'pg';
 import { describe, expect, test } from 'vitest';
-import { exploreScenario } from '../../../../src/index.js';
+import { exploreScenario, type Handler } from '../../../../src/index.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { withSlowRows } from '../../../support/slow.js';
 import { writeFiles } from '../../../support/write-files.js';
@@ -10,6 +11,8 @@ import { jobs, judge, payments, surviving, withWorker } from './services.js';
 
 /** Without faults, only a restart can find these bugs. */
 const restartOnly = { faults: [] };
+
+const ignore = () => {};
 
 const busyFlag = `
   const pool = openPool();
@@ -63,12 +66,12 @@ describe('the condition outages restarts PostgreSQL', () => {
     expect(await judge(code, surviving('outages', jobs), restartOnly)).toBe(verdict);
   });
 
-  test('an idle Kafka connection keeps a dead listener running', { tags: 'slow' }, async () => {
+  test('a dead listener is restarted once the broker has closed its idle connection', { tags: 'slow' }, async () => {
     const code = `
       await new (require('kafkajs').Kafka)({ brokers: ['kafka.invalid:9092'], logLevel: 0 }).producer().connect();
       ${listener('')}`;
     const withoutServer = `server.close(); ${code}`;
-    expect(await judge(withoutServer, surviving('outages', jobs), restartOnly)).toBe('drained');
+    expect(await judge(withoutServer, surviving('outages', jobs), restartOnly)).toBe('held');
   });
 
   test('for a function too, and the saved counterexample fails in an ordinary run', () =>
@@ -123,6 +126,85 @@ test('a service sees a refused connection, a server that is starting up, and the
   const steps = ['down', 'starting', 'up'].map((state) => `  - postgres: ${state}\n  - advance: 1s\n`).join('');
   const yaml = notes.replace('steps:\n', `steps:\n${steps}`);
   expect(await runService(code, {}, yaml)).toEqual([['ECONNREFUSED', '57P03', 'ok']]);
+});
+
+test('the first immediate reconnect meets a server that is shutting down', async () => {
+  const code = `
+    const connect = () => new pg.Client({ host: 'db.invalid' }).connect().catch(({ code, message }) => [code, message.split(' 1')[0]]);
+    const client = new pg.Client({ host: 'db.invalid' }).on('error', () => {});
+    await client.connect();
+    await new Promise((resolve) => client.on('end', resolve));
+    const errors = [await connect(), await connect()];
+    await new Promise((resolve) => setTimeout(resolve, 1000));
+    await note(errors);`;
+  const yaml = notes.replace('steps:\n', 'steps:\n  - run: worker\n  - postgres: down\n  - postgres: up\n');
+  expect(await runService(code, {}, yaml)).toEqual([
+    [
+      ['57P03', 'the database system is shutting down'],
+      ['ECONNREFUSED', 'connect ECONNREFUSED'],
+    ],
+  ]);
+});
+
+test('a client handles its last error before its connection closes', async () => {
+  const worker: Handler = ({ connectionString }) => {
+    const pool = new pg.Pool({ connectionString }).on('error', ignore);
+    async function insert(id: unknown) {
+      const client = (await pool.connect()).on('error', ignore);
+      try {
+        await client.query('INSERT INTO payments SELECT $1 EXCEPT TABLE payments', [id]);
+      } finally {
+        client.off('error', ignore).release();
+      }
+    }
+    return async ({ value, commitOffset }) => {
+      await insert(value.event_id).catch(() => insert(value.event_id));
+      await commitOffset();
+    };
+  };
+  const yaml = surviving('outages', payments);
+  expect((await exploreScenario({ yaml }, { programs: { worker }, ...restartOnly })).verdict).toBe('held');
+});
+
+describe('a restart is followed by a race', () => {
+  const invoices = jobs
+    .replace('CREATE FUNCTION', 'CREATE TABLE ledger (event_id text);\n      CREATE FUNCTION')
+    .replace(
+      '[drained]',
+      "[drained, { name: once, message: twice, sql: 'SELECT FROM ledger GROUP BY event_id HAVING count(*) > 1' }]",
+    );
+  const leader = (onError: string, target = 'pool') => `
+    const pool = openPool();
+    let lock = null;
+    for (;; await sleep(5000)) {
+      try {
+        if (!lock) {
+          const client = new pg.Client().on('error', () => { ${onError} });
+          await client.connect();
+          if ((await client.query('SELECT pg_try_advisory_lock(1) AS won')).rows[0].won) lock = client;
+          else await client.end();
+        }
+        if (!lock) continue;
+        for (const { event_id } of (await ${target}.query('SELECT event_id FROM jobs WHERE NOT done')).rows)
+          await ${target}.query('WITH booked AS (INSERT INTO ledger VALUES ($1)) UPDATE jobs SET done = true WHERE event_id = $1', [event_id]);
+      } catch {}
+    }`;
+
+  withSlowRows(test, { except: ['a leader that ignores the loss of its lock'] }).each([
+    ['a leader that ignores the loss of its lock', leader(''), 'once'],
+    ['a leader that steps down late', leader('setTimeout(() => { lock = null; }, 30_000);'), 'once'],
+    ['a leader that steps down', leader('lock = null;', 'lock'), 'held'],
+  ])('%s', async (_, code, verdict) => {
+    expect(await judge(code, surviving('outages, races', invoices), restartOnly)).toBe(verdict);
+  });
+
+  test('only if races are tested, and a pass says so', { tags: 'slow' }, async () => {
+    const yaml = surviving('outages', invoices);
+    const { verdict, text } = await withWorker(leader(''), (entries) =>
+      exploreScenario({ yaml }, { entries, ...restartOnly }),
+    );
+    expect([verdict, text.replace(/\s+/g, ' ')]).toEqual(['held', expect.stringContaining('has lost its lock')]);
+  });
 });
 
 test.each([

@@ -1,4 +1,5 @@
 import { type ExploreOptions, exploreScenario, runScenario } from '../../../../src/index.js';
+import { sweepingPool } from '../../../support/modules/sweeping-pool.js';
 import { withService } from '../network/service.js';
 
 /** A job is done once it is marked. The table announces each new one. */
@@ -54,7 +55,7 @@ const helpers = [
 ].join(' ');
 
 export function withWorker<Result>(code: string, work: (entries: Record<string, string>) => Promise<Result>) {
-  return withService(`${helpers} ${code}`, {}, work);
+  return withService(`${helpers} ${code}`, sweepingPool, work);
 }
 
 /**

@@ -37,7 +37,7 @@ const long: Timing = {
   afterwards: reconnectWaits,
 };
 
-const steps = {
+export const restartSteps = {
   down: { yaml: 'postgres: down' },
   starting: { yaml: 'postgres: starting' },
   up: { yaml: 'postgres: up' },
@@ -55,7 +55,7 @@ const texts = {
   laterInput: { en: 'Another input arrived afterwards.', ru: 'После этого пришёл ещё один запрос или запись.' },
 };
 
-function describeRestart(milliseconds: number): LocalText {
+export function describeRestart(milliseconds: number): LocalText {
   if (milliseconds === 0)
     return {
       en: 'PostgreSQL restarted, which ended every session.',
@@ -122,18 +122,18 @@ function writeScript(traffic: Traffic, restart: Restart, isControl = false): Scr
       if (wait > 0) yield wait;
     }
   }
-  return traffic.toScript([...restart.before, ...Object.values(steps)], function* (world) {
+  return traffic.toScript([...restart.before, ...Object.values(restartSteps)], function* (world) {
     yield* restart.before;
-    yield* refuse(world, steps.down, restart.down);
-    if (restart.starting.length > 0) yield* refuse(world, steps.starting, restart.starting);
-    if (!isControl) yield steps.up;
+    yield* refuse(world, restartSteps.down, restart.down);
+    if (restart.starting.length > 0) yield* refuse(world, restartSteps.starting, restart.starting);
+    if (!isControl) yield restartSteps.up;
     yield* reconnectOthers(world);
     yield* traffic.resume(world, restart, restart.afterwards);
   });
 }
 
 /** Inline code and actors are not under test, so they get new sessions. */
-function* reconnectOthers(world: World): Generator<ScriptAction> {
+export function* reconnectOthers(world: World): Generator<ScriptAction> {
   const { processes, actors } = world.options.scenario;
   for (const { name } of [...processes.filter(({ module }) => !module), ...actors])
     if (world.participant(name).hasConnected) yield { restart: name };

@@ -30,7 +30,7 @@ export interface Script {
   /** Every step that `follow` yields, apart from its `order`. Without `follow`, they run in order. */
   readonly steps: readonly ScheduledStep[];
   /** `copies` describes some of `steps`, which keeps the token short. */
-  readonly setup?: Pick<Derivation, 'admins' | 'writers' | 'outage' | 'otherOutages' | 'copies'>;
+  readonly setup?: Pick<Derivation, 'admins' | 'writers' | 'outage' | 'otherOutages' | 'copies' | 'instances'>;
   follow?(world: World): Iterable<ScriptAction>;
 }
 

@@ -75,8 +75,13 @@ export function handleOneByOne(
   };
 }
 
-/** Only a module has `choices`. */
-function findProcess({ processes }: World, name: string): Process & { readonly choices?: readonly ModuleChoice[] } {
+/** Only a module has these. */
+interface ModuleFacts {
+  readonly choices?: readonly ModuleChoice[];
+  readonly holdsSessionLock?: boolean;
+}
+
+export function findProcess({ processes }: World, name: string): Process & ModuleFacts {
   return present(processes.get(name), `process ${name}`);
 }
 

@@ -1,4 +1,4 @@
-// kafkajs reads the clock very often, and finding the reader in the call stack is slow. So its files get their own `Date`.
+// Finding a caller in the stack is too slow for the clock and for random numbers. So the files of kafkajs get their own globals.
 
 let isReading = false;
 
@@ -22,3 +22,6 @@ export const clientDate = new Proxy(Date, {
   construct: (_, parameters) => Reflect.construct(Date, parameters),
   get: (_, key) => (key === 'now' ? readClock : Reflect.get(Date, key)),
 });
+
+/** For the jitter of a backoff. Otherwise every start would draw a seed, and no two starts would be alike. */
+export const clientMath: Math = Object.create(Math, { random: { value: () => 0.5 } });
