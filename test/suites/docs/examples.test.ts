@@ -32,7 +32,8 @@ function writeSuite(folder: string): void {
 }
 
 function writeReadmeScenario(folder: string): void {
-  writeFileSync(join(folder, 'paid-twice.yaml'), codeBlocks(readText('README.md'), 'yaml').join(''));
+  const [scenario = ''] = codeBlocks(readText('README.md'), 'yaml');
+  writeFileSync(join(folder, 'paid-twice.yaml'), scenario);
 }
 
 const pagesWithCommands = translations.map(({ en }) => en).filter((path) => commandsOf(readText(path)).length > 0);

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { outageAttempts, timing } from '../../../src/verify/model/timing.js';
+import { cli, inFolder } from '../../support/cli.js';
 import { codeBlocks, readText } from '../../support/pages.js';
+import { writeFiles } from '../../support/write-files.js';
 
 function stated(path: string, phrases: readonly string[]): number[] {
   const text = readText(path).replace(/\s+/g, ' ');
@@ -36,3 +38,18 @@ test.each(['docs', 'docs/ru'])('the example in %s/reference/verify is taken from
   expect(codeBlocks(reference, '')).toEqual(codeBlocks(guide, '').slice(0, 1));
   expect(codeBlocks(guide, 'console')[0]).toContain(codeBlocks(reference, 'console')[0]);
 });
+
+test.each(['README.md', 'docs/guide/05-verify.md'])('the service with an API and Avro in %s is valid', (path) =>
+  inFolder(async (cwd) => {
+    const parts = codeBlocks(readText(path), 'yaml').filter((yaml) => /^stubs:|\.avsc/m.test(yaml));
+    const fields = Object.entries({ id: 'string', product: 'string', amount: 'int' });
+    writeFiles(cwd, {
+      'service.yaml': parts.join(''),
+      'events.jsonl': codeBlocks(readText('docs/guide/05-verify.md'), 'json').join(''),
+      'order.avsc': JSON.stringify({ type: 'record', name: 'Order', fields: fields.map(([name, type]) => ({ name, type })) }),
+      'migrations/1.sql': 'CREATE TABLE payments (id text PRIMARY KEY);',
+    });
+    expect(parts.join('')).toMatch(/\.avsc/);
+    expect(await cli(['validate', '--strict', 'service.yaml'], { cwd })).toMatchObject({ code: 0, err: '' });
+  }),
+);
