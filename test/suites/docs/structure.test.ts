@@ -19,7 +19,12 @@ import {
 } from '../../support/pages.js';
 
 /** The index links to the other pages directly. These folders have their own, so their pages are two clicks away. */
-const foldersWithIndex = ['docs/reference/scenarios', 'docs/ru/reference/scenarios', 'docs/reference/kafka-rules'];
+const foldersWithIndex = [
+  'docs/reference/scenarios',
+  'docs/ru/reference/scenarios',
+  'docs/reference/kafka-rules',
+  'docs/development',
+];
 const listedElsewhere = foldersWithIndex.flatMap(listPages).filter((page) => !page.endsWith('/README.md'));
 
 function findUnlisted(index: string, pages: readonly string[]): string[] {

@@ -46,7 +46,11 @@ test.each(['README.md', 'docs/guide/05-verify.md'])('the service with an API and
     writeFiles(cwd, {
       'service.yaml': parts.join(''),
       'events.jsonl': codeBlocks(readText('docs/guide/05-verify.md'), 'json').join(''),
-      'order.avsc': JSON.stringify({ type: 'record', name: 'Order', fields: fields.map(([name, type]) => ({ name, type })) }),
+      'order.avsc': JSON.stringify({
+        type: 'record',
+        name: 'Order',
+        fields: fields.map(([name, type]) => ({ name, type })),
+      }),
       'migrations/1.sql': 'CREATE TABLE payments (id text PRIMARY KEY);',
     });
     expect(parts.join('')).toMatch(/\.avsc/);

@@ -12,11 +12,11 @@ const pages = readdirSync(new URL('docs/reference/kafka-rules', root)).filter((n
 const sections = pages.flatMap((name) => read(`docs/reference/kafka-rules/${name}`).split(/^(?=#)/m));
 const section = (title: string) => sections.find((text) => text.startsWith(`## ${title}\n`)) ?? '';
 
-const entries = sections
-  .filter((text) => /^#+ \S+:/.test(text))
-  .map((text) => ({ code: text.match(/^#+ (\S+):/)?.[1], recorded: text.match(/^Recorded: (.*)\.$/m)?.[1] }));
+const codes = sections.flatMap((text) => text.match(/^#+ (\S+):/)?.[1] ?? []);
+const lacksEntry = (code: string) => !codes.includes(code);
 
-const lacksEntry = (code: string) => !entries.some((entry) => entry.code === code);
+const [, recordingTable = ''] = read('docs/development/kafka-rules.md').split('## The recordings of each rule');
+const recordingRows = [...recordingTable.matchAll(/^\| ([A-Z]\d+|\d\.\d) +\| (.*?) +\|/gm)];
 
 /** Finds "rule G3", "rules L1, L3" and "rules R1 to R5", even across the lines of a comment. */
 function findCitedCodes(source: string): string[] {
@@ -60,7 +60,8 @@ describe('docs/reference/kafka-rules', () => {
     const expected = Object.entries(recordingsOf).flatMap(([code, names]) =>
       typeof names === 'string' ? [] : `${code}: ${names.map(formatRecording).join(', ')}`,
     );
-    expect(entries.map(({ code, recorded }) => `${code}: ${recorded}`).sort()).toEqual(expected.sort());
+    expect(recordingRows.map(([, code, recorded]) => `${code}: ${recorded}`).sort()).toEqual(expected.sort());
+    expect(recordingRows.map(([, code]) => code).sort()).toEqual(codes.toSorted());
   });
 
   it('lists the other rules as not simulated', () => {
