@@ -21,7 +21,7 @@ import { findDepthLimit } from './depth.js';
 import { selectLoggedErrors } from './logged-errors.js';
 import { listModuleAssumptions } from './module-assumptions.js';
 import { listModuleWarnings } from './modules.js';
-import type { NamedExploration } from './text.js';
+import type { NamedExploration } from './sections.js';
 import type { ReportedUncaught } from './uncaught.js';
 
 interface CellDocument {

@@ -1,75 +1,63 @@
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { wordings } from '../../wording/wordings.js';
-import { logLines } from '../findings/external-handler.js';
-import { assumptionTexts } from './assumptions.js';
 import { describeBugPattern } from './bug-patterns.js';
-import { listFailures, needsMatrix } from './checked.js';
-import { buildChecklist, summarizeFailure } from './checklist.js';
-import { causeTexts, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
-import { passCoverageTexts, suggestsThorough, untestedTexts } from './coverage.js';
-import { drainTexts } from './drain.js';
-import { summarizeErrors } from './errors.js';
-import { loggedErrorTexts } from './logged-errors.js';
+import { needsMatrix } from './checked.js';
+import { buildChecklist } from './checklist.js';
+import type { StepSummary } from './counterexample.js';
+import { passCoverageTexts, suggestsThorough } from './coverage.js';
 import { buildFootnotes, buildMatrix } from './matrix.js';
 import { listMarker } from './module-assumptions.js';
-import { moduleWarningTexts } from './modules.js';
-import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
-import type { NamedExploration } from './text.js';
-import { uncaughtTexts, uncaughtTitle } from './uncaught.js';
+import type { NamedExploration } from './sections.js';
+import { type Block, listFailureBlocks, listResultWarnings } from './sections.js';
+import { coverageTexts, formatCount, formatHeading, verdictText } from './summary.js';
 
 /** The exploration report as Markdown, for a page or a pull request comment. */
 export function renderExplorationMarkdown(explorations: readonly NamedExploration[], lang: Language): string {
-  const wording = wordings[lang];
   const parts = [
-    ...explorations.flatMap(({ name, exploration, warnings = [], thoroughCommand = null }) => [
-      `## ${escapeMarkdown(formatHeading(exploration, name, lang))}`,
-      escapeMarkdown(verdictText(exploration, wording)),
-      buildChecklist(exploration, wording)
-        .map((row) => `- ${row.mark} **${row.name}** ${escapeMarkdown(row.text)}`)
-        .join('\n'),
-      [
-        ...untestedTexts(exploration, 'warning', wording),
-        ...moduleWarningTexts(exploration.scenario, lang),
-        ...passCoverageTexts(exploration, wording, lang),
-      ]
-        .map((text) => (text.startsWith(listMarker) ? '  ' : listMarker) + escapeMarkdown(text))
-        .join('\n'),
-      suggestsThorough(exploration) ? renderCommand(thoroughCommand) : '',
-      ...warnings.map((kind) => escapeMarkdown(describeBugPattern(kind, 'warning', wording))),
-    ]),
-    ...explorations.flatMap((exploration) => counterexampleParts(exploration, lang)),
-    ...explorations.flatMap((exploration) => uncaughtParts(exploration, lang)),
-    ...explorations.flatMap((exploration) => failureParts(exploration, lang)),
-    ...explorations.flatMap((exploration) => errorParts(exploration, lang)),
+    ...explorations.flatMap((named) => resultParts(named, lang)),
+    ...listFailureBlocks(explorations, lang).flatMap(blockParts),
     ...(explorations.some(({ exploration }) => needsMatrix(exploration)) ? matrixParts(explorations, lang) : []),
     ...explorations.flatMap((exploration) => statisticsParts(exploration, lang)),
   ];
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
 }
 
-function counterexampleParts({ name, exploration, replay }: NamedExploration, lang: Language): string[] {
+function resultParts(named: NamedExploration, lang: Language): string[] {
+  const { name, exploration, warnings = [], thoroughCommand = null } = named;
   const wording = wordings[lang];
-  const { counterexample, ends } = exploration;
-  if (!counterexample) {
-    const hasViolations = ends.some(({ violated }) => violated.length > 0);
-    return hasViolations ? [escapeMarkdown(`${name}: ${notFoundText(exploration, wording)}`)] : [];
-  }
   return [
-    `### ${escapeMarkdown(`${name}: ${shortestTitle(counterexample, wording)}`)}`,
-    renderSteps(summarizeSteps(counterexample, exploration, wording, lang)),
-    ...[
-      ...drainTexts(counterexample, wording, lang).flat(),
-      ...violationTexts(counterexample, exploration, wording),
-      ...causeTexts(exploration, wording),
-      ...assumptionTexts(counterexample, exploration, wording),
-      ...loggedErrorTexts(counterexample.run, lang).flat(),
-    ].map(escapeMarkdown),
-    logLines(counterexample.run, wording)
-      .map((line) => `    ${escapeControlChars(line)}`)
+    `## ${escapeMarkdown(formatHeading(exploration, name, lang))}`,
+    escapeMarkdown(verdictText(exploration, wording)),
+    buildChecklist(exploration, wording)
+      .map((row) => `- ${row.mark} **${row.name}** ${escapeMarkdown(row.text)}`)
       .join('\n'),
-    renderCommand(replay),
+    [...listResultWarnings(named, lang), ...passCoverageTexts(exploration, wording, lang)]
+      .map((text) => (text.startsWith(listMarker) ? '  ' : listMarker) + escapeMarkdown(text))
+      .join('\n'),
+    suggestsThorough(exploration) ? renderCommand(thoroughCommand) : '',
+    ...warnings.map((kind) => escapeMarkdown(describeBugPattern(kind, 'warning', wording))),
   ];
+}
+
+function blockParts(block: Block): string[] {
+  switch (block.kind) {
+    case 'heading':
+    case 'notice': {
+      const text = escapeMarkdown(block.name ? `${block.name}: ${block.text}` : block.text);
+      return [block.kind === 'heading' ? `### ${text}` : text];
+    }
+    case 'steps':
+      return [renderSteps(block.steps)];
+    case 'lists':
+      return block.lists.flat().map(escapeMarkdown);
+    case 'log':
+      return [block.lines.map((line) => `    ${escapeControlChars(line)}`).join('\n')];
+    case 'replay':
+      return [renderCommand(block.command ?? null)];
+    default:
+      return [escapeMarkdown(block.text)];
+  }
 }
 
 function matrixParts(explorations: readonly NamedExploration[], lang: Language): string[] {
@@ -82,40 +70,6 @@ function matrixParts(explorations: readonly NamedExploration[], lang: Language):
     ...(rows.length === 0 ? [] : [renderTable([heading, ...rows.map(({ cells }) => cells)])]),
     ...buildFootnotes(matrix, wording).map(escapeMarkdown),
   ];
-}
-
-function failureParts({ name, exploration, failureReplays = [] }: NamedExploration, lang: Language): string[] {
-  return listFailures(exploration).flatMap((failure, index) => {
-    const { title, situation, findings, cause, steps, drain, log, advice } = summarizeFailure(
-      failure,
-      exploration,
-      wordings[lang],
-    );
-    return [
-      `### ${escapeMarkdown(`${name}: ${title}`)}`,
-      ...[situation, ...findings, ...cause].map(escapeMarkdown),
-      renderSteps(steps),
-      ...[...drain.flat(), ...log.flat(), ...advice].map(escapeMarkdown),
-      renderCommand(failureReplays[index] ?? null),
-    ];
-  });
-}
-
-function uncaughtParts({ uncaught = [] }: NamedExploration, lang: Language): string[] {
-  return uncaught.flatMap((example) => [
-    `### ${uncaughtTitle[lang]}`,
-    ...uncaughtTexts(example, lang).map(escapeMarkdown),
-    renderCommand(example.replay ?? null),
-  ]);
-}
-
-function errorParts({ name, exploration, errorReplays = [] }: NamedExploration, lang: Language): string[] {
-  return summarizeErrors(exploration, wordings[lang], lang).flatMap(({ title, steps, finding }, index) => [
-    `### ${escapeMarkdown(`${name}: ${title}`)}`,
-    renderSteps(steps),
-    escapeMarkdown(finding),
-    renderCommand(errorReplays[index] ?? null),
-  ]);
 }
 
 function renderSteps(steps: readonly StepSummary[]): string {

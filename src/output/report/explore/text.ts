@@ -6,41 +6,17 @@ import { type ColorLevel, createPalette, type Palette } from '../../../common/te
 import { type GridRow, renderTextTable, tableFits } from '../../../common/text/table.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Exploration } from '../../../simulator/explore/exploration.js';
-import type { BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
-import { logLines } from '../findings/external-handler.js';
-import { assumptionTexts } from './assumptions.js';
 import { describeBugPattern } from './bug-patterns.js';
-import { type CheckedExploration, listFailures, needsMatrix } from './checked.js';
-import { buildChecklist, summarizeFailure } from './checklist.js';
-import { causeTexts, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
-import { passCoverageTexts, suggestsThorough, untestedTexts } from './coverage.js';
-import { drainTexts } from './drain.js';
-import { summarizeErrors } from './errors.js';
-import { loggedErrorTexts } from './logged-errors.js';
+import { type CheckedExploration, needsMatrix } from './checked.js';
+import { buildChecklist } from './checklist.js';
+import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
+import { passCoverageTexts, suggestsThorough } from './coverage.js';
 import { buildFootnotes, buildMatrix, fitMatrix, type Matrix } from './matrix.js';
 import { listMarker } from './module-assumptions.js';
-import { moduleWarningTexts } from './modules.js';
-import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
-import { type ReportedUncaught, uncaughtTexts, uncaughtTitle } from './uncaught.js';
+import { type Block, listFailureBlocks, listResultWarnings, type NamedExploration } from './sections.js';
+import { coverageTexts, formatCount, formatHeading, verdictText } from './summary.js';
 import { evaluateExploration, violatedInvariants } from './verdict.js';
-
-/** An exploration, named after its variant or else its scenario. */
-export interface NamedExploration {
-  readonly name: string;
-  readonly exploration: CheckedExploration;
-  /** The command that replays the counterexample, if there is one. */
-  readonly replay: string | null;
-  /** The commands that replay the schedules in `exploration.errors`. */
-  readonly errorReplays?: readonly string[];
-  /** The command that replays each failed condition. */
-  readonly failureReplays?: readonly (string | null)[];
-  /** The command that repeats this search with every condition. */
-  readonly thoroughCommand?: string;
-  readonly uncaught?: readonly ReportedUncaught[];
-  /** Bug patterns detected in an external handler that violated no invariant. */
-  readonly warnings?: readonly BugPatternKind[];
-}
 
 export interface ExplorationTextOptions {
   readonly columns: number;
@@ -64,31 +40,21 @@ export function renderExploration(explorations: readonly NamedExploration[], opt
       ...(index === 0 ? [] : ['']),
       ...resultLines(exploration, context),
     ]),
-    ...explorations.flatMap((exploration) => counterexampleLines(exploration, hasSeveralVariants, context)),
-    ...explorations.flatMap((exploration) => uncaughtLines(exploration, context)),
-    ...explorations.flatMap((exploration) => failureLines(exploration, hasSeveralVariants, context)),
-    ...explorations.flatMap((exploration) => errorLines(exploration, hasSeveralVariants, context)),
+    ...listFailureBlocks(explorations, context.lang).flatMap((block) => blockLines(block, hasSeveralVariants, context)),
     ...(explorations.some(({ exploration }) => needsMatrix(exploration)) ? matrixLines(explorations, context) : []),
     ...explorations.flatMap((exploration) => statisticsLines(exploration, hasSeveralVariants, context)),
   ];
   return `${lines.join('\n')}\n`;
 }
 
-function resultLines(
-  { name, exploration, warnings = [], thoroughCommand }: NamedExploration,
-  context: Context,
-): string[] {
+function resultLines(named: NamedExploration, context: Context): string[] {
+  const { name, exploration, warnings = [], thoroughCommand } = named;
   const { wording, paint, columns, lang } = context;
   return [
     ...wrapParagraph(formatHeading(exploration, name, lang), 0, columns).map(paint.heading),
     ...wrapParagraph(verdictText(exploration, wording), 0, columns).map(verdictPaint(exploration, paint)),
     ...checklistLines(exploration, context),
-    ...untestedTexts(exploration, 'warning', wording).flatMap((text) =>
-      wrapParagraph(text, 3, columns).map(paint.warning),
-    ),
-    ...moduleWarningTexts(exploration.scenario, lang).flatMap((text) =>
-      wrapParagraph(text, 3, columns).map(paint.warning),
-    ),
+    ...listResultWarnings(named, lang).flatMap((text) => wrapParagraph(text, 3, columns).map(paint.warning)),
     ...passCoverageTexts(exploration, wording, lang).flatMap((text) =>
       text.startsWith(listMarker) ? wrapHanging(text, 3, columns) : wrapParagraph(text, 3, columns),
     ),
@@ -187,63 +153,32 @@ function tableLines(
   ];
 }
 
-function counterexampleLines(
-  { name, exploration, replay }: NamedExploration,
-  hasSeveralVariants: boolean,
-  context: Context,
-): string[] {
+function blockLines(block: Block, hasSeveralVariants: boolean, context: Context): string[] {
   const { wording, paint, columns } = context;
-  const { counterexample, ends } = exploration;
-  if (!counterexample) {
-    const hasViolation = ends.some(({ violated }) => violated.length > 0);
-    return hasViolation
-      ? ['', ...wrapParagraph(notFoundText(exploration, wording), 0, columns).map(paint.warning)]
-      : [];
+  switch (block.kind) {
+    case 'heading': {
+      const title = hasSeveralVariants && block.name ? `${block.name}: ${block.text}` : block.text;
+      return ['', ...wrapParagraph(title, 0, columns).map(block.isWarning ? paint.warning : paint.heading)];
+    }
+    case 'notice':
+      return ['', ...wrapParagraph(block.text, 0, columns).map(paint.warning)];
+    case 'paragraph':
+      return wrapParagraph(block.text, 3, columns);
+    case 'advice':
+      return wrapParagraph(block.text, 3, columns).map(paint.warning);
+    case 'detail':
+      return wrapParagraph(block.text, 5, columns);
+    case 'finding':
+      return wrapHanging((block.mark ?? '') + block.text, 3, columns).map(block.isWarning ? paint.warning : paint.bad);
+    case 'steps':
+      return stepLines(block.steps, context);
+    case 'lists':
+      return drainLines(block.lists, context);
+    case 'log':
+      return block.lines.map((line) => paint.quiet(`   ${escapeControlChars(line)}`));
+    case 'replay':
+      return block.command ? [`${wording.exploration.replay} ${block.command}`] : [];
   }
-  const steps = stepLines(summarizeSteps(counterexample, exploration, wording, context.lang), context);
-  const heading = shortestTitle(counterexample, wording);
-  return [
-    '',
-    ...wrapParagraph(hasSeveralVariants ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),
-    ...steps,
-    ...drainLines(drainTexts(counterexample, wording, context.lang), context),
-    ...violationTexts(counterexample, exploration, wording).flatMap((text) =>
-      wrapHanging(text, 3, columns).map(paint.bad),
-    ),
-    ...causeTexts(exploration, wording).flatMap((text) => wrapParagraph(text, 3, columns)),
-    ...assumptionTexts(counterexample, exploration, wording).flatMap((text) =>
-      wrapParagraph(text, 3, columns).map(paint.warning),
-    ),
-    ...drainLines(loggedErrorTexts(counterexample.run, context.lang), context),
-    ...logLines(counterexample.run, wording).map((line) => paint.quiet(`   ${escapeControlChars(line)}`)),
-    ...(replay === null ? [] : [`${wording.exploration.replay} ${replay}`]),
-  ];
-}
-
-function failureLines(
-  { name, exploration, failureReplays = [] }: NamedExploration,
-  hasSeveralVariants: boolean,
-  context: Context,
-): string[] {
-  const { wording, paint, columns } = context;
-  return listFailures(exploration).flatMap((failure, index) => {
-    const { title, situation, steps, drain, log, findings, cause, advice } = summarizeFailure(
-      failure,
-      exploration,
-      wording,
-    );
-    return [
-      '',
-      ...wrapParagraph(hasSeveralVariants ? `${name}: ${title}` : title, 0, columns).map(paint.heading),
-      ...wrapParagraph(situation, 3, columns),
-      ...findings.flatMap((text) => wrapHanging(text, 3, columns).map(paint.bad)),
-      ...cause.flatMap((text) => wrapParagraph(text, 3, columns)),
-      ...stepLines(steps, context),
-      ...drainLines([...drain, ...log], context),
-      ...advice.flatMap((text) => wrapParagraph(text, 3, columns).map(paint.warning)),
-      ...(failureReplays[index] ? [`${wording.exploration.replay} ${failureReplays[index]}`] : []),
-    ];
-  });
 }
 
 function drainLines(phases: readonly (readonly string[])[], { paint, columns }: Context): string[] {
@@ -278,34 +213,6 @@ export function firstDepthLines(soFar: CheckedExploration, options: ExplorationT
 function createContext({ columns, color, lang }: ExplorationTextOptions): Context {
   const paint = createPalette(color);
   return { wording: wordings[lang], paint, columns: Math.max(limits.minimumColumns, columns), lang };
-}
-
-function uncaughtLines({ uncaught = [] }: NamedExploration, { wording, paint, columns, lang }: Context): string[] {
-  return uncaught.flatMap((example) => {
-    const [problem, ...details] = uncaughtTexts(example, lang);
-    return [
-      '',
-      paint.heading(uncaughtTitle[lang]),
-      ...wrapHanging(`✗ ${problem}`, 3, columns).map(paint.bad),
-      ...details.flatMap((text) => wrapParagraph(text, 5, columns)),
-      ...(example.replay ? [`${wording.exploration.replay} ${example.replay}`] : []),
-    ];
-  });
-}
-
-function errorLines(
-  { name, exploration, errorReplays = [] }: NamedExploration,
-  hasSeveralVariants: boolean,
-  context: Context,
-): string[] {
-  const { wording, paint, columns, lang } = context;
-  return summarizeErrors(exploration, wording, lang).flatMap(({ title, steps, finding }, index) => [
-    '',
-    ...wrapParagraph(hasSeveralVariants ? `${name}: ${title}` : title, 0, columns).map(paint.warning),
-    ...stepLines(steps, context),
-    ...wrapHanging(`! ${finding}`, 3, columns).map(paint.warning),
-    ...(errorReplays[index] ? [`${wording.exploration.replay} ${errorReplays[index]}`] : []),
-  ]);
 }
 
 function stepLines(steps: readonly StepSummary[], { paint, columns }: Context): string[] {
