@@ -31,6 +31,8 @@ export interface KindDefinition<Injected extends Fault = Fault> extends DriverOp
   readonly getsSecondFault?: true;
   /** Set if a correct service may be blocked for the whole recovery timeout. */
   readonly mayBlock?: true;
+  /** Set if only a later input can expose its typical bug, so that `--quick` also runs a schedule that has one. */
+  readonly needsLaterInput?: true;
   /** Set if the schedule is compared with a control run of its own, so that an idle one is rarely needed. */
   readonly hasOwnControl?: true;
 }

@@ -19,6 +19,8 @@ import { requireFaults, requireFeed } from './requirements.js';
 
 /** Holds a side effect until the service acknowledges its input, and then kills the service. */
 export const holdKind: KindDefinition<SideEffectFault> = {
+  // Without a later input, nothing can overtake the held one and acknowledge it.
+  needsLaterInput: true,
   plan: (planning) =>
     assignIds('hold', [
       ...planAtSideEffects(planning, 'hold', mayHandleRecord),

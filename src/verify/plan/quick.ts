@@ -1,5 +1,6 @@
 // The schedules of `--quick`, with which a full run also starts.
 
+import { kindDefinitions } from '../kinds/kinds.js';
 import { firstFaultPoint, isOverlapFeed, type Schedule, type SideEffect } from '../model/schedule.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import { findEssentialErrors } from './essential-errors.js';
@@ -46,9 +47,8 @@ export function selectQuickSchedules(schedules: readonly Schedule[], planning: P
     const key = coverageKey(schedule);
     if (key !== null && !selected.some((other) => coverageKey(other) === key)) selected.push(schedule);
   }
-  // Without a later input, nothing can overtake the held one and acknowledge it.
-  const overtakableHold = inIdOrder.find(({ kind, feed }) => kind === 'hold' && isOverlapFeed(feed));
-  if (overtakableHold) selected.push(overtakableHold);
+  const overtakable = inIdOrder.find(({ kind, feed }) => kindDefinitions[kind].needsLaterInput && isOverlapFeed(feed));
+  if (overtakable) selected.push(overtakable);
   // A lost update needs two overlapping transactions. The pair that conflicts most has the lowest id.
   const conflictRace = inIdOrder.find(racesPairAtCommit);
   if (conflictRace) selected.push(conflictRace);

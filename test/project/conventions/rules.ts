@@ -178,13 +178,16 @@ export const frozenPatternRule: Rule = (sources) =>
         .map(({ line }) => `${place(source, line)}: this rule is frozen; use src/verify/causes instead`),
     );
 
+/** Only a schedule has a `feed` or `faults` beside its `kind`. */
+const scheduleKindTests = [/\b\w*schedule\.kind [!=]== '/i, /\{ kind, (?:feed|faults)\b.*\bkind [!=]== '/];
+
 /** What distinguishes a kind of schedule belongs to its definition and its presentation. */
 export const scheduleKindRule: Rule = (sources) =>
   sources.flatMap((source) =>
     source.text
       .split('\n')
       .flatMap((line, at) =>
-        /\bschedule\.kind [!=]== '/.test(line)
+        scheduleKindTests.some((pattern) => pattern.test(line))
           ? `${place(source, at + 1)}: add a property to KindDefinition or KindPresentation instead`
           : [],
       ),
