@@ -1,3 +1,5 @@
+import { sum } from './sum.js';
+
 /** Milliseconds since 1970-01-01T00:00:00Z on the scenario's virtual clock. */
 export type Instant = number;
 
@@ -40,7 +42,7 @@ export function parseIsoDuration(text: string): number | null {
     toMilliseconds(minutes, 'min'),
     toMilliseconds(seconds, 's'),
   ];
-  const milliseconds = parts.reduce((sum, part) => sum + part, 0);
+  const milliseconds = sum(parts);
   // Subtracting from 0 avoids -0.
   return sign === '-' ? 0 - milliseconds : milliseconds;
 }

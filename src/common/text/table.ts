@@ -1,4 +1,5 @@
 import Table from 'cli-table3';
+import { sum } from '../base/sum.js';
 import { widthOf, wrapValue } from './layout.js';
 
 export interface GridRow {
@@ -118,8 +119,4 @@ function shrinkToFit(
     widths[shrinkable.indexOf(widest)] = widest - 1;
   }
   return widths;
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0);
 }

@@ -3,6 +3,7 @@
 import { currentLanguage } from '../../app/cli-messages.js';
 import { SetupAborted } from '../../app/errors.js';
 import { limits } from '../../common/base/limits.js';
+import { sum } from '../../common/base/sum.js';
 import { escapeMultiline } from '../../common/text/visible.js';
 import type { TrialWorker, WorkerListener } from './worker-process.js';
 
@@ -104,10 +105,6 @@ export class WorkerPool {
   #findMaxBytes(sizes: readonly number[]): number {
     return usableShare * this.options.findMaxBytes(sum(sizes));
   }
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0);
 }
 
 function describeDeath(how: string, stderr: string): SetupAborted {

@@ -1,3 +1,4 @@
+import { sum } from '../../common/base/sum.js';
 import type { Difference, Item, Question } from './difference.js';
 import { placeKey } from './entries.js';
 import { groupBy } from './groups.js';
@@ -30,7 +31,7 @@ export function batchingQuestions(differences: readonly Difference[], batching: 
 const itemValues = (item: Item): string[] => item.flatMap(([, value]) => value ?? []);
 const splitWords = (texts: readonly string[]): string[] =>
   texts.flatMap((text) => [text, ...text.split(/[\s"',:=&[\]{}]+/)]);
-const sum = (texts: readonly string[]): number => texts.reduce((total, text) => total + Number(text), 0);
+const sumTexts = (texts: readonly string[]): number => sum(texts.map(Number));
 
 /**
  * Whether several items were merged into fewer items that still contain every input value, or the sum of those values.
@@ -63,7 +64,7 @@ function isMerged(group: readonly Difference[], { values, inputs }: BatchingCont
     const lostWords = splitWords(itemValues(cells)).filter((word) => isFromInput(word) && !keptWords.has(word));
     if (lostWords.length === 0) return true;
     const addedCells = added.filter(([name]) => name === field);
-    return sum(itemValues(cells)) === sum(itemValues(addedCells));
+    return sumTexts(itemValues(cells)) === sumTexts(itemValues(addedCells));
   });
 }
 

@@ -1,3 +1,5 @@
+import { sum } from '../../common/base/sum.js';
+
 /** The state of a verification at one moment. Times are in milliseconds. */
 export interface Workload {
   /** The predicted durations of the finished schedules, of all that have started, and of the runs yet to start. */
@@ -40,8 +42,6 @@ interface Sample {
   /** The sum of the predicted durations of the finished schedules. */
   readonly finishedWork: number;
 }
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /**
  * Estimates the remaining time as the longer of the slowest run and the remaining work at the recent concurrency.

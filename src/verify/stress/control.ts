@@ -1,5 +1,6 @@
 // The control runs of stress schedules send the inputs one at a time, to one instance, without faults.
 
+import { sum } from '../../common/base/sum.js';
 import type { Baseline } from '../baseline/baseline.js';
 import type { Harness } from '../harness/harness.js';
 import type { RecordedSideEffect } from '../harness/journal.js';
@@ -85,7 +86,6 @@ export class StressControls {
     const firstRound = this.inputs.round(1);
     try {
       const { workPerInput, errorsPerInput } = await this.run([...firstRound, ...this.inputs.round(2)]);
-      const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
       const hasNewErrors =
         sum(errorsPerInput.slice(firstRound.length)) > sum(errorsPerInput.slice(0, firstRound.length));
       return sum(workPerInput.slice(firstRound.length)) > 0 && !hasNewErrors;
@@ -107,7 +107,7 @@ function countWork(sideEffects: readonly RecordedSideEffect[], { idleWrites }: B
       ? rows.filter(({ table }) => !idleWrites.includes(table)).length
       : Number(isBusinessEffect(effect)),
   );
-  return sizes.reduce((sum, size) => sum + size, 0);
+  return sum(sizes);
 }
 
 /** An input is done when it has caused as much work as in the baseline, so it usually needs no quiet period. */

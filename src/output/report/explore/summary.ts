@@ -1,4 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
+import { sum } from '../../../common/base/sum.js';
 import { REBALANCE, SHUTDOWN } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
@@ -326,7 +327,7 @@ export function coverageTexts(exploration: CheckedExploration, wording: Wording,
     exploration.omittedSteps.filter((step) => !isUnsupported(step)),
     exploration,
   );
-  const refusedCount = [...refused.values()].reduce((sum, count) => sum + count, 0);
+  const refusedCount = sum([...refused.values()]);
   const sentences = [hasFaults ? texts.bound(bound.maxFaults, namedFaults.join(', '), crashLimit) : texts.noFaults];
   if (exploration.checklist) sentences.unshift(texts.conditions.statistics);
   if (bound.maxFaults > 0) sentences.push(...recoveryTexts(exploration, wording));

@@ -1,5 +1,6 @@
 // Summarizes what each input did, so that a developer notices work that the baseline itself lacks.
 
+import { sum } from '../../../common/base/sum.js';
 import { groupBy } from '../../../verify/compare/groups.js';
 import type { InputEffects } from '../../../verify/model/input-effects.js';
 import { inputKindKey } from '../../../verify/model/inputs.js';
@@ -67,7 +68,7 @@ function rangesText(indexes: readonly number[], view: ReportView): string {
     .map(({ first, last }) => (first === last ? String(first) : `${first}–${last}`))
     .join(', ');
   const hiddenRangeSizes = ranges.slice(displayLimits.ranges).map(({ first, last }) => last - first + 1);
-  const hiddenCount = hiddenRangeSizes.reduce((sum, size) => sum + size, 0);
+  const hiddenCount = sum(hiddenRangeSizes);
   return hiddenCount > 0 ? `${text} ${view.words.more(hiddenCount)}` : text;
 }
 

@@ -1,3 +1,4 @@
+import { sum } from '../../../common/base/sum.js';
 import { CASE_STATUSES, type CaseStatus } from '../../../simulator/suite/case-status.js';
 
 export type StatusCounts = Readonly<Record<CaseStatus, number>>;
@@ -69,7 +70,7 @@ export const suite = {
     `If the scenario is meant to show this violation, list it in end.violates, as in "${yaml}".`,
   failures: 'not passed',
   totals: (counts: StatusCounts, notRun: number) => {
-    const runCount = Object.values(counts).reduce((sum, count) => sum + count, 0);
+    const runCount = sum(Object.values(counts));
     const total = runCount + notRun;
     const parts = CASE_STATUSES.toReversed().flatMap((caseStatus) =>
       counts[caseStatus] > 0 ? [`${counts[caseStatus]} ${status[caseStatus]}`] : [],

@@ -1,3 +1,4 @@
+import { sum } from '../../../common/base/sum.js';
 import { toJson } from '../../../common/model/response.js';
 import { parseRowCount } from '../../../common/model/sql.js';
 import { exceptionOf } from '../../../servers/kafka/errors.js';
@@ -45,7 +46,7 @@ function checkResults(
   checkField('outcome', outcome);
   if (expect.response) checkResponse(checker, expect.response, operations);
   checkField('tag', results.at(-1)?.tag ?? null);
-  checkField('count', rowCounts.length > 0 ? String(rowCounts.reduce((sum, count) => sum + count, 0)) : null);
+  checkField('count', rowCounts.length > 0 ? String(sum(rowCounts)) : null);
   if (expect.error) checkExpectedErrors(checker, step, expect.error, operations);
   checkField('constraint', firstError?.constraint ?? null);
   checkField('client', lastOperation?.client ?? null);

@@ -2,6 +2,7 @@
 
 import { present } from '../../../../common/base/assert.js';
 import { limits } from '../../../../common/base/limits.js';
+import { sum } from '../../../../common/base/sum.js';
 import { scenarioStart } from '../../../../common/base/time.js';
 import { declaredName } from '../../../../common/model/instance-name.js';
 import type { LocalText } from '../../../../common/model/text.js';
@@ -218,7 +219,7 @@ async function reportShortest(runner: Runner, whole: Outage, failed: ScriptRun):
 }
 
 function describeOutage({ target, fallbacks, waits }: Outage, { run }: ScriptRun): LocalText {
-  const milliseconds = waits.reduce((sum, wait) => sum + wait, 0);
+  const milliseconds = sum(waits);
   const { en, ru } = describeLength(milliseconds);
   const count = listRejected(run.trace).length;
   const showsCount = !fallbacks && (!('table' in target) || milliseconds < outageMilliseconds);

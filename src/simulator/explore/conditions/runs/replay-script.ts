@@ -3,6 +3,7 @@
 
 import { present } from '../../../../common/base/assert.js';
 import { limits } from '../../../../common/base/limits.js';
+import { sum } from '../../../../common/base/sum.js';
 import { scenarioStart } from '../../../../common/base/time.js';
 import { declaredName } from '../../../../common/model/instance-name.js';
 import type { Run } from '../../../engine/run.js';
@@ -115,7 +116,7 @@ export class ReplayScript {
     if (times === 'at-once' || !Number.isFinite(findDeadline())) return;
     // The last replay must also end by the deadline, and it has more records.
     const lastReplayAt = findDeadline() - 2 * (world.now() - firstReplayAt);
-    const delay = this.newInput.waits.reduce((sum, wait) => sum + wait, 0);
+    const delay = sum(this.newInput.waits);
     // The new input arrives as late as possible, because code may clean its inbox when it handles a record.
     yield lastReplayAt - delay - Math.min(delay, maxSpareMilliseconds) - world.now();
     if (hasNewInput) yield* this.newInput.steps;

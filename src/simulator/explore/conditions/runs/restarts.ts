@@ -2,6 +2,7 @@
 // ends, connections are refused for a while, and later inputs show whether the modules have recovered.
 
 import { limits } from '../../../../common/base/limits.js';
+import { sum } from '../../../../common/base/sum.js';
 import type { LocalText } from '../../../../common/model/text.js';
 import { durationText } from '../../../../common/text/duration.js';
 import type { World } from '../../../engine/world/world.js';
@@ -159,7 +160,7 @@ async function reportShortest(
   }
   const { down, starting, laterInputs } = restart;
   const shortest = await runner.minimize(1, down.length, result, (size) => runWith({ down: down.slice(0, size) }));
-  const milliseconds = [...down.slice(0, shortest.size), ...starting].reduce((sum, wait) => sum + wait, 0);
+  const milliseconds = sum([...down.slice(0, shortest.size), ...starting]);
   const situation = [describeRestart(milliseconds), ...(laterInputs.length > 0 ? [texts.laterInput] : [])];
   return runner.fail(shortest.result, situation, 1);
 }
