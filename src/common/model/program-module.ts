@@ -33,6 +33,8 @@ export type ModuleBehavior =
   | 'holds-lock'
   | 'listens'
   | 'exits'
+  /** Only an idle connection to Kafka has kept it running. */
+  | 'exits-late'
   /** A timer other than those of kafkajs and of a pool. */
   | 'own-timer'
   /** Code other than kafkajs and pg has read the clock. */

@@ -52,6 +52,7 @@ export class ServiceBroker {
   /** kafkajs commits a negative offset to start at either end of a log. Only this start sees such a commit. */
   readonly resetPartitions = new Set<string>();
 
+  readonly #channels: Channel[] = [];
   #requests = { turn: 0, count: 0 };
 
   constructor(
@@ -64,9 +65,14 @@ export class ServiceBroker {
     this.producers = new Producers(instance, held, this.lastingFaults);
   }
 
+  get isConnected(): boolean {
+    return this.#channels.some(({ state }) => state === 'open');
+  }
+
   connect(peer: KafkaPeer): KafkaConnection {
     const { instance } = this;
     const channel = new Channel(peer);
+    this.#channels.push(channel);
     checkClientVersion(instance.module);
     const serve = async (frame: Buffer) => this.#serve(channel, decodeRequest(frame));
     const onError = (error: unknown) => {

@@ -17,6 +17,14 @@ export function keepsNodeRunning(loop: EntryLoop): boolean {
   return hasSocket || hasLastingHandle(loop) || timers.pending.some((timer) => timer.hasRef());
 }
 
+/** Call it before a restart, which a pass must mention if the service relies on it. */
+export function noteExit(loop: EntryLoop): void {
+  if (keepsNodeRunning(loop)) return;
+  const { behaviors } = loop.instance.module;
+  behaviors.add('exits');
+  if (loop.broker.isConnected) behaviors.add('exits-late');
+}
+
 /**
  * Fires the idle timers of the pools, so that `keepsNodeRunning` sees only the handles that they leave. The world's clock
  * stands still, because the service may turn out to be alive.

@@ -23,7 +23,7 @@ import { EntryLoop } from '../loops/entry-loop.js';
 import { FunctionLoop } from '../loops/function-loop.js';
 import { problems } from '../problems/problems.js';
 import type { ObservedModule } from '../scope/observed-module.js';
-import { expireIdleHandles, keepsNodeRunning } from './handles.js';
+import { expireIdleHandles, keepsNodeRunning, noteExit } from './handles.js';
 import type { ModuleState } from './module-state.js';
 import { isQueuedBehind } from './request-order.js';
 import { shutDown } from './shutdown.js';
@@ -172,7 +172,7 @@ export class ModuleProcess extends Process {
   override async end(how: 'crashed' | 'stopped'): Promise<void> {
     const state = this.#state;
     if (!state) return;
-    if (how === 'stopped' && this.entryLoop && !keepsNodeRunning(this.entryLoop)) this.module.behaviors.add('exits');
+    if (how === 'stopped' && this.entryLoop) noteExit(this.entryLoop);
     if (how === 'stopped' && this.state !== 'frozen') await shutDown(this, state);
     this.#state = null;
     await super.end(how);

@@ -34,6 +34,11 @@ const supervised: LocalText = {
   ru: 'завершившийся сервис будет перезапущен',
 };
 
+const lateExit: LocalText = {
+  en: 'a delay of 10 minutes is acceptable: the service can stop working, and exits only when the broker closes its idle connection',
+  ru: 'задержка в 10 минут допустима: сервис может перестать работать и завершится, только когда брокер закроет простаивающее соединение',
+};
+
 const reliableHousekeeping: LocalText = {
   en: 'of the Kafka requests, only a fetch, a produce or an offset commit can fail',
   ru: 'из запросов к Kafka сбои бывают только у fetch, produce и коммита offset',
@@ -177,6 +182,7 @@ function listAssumptions(exploration: CheckedExploration): Assumption[] {
       noRaceAfterRestart,
     ),
     ...assume(hasEntry, supervised, hasShown('exits')),
+    ...assume(hasShown('exits-late'), lateExit),
     ...assume(hasEntry && scenario.topics.length > 0, reliableHousekeeping, false),
     ...assume(hasEntry && scenario.topics.length > 0, limitedRetries, hasShown('outlasts-fault')),
     ...assume(usesTimers, idleTimers, hasShown('idle-timer')),

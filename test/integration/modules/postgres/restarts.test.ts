@@ -71,7 +71,10 @@ describe('the condition outages restarts PostgreSQL', () => {
       await new (require('kafkajs').Kafka)({ brokers: ['kafka.invalid:9092'], logLevel: 0 }).producer().connect();
       ${listener('')}`;
     const withoutServer = `server.close(); ${code}`;
-    expect(await judge(withoutServer, surviving('outages', jobs), restartOnly)).toBe('held');
+    const { verdict, text } = await withWorker(withoutServer, (entries) =>
+      exploreScenario({ yaml: surviving('outages', jobs) }, { entries, depth: 1, ...restartOnly }),
+    );
+    expect([verdict, text]).toEqual(['held', expect.stringContaining('a delay of 10 minutes')]);
   });
 
   test('for a function too, and the saved counterexample fails in an ordinary run', () =>
