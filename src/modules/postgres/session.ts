@@ -27,6 +27,11 @@ export function nameSession(process: string, number: number): string {
 const dataException = '22000';
 const asynchronousCommitPattern = /\bsynchronous_commit\W+(?:to\W+)?(?:off|false|no|0)\b/i;
 
+const lockRequests: Readonly<Record<string, 'try' | 'wait'>> = {
+  'SELECT pg_try_advisory_lock': 'try',
+  'SELECT pg_advisory_lock': 'wait',
+};
+
 type Reply = HostReply<HostResult> & { readonly notices?: readonly SqlNotice[] | undefined };
 
 class ModuleSqlCall extends SqlCall {
@@ -68,8 +73,8 @@ export class ProgramSession implements SocketHost {
   connection: Connection | null = null;
   /** What it had when it was last outside a transaction. */
   holdings: Holdings = { listens: false, holdsLock: false };
-  /** Whether its latest statement tried to take a session lock without waiting. */
-  hasTriedLock = false;
+  /** Set if its latest statement asked for a session lock. */
+  lockRequest: 'try' | 'wait' | null = null;
   /** Whether its latest statement was a BEGIN that failed. */
   hasFailedBegin = false;
   /** Where the program issued the latest statement. */
@@ -116,7 +121,7 @@ export class ProgramSession implements SocketHost {
     const request = { name: operation, statement, parameters: shown, tracedParameters: [], source: null, typed };
     this.#pendingOperation = operation;
     if (asynchronousCommitPattern.test(statement)) instance.module.behaviors.add('asynchronous-commit');
-    this.hasTriedLock = label.startsWith('SELECT pg_try_advisory_lock');
+    this.lockRequest = lockRequests[label] ?? null;
     this.#mayHaveNewHoldings ||= mayChangeHoldings(statement) || mayChangeHoldings(this.#schemaSql);
     const opening = this.#classifyOpening(statement, isImplicit === true);
     if (!opening) this.socket.owner.checkouts.noteWork();

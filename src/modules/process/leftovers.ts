@@ -73,7 +73,7 @@ function findLeak(process: ModuleProcess, { context }: WorkLoop): { readonly loc
   for (const [client, checkout] of context?.pool.checkedOut ?? []) {
     const session = getSocket(client).host as ProgramSession;
     // A standby keeps its client to try again.
-    const isKept = session.isDedicated || session.hasTriedLock;
+    const isKept = session.isDedicated || session.lockRequest === 'try';
     if (!isLibraryLeak(process, { ...checkout, session }) && !isKept) return checkout;
   }
   return undefined;

@@ -24,6 +24,7 @@ import { FunctionLoop } from '../loops/function-loop.js';
 import { problems } from '../problems/problems.js';
 import type { ObservedModule } from '../scope/observed-module.js';
 import { expireIdleHandles, keepsNodeRunning, noteExit } from './handles.js';
+import { holdsSessionLock } from './leadership.js';
 import type { ModuleState } from './module-state.js';
 import { isQueuedBehind } from './request-order.js';
 import { shutDown } from './shutdown.js';
@@ -104,8 +105,7 @@ export class ModuleProcess extends Process {
   }
 
   get holdsSessionLock(): boolean {
-    const sessions = [...(this.#state?.instance.sessions.values() ?? [])];
-    return sessions.some(({ holdings, socket }) => holdings.holdsLock && socket.isOpen);
+    return this.#state !== null && holdsSessionLock(this.#state);
   }
 
   override get hasExited(): boolean {

@@ -11,6 +11,7 @@ import type { World } from '../../simulator/engine/world/world.js';
 import type { Step } from '../../simulator/scenario/scenario.js';
 import { isClientTimer } from '../kafka/client-timers.js';
 import type { VirtualTimer } from '../sandbox/timers.js';
+import { awaitsLeadership } from './leadership.js';
 import { checkFinished, checkGivenUp } from './leftovers.js';
 import { ModuleProcess } from './module-process.js';
 import { awaitsClock, findSessionTimeout, type ModuleState } from './module-state.js';
@@ -58,6 +59,13 @@ export class WorldModules implements ModuleRuntime {
     await process?.settle();
     process?.entryLoop?.rebalance(effect);
     await process?.settle();
+  }
+
+  isStandby(name: string): boolean {
+    const state = this.#processes.find((candidate) => candidate.name === name)?.current;
+    return (
+      Boolean(state && awaitsLeadership(state)) && this.#processes.some(({ holdsSessionLock }) => holdsSessionLock)
+    );
   }
 
   prepareForRestart(): void {

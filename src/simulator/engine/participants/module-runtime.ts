@@ -49,6 +49,8 @@ export interface ModuleRuntime {
   settle(): Promise<void>;
   /** Makes an entry's consumer rejoin its group. Does nothing to another process. */
   rebalance(process: string, effect: RebalanceEffect): Promise<void>;
+  /** Whether the process only waits for the session lock of a leader. */
+  isStandby(process: string): boolean;
   /** Call it right before PostgreSQL ends all sessions. */
   prepareForRestart(): void;
   /** Advances the clock although operations are pending, which makes the statements among them slow. */

@@ -86,11 +86,11 @@ export class World extends Servers {
     );
   }
 
-  /** The participants that have an open transaction or wait for a reply. */
+  /** The participants that have an open transaction or wait for a reply. A standby may wait forever. */
   unfinishedParticipants(): string[] {
     const waiting = this.#participants().flatMap(({ name, waiting }) => (waiting ? [name] : []));
     const inTransaction = this.connectionsInTransaction().map(({ owner }) => owner);
-    return [...new Set([...inTransaction, ...waiting])];
+    return [...new Set([...inTransaction, ...waiting])].filter((name) => !this.modules?.isStandby(name));
   }
 
   /**

@@ -193,9 +193,18 @@ describe('a restart is followed by a race', () => {
       } catch {}
     }`;
 
+  const waiter = (beforeLock: string) => `
+    const client = new pg.Client().on('error', () => process.exit(1));
+    await client.connect();
+    ${beforeLock}
+    await client.query('SELECT pg_advisory_lock(1)');
+    for (;; await sleep(5000)) await finish(client);`;
+
   withSlowRows(test, { except: ['a leader that ignores the loss of its lock'] }).each([
     ['a leader that ignores the loss of its lock', leader(''), 'once'],
     ['a leader that steps down late', leader('setTimeout(() => { lock = null; }, 30_000);'), 'once'],
+    ['a standby that waits for the lock', waiter(''), 'held'],
+    ['a worker that waits for it with work in hand', waiter("await client.query('TABLE jobs');"), 'drained'],
     ['a leader that steps down', leader('lock = null;', 'lock'), 'held'],
   ])('%s', async (_, code, verdict) => {
     expect(await judge(code, surviving('outages, races', invoices), restartOnly)).toBe(verdict);
