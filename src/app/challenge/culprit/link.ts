@@ -7,7 +7,7 @@ import {
   type LineResult,
   listCulpritLines,
 } from '../../../output/wording/challenge-culprit.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import type { CachingServerPool } from '../../../simulator/explore/reply-cache/caching-server-pool.js';
 import type { Instruction } from '../../../simulator/programs/inline/code.js';
 import type { PartTexts } from '../edited-challenge.js';
 import { type ExecutedLine, listCodeProcesses, rowCount, tracePasses } from '../feedback/passes.js';
@@ -22,12 +22,12 @@ export async function linkToExplanation(
   schedule: FailingSchedule,
   texts: PartTexts,
   edited: PartTexts,
-  server: DatabaseServer,
+  servers: CachingServerPool,
 ): Promise<CulpritLink | null> {
   const { loaded, loss } = schedule;
   if (loss.lines.length === 0) return null;
-  const before = await schedule.repeat(texts, server);
-  const after = await schedule.repeat(edited, server);
+  const before = await schedule.repeat(texts, servers);
+  const after = await schedule.repeat(edited, servers);
   const editedResults = new Map(listStatements(after).map(({ id, line }) => [id, describeResult(line)]));
   const changed = listStatements(before).flatMap(({ id, process, line }) => {
     const result = describeResult(line);

@@ -4,7 +4,7 @@ import { present } from '../../../common/base/assert.js';
 import { findDeclared } from '../../../common/model/instance-name.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { type Action, missingTexts } from '../../../output/wording/challenge-missing.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import type { CachingServerPool } from '../../../simulator/explore/reply-cache/caching-server-pool.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { PartTexts } from '../edited-challenge.js';
@@ -30,15 +30,18 @@ const roles = ['endpoint', 'poller', 'handler'];
 export async function findMissingPiece(
   schedule: FailingSchedule,
   texts: PartTexts,
-  server: DatabaseServer,
+  servers: CachingServerPool,
 ): Promise<LocalText | null> {
   const { loaded } = schedule;
   const challenge = present(loaded.scenario.challenge, 'challenge') as FixChallenge;
-  const failing = await schedule.repeat(texts, server);
+  const failing = await schedule.repeat(texts, servers);
   const authorsTexts = solutionTexts(challenge);
-  const authorsRepeat = await schedule.repeat(authorsTexts, server);
-  const ownRuns = [...(await runBranches(loaded, texts, server)), ...(failing ? [failing] : [])];
-  const authorsRuns = [...(await runBranches(loaded, authorsTexts, server)), ...(authorsRepeat ? [authorsRepeat] : [])];
+  const authorsRepeat = await schedule.repeat(authorsTexts, servers);
+  const ownRuns = [...(await runBranches(loaded, texts, servers)), ...(failing ? [failing] : [])];
+  const authorsRuns = [
+    ...(await runBranches(loaded, authorsTexts, servers)),
+    ...(authorsRepeat ? [authorsRepeat] : []),
+  ];
   const isDuplicate = failing !== null && findHarm(failing.run, challenge.losses).kind === 'duplicated';
   // A split transaction or an early step loses work, while a missing table or key lets it repeat.
   const rules = isDuplicate

@@ -3,10 +3,11 @@
 import { present } from '../../../common/base/assert.js';
 import { findDeclared, listDeclared } from '../../../common/model/instance-name.js';
 import { withBlocks, withKeys } from '../../../common/yaml/rewrite.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { type Run, runBranch } from '../../../simulator/engine/run.js';
 import { ScenarioFailed } from '../../../simulator/engine/scenario-failed.js';
 import { hasFailed } from '../../../simulator/explore/conditions/single-run.js';
+import type { CachingServerPool } from '../../../simulator/explore/reply-cache/caching-server-pool.js';
+import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
 import { type LoadedScenario, loadFile, parseFile } from '../../load.js';
 import type { AttackResult } from '../attack-result.js';
@@ -14,6 +15,7 @@ import { StudentCodeError } from '../code-errors.js';
 import { applyPartTexts, type PartTexts, toBlock } from '../edited-challenge.js';
 import { listCodeProcesses, tracePasses } from '../feedback/passes.js';
 import { findErrorStop } from '../undecided.js';
+import { ScenarioCache } from './scenario-cache.js';
 import { toKey } from './words.js';
 
 export type Loss = AttackResult & { readonly kind: 'lost' };
@@ -28,6 +30,7 @@ export class FailingSchedule {
   readonly #scenario: Scenario;
   /** Without the expected final state, which may name tables that other texts lack. */
   readonly #source: string;
+  readonly #scenarios: ScenarioCache;
 
   constructor(
     readonly loaded: LoadedScenario,
@@ -35,34 +38,35 @@ export class FailingSchedule {
   ) {
     this.#scenario = loadFile({ ...loaded.file, text: loss.source }, 'en').scenario;
     this.#source = withKeys(loss.source, { end: null });
+    this.#scenarios = new ScenarioCache(this.#scenario);
   }
 
   /** Null if the schedule does not fit the texts, for example because it names an operation that they lack. */
-  async repeat(texts: PartTexts, server: DatabaseServer): Promise<TrialRun | null> {
+  async repeat(texts: PartTexts, servers: CachingServerPool): Promise<TrialRun | null> {
     const { loaded, loss } = this;
-    const parsed = parseFile({ ...loaded.file, text: withBlocks(this.#source, this.#listBlocks(texts)) });
-    if (parsed.kind !== 'scenario') return null;
-    const { scenario } = parsed;
+    const blocks = this.#listBlocks(texts);
+    const scenario = this.#scenarios.get(blocks, () => {
+      const parsed = parseFile({ ...loaded.file, text: withBlocks(this.#source, blocks) });
+      return parsed.kind === 'scenario' ? parsed.scenario : null;
+    });
+    if (!scenario) return null;
     const branch = present(
       scenario.branches.find(({ name }) => name === loss.branch) ?? scenario.branches[0],
       'branch',
     );
-    const run = await tryRun(scenario, branch, server);
+    const run = await tryRun(scenario, branch, servers);
     return run && { scenario, run };
   }
 
-  async rejects(texts: PartTexts, server: DatabaseServer): Promise<boolean> {
-    const repeated = await this.repeat(texts, server);
+  async rejects(texts: PartTexts, servers: CachingServerPool): Promise<boolean> {
+    const repeated = await this.repeat(texts, servers);
     // The expectations describe the code that lost, so only the invariants count.
     const violated = repeated?.run.invariants.filter(({ verdict }) => verdict === 'violated') ?? [];
     return violated.some(({ name }) => this.loss.violations.some(({ invariant }) => invariant === name));
   }
 
   #listBlocks(texts: PartTexts) {
-    const parts = present(this.loaded.scenario.challenge, 'challenge').parts.filter(
-      ({ solution }) => solution !== null,
-    );
-    return parts.flatMap((part) => {
+    return listEditableParts(this.loaded).flatMap((part) => {
       const owners = part.kind === 'code' ? this.#listInstances(part.of) : [part.of];
       return owners.map((owner) => toBlock({ ...part, of: owner }, texts[part.id] ?? part.start));
     });
@@ -80,28 +84,46 @@ export class FailingSchedule {
   }
 }
 
-/**
- * Whether the solution cannot run, or fails a branch as it is written. An edit also fails if it makes a statement fail
- * every time, because it then only disables a mistake. `deadStatements` are those that fail every time without it.
- */
-export async function failsBranch(
-  loaded: LoadedScenario,
-  texts: PartTexts,
-  deadStatements: readonly string[],
-  server: DatabaseServer,
-): Promise<boolean> {
-  try {
-    const { scenario } = applyPartTexts(loaded, texts);
+function listEditableParts({ scenario }: LoadedScenario): ChallengePart[] {
+  return present(scenario.challenge, 'challenge').parts.filter(({ solution }) => solution !== null);
+}
+
+/** Runs the branches of a challenge as they are written, with edited solutions. */
+export class BranchScreen {
+  readonly #scenarios: ScenarioCache;
+
+  /** `deadStatements` are those that fail every time without an edit. */
+  constructor(
+    private readonly loaded: LoadedScenario,
+    private readonly deadStatements: readonly string[],
+  ) {
+    this.#scenarios = new ScenarioCache(loaded.scenario);
+  }
+
+  /**
+   * Whether the solution cannot run, or fails a branch. An edit also fails if it makes a statement fail every time,
+   * because it then only disables a mistake.
+   */
+  async rejects(texts: PartTexts, servers: CachingServerPool): Promise<boolean> {
+    const blocks = listEditableParts(this.loaded).map((part) => toBlock(part, texts[part.id] ?? part.start));
+    const scenario = this.#scenarios.get(blocks, () => this.#load(texts));
+    if (!scenario) return true;
     const runs: TrialRun[] = [];
     for (const branch of scenario.branches) {
-      const run = await tryRun(scenario, branch, server);
+      const run = await tryRun(scenario, branch, servers);
       if (!run || hasFailed(run)) return true;
       runs.push({ scenario, run });
     }
-    return listDeadStatements(runs).some((statement) => !deadStatements.includes(statement));
-  } catch (error) {
-    if (error instanceof StudentCodeError) return true;
-    throw error;
+    return listDeadStatements(runs).some((statement) => !this.deadStatements.includes(statement));
+  }
+
+  #load(texts: PartTexts): Scenario | null {
+    try {
+      return applyPartTexts(this.loaded, texts).scenario;
+    } catch (error) {
+      if (error instanceof StudentCodeError) return null;
+      throw error;
+    }
   }
 }
 
@@ -122,21 +144,25 @@ export function listDeadStatements(runs: readonly TrialRun[]): string[] {
 export async function runBranches(
   loaded: LoadedScenario,
   texts: PartTexts,
-  server: DatabaseServer,
+  servers: CachingServerPool,
 ): Promise<TrialRun[]> {
   const { scenario } = applyPartTexts(loaded, texts);
   const runs: TrialRun[] = [];
   for (const branch of scenario.branches) {
-    const run = await tryRun(scenario, branch, server);
+    const run = await tryRun(scenario, branch, servers);
     if (run) runs.push({ scenario, run });
   }
   return runs;
 }
 
 /** Returns null if the run cannot start or finish. */
-async function tryRun(scenario: Scenario, branch: BranchSpec, server: DatabaseServer): Promise<Run | null> {
+async function tryRun(scenario: Scenario, branch: BranchSpec, servers: CachingServerPool): Promise<Run | null> {
   try {
-    return await runBranch(scenario, { ...branch, end: { ...branch.end, violates: null } }, server);
+    return await runBranch(
+      scenario,
+      { ...branch, end: { ...branch.end, violates: null } },
+      servers.serverFor(scenario),
+    );
   } catch (error) {
     if (error instanceof ScenarioFailed || findErrorStop(error, scenario)) return null;
     throw error;

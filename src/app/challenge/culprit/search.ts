@@ -11,6 +11,7 @@ import {
   type PartLine,
 } from '../../../output/wording/challenge-culprit.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { CachingServerPool } from '../../../simulator/explore/reply-cache/caching-server-pool.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { LoadedScenario } from '../../load.js';
 import { attack } from '../attack.js';
@@ -20,7 +21,7 @@ import { normalizeTypography } from '../typography.js';
 import { type Candidate, listCandidates } from './candidates.js';
 import { linkToExplanation } from './link.js';
 import { findMissingPiece } from './missing-piece.js';
-import { FailingSchedule, failsBranch, type Loss, listDeadStatements, runBranches } from './screening.js';
+import { BranchScreen, FailingSchedule, type Loss, listDeadStatements, runBranches } from './screening.js';
 import { toKey } from './words.js';
 
 interface SearchOptions extends Pick<AttackOptions, 'signal' | 'openServer'> {
@@ -47,12 +48,13 @@ export async function findAdvice(
 ): Promise<LossAdvice | null> {
   if (!canFindCulprit(loaded.scenario, texts)) return null;
   const schedule = new FailingSchedule(loaded, loss);
-  const winner = await findWinningEdit(schedule, texts, server, options);
+  const servers = new CachingServerPool(server);
+  const winner = await findWinningEdit(schedule, texts, servers, options);
   if (options.signal?.aborted) return null;
-  if (!winner) return { kind: 'no-line', missing: await findMissingPiece(schedule, texts, server) };
+  if (!winner) return { kind: 'no-line', missing: await findMissingPiece(schedule, texts, servers) };
   const culprit = winner.toCulprit();
   const edited = { ...texts, [winner.part.id]: winner.text };
-  const link = isNamed(culprit, loss) ? null : await linkToExplanation(culprit, schedule, texts, edited, server);
+  const link = isNamed(culprit, loss) ? null : await linkToExplanation(culprit, schedule, texts, edited, servers);
   return { kind: 'culprit', culprit, link };
 }
 
@@ -67,16 +69,16 @@ function isNamed(culprit: Culprit, { lines }: Loss): boolean {
 async function findWinningEdit(
   schedule: FailingSchedule,
   texts: PartTexts,
-  server: DatabaseServer,
+  servers: CachingServerPool,
   options: SearchOptions,
 ): Promise<Candidate | null> {
   const { loaded, loss } = schedule;
   const schedules = [schedule];
-  const deadStatements = listDeadStatements(await runBranches(loaded, texts, server));
+  const branches = new BranchScreen(loaded, listDeadStatements(await runBranches(loaded, texts, servers)));
   const isRejected = async (edited: PartTexts) => {
     for (const failing of schedules)
-      if (options.signal?.aborted || (await failing.rejects(edited, server))) return true;
-    return failsBranch(loaded, edited, deadStatements, server);
+      if (options.signal?.aborted || (await failing.rejects(edited, servers))) return true;
+    return branches.rejects(edited, servers);
   };
   const rounds = [
     { ...limits.culprit.namedLines, isWanted: (candidate: Candidate) => isNamed(candidate.toCulprit(), loss) },
@@ -98,7 +100,8 @@ async function findWinningEdit(
       const edited = { ...texts, [candidate.part.id]: candidate.text };
       if (await isRejected(edited)) continue;
       gradedCount++;
-      const result = await attack(loaded, edited, server, { ...options, onProgress });
+      servers.release();
+      const result = await attack(loaded, edited, servers.server, { ...options, onProgress });
       if (result.kind === 'won') return candidate;
       if (result.kind === 'lost') schedules.push(new FailingSchedule(loaded, result));
     }

@@ -27,4 +27,10 @@ export class CachingServerPool {
     this.#active = cachingServer;
     return cachingServer ?? this.server;
   }
+
+  /** Call this before other code uses the server. The caches stay valid. */
+  release(): void {
+    this.#active?.release();
+    this.#active = null;
+  }
 }

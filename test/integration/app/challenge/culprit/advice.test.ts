@@ -5,6 +5,7 @@ import { FailingSchedule, type Loss } from '../../../../../src/app/challenge/cul
 import type { PartTexts } from '../../../../../src/app/challenge/edited-challenge.js';
 import { loadFile } from '../../../../../src/app/load.js';
 import { readScenario } from '../../../../../src/app/scenario-files.js';
+import { CachingServerPool } from '../../../../../src/simulator/explore/reply-cache/caching-server-pool.js';
 import { cli, inFolder } from '../../../../support/cli.js';
 import { openServer } from '../../../../support/server.js';
 import { writeFiles } from '../../../../support/write-files.js';
@@ -22,7 +23,7 @@ const withTables = (lines: string[], tables: string) => ({ ...billing(lines), 's
 async function findMissing(challenge: string, texts: PartTexts): Promise<string | undefined> {
   const loaded = loadFile(readScenario(challenge), 'en');
   const loss = (await attack(loaded, texts, server)) as Loss;
-  return (await findMissingPiece(new FailingSchedule(loaded, loss), texts, server))?.en;
+  return (await findMissingPiece(new FailingSchedule(loaded, loss), texts, new CachingServerPool(server)))?.en;
 }
 
 test('names a table that is read and never written', async () => {

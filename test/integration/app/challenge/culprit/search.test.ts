@@ -7,6 +7,7 @@ import { loadFile } from '../../../../../src/app/load.js';
 import { readScenario } from '../../../../../src/app/scenario-files.js';
 import { culpritTexts } from '../../../../../src/output/wording/challenge-culprit.js';
 import { challengeWordings } from '../../../../../src/output/wording/challenge-wordings.js';
+import { CachingServerPool } from '../../../../../src/simulator/explore/reply-cache/caching-server-pool.js';
 import { cli, inFolder } from '../../../../support/cli.js';
 import { root } from '../../../../support/pages.js';
 import { openServer } from '../../../../support/server.js';
@@ -59,7 +60,8 @@ test('the failing schedule gives the edited code to every instance', async () =>
   const loaded = loadFile(readScenario('two-billings'), 'en');
   const schedule = new FailingSchedule(loaded, (await attack(loaded, {}, server)) as Loss);
   const serializable = billing(checkThenInsert('BEGIN ISOLATION LEVEL SERIALIZABLE'));
-  expect([await schedule.rejects({}, server), await schedule.rejects(serializable, server)]).toEqual([true, false]);
+  const servers = new CachingServerPool(server);
+  expect([await schedule.rejects({}, servers), await schedule.rejects(serializable, servers)]).toEqual([true, false]);
 });
 
 test('a stopped search claims nothing', async () => {
