@@ -19,7 +19,7 @@ import { Attacker, type Setback } from './attacker.js';
 import { openTransactionRemark, SchemaMismatchError, StudentCodeError } from './code-errors.js';
 import { applyPartTexts, normalizeTypography, type PartTexts } from './edited-challenge.js';
 import { describeCoverage } from './feedback/win.js';
-import { runInOrder } from './run-in-order.js';
+import { runOnServers } from './run-on-servers.js';
 import { challengeTexts, joinSentences } from './texts.js';
 import { undecided } from './undecided.js';
 
@@ -74,7 +74,7 @@ async function findSetback(record: AttackRecord, server: DatabaseServer): Promis
     (part) => (taskServer: DatabaseServer, signal: AbortSignal) =>
       new Attacker(record, taskServer, signal).perform(part),
   );
-  const outcomes = await runInOrder(tasks, server, {
+  const outcomes = await runOnServers(tasks, server, {
     signal: record.options.signal,
     isFinal: (outcome) => outcome.isFinal,
     openServer: () => record.openServer(),

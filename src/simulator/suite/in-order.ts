@@ -13,34 +13,57 @@ export async function runInOrder<Item, Worker, Result>(
   signal: AbortSignal,
   mustRunAlone: (item: Item) => boolean = () => false,
 ): Promise<number> {
-  const undelivered = new Map<number, Result>();
-  let nextIndex = 0;
-  let deliveredCount = 0;
-  let isRunning = !signal.aborted;
+  const queue = new OrderedQueue(items, work, deliver);
   const aborted = new Promise<void>((resolve) => {
     signal.addEventListener('abort', () => {
-      isRunning = false;
+      queue.stopAt(0);
       resolve();
     });
   });
-  const runUpTo = async (end: number, worker: Worker) => {
-    while (isRunning && nextIndex < end) {
-      const index = nextIndex++;
-      undelivered.set(index, await work(items[index] as Item, worker));
-      while (isRunning && undelivered.has(deliveredCount)) {
-        isRunning = deliver(undelivered.get(deliveredCount) as Result);
-        undelivered.delete(deliveredCount);
-        deliveredCount++;
-      }
-    }
-  };
   const runAll = async () => {
     const exclusiveIndexes = items.flatMap((item, index) => (mustRunAlone(item) ? [index] : []));
     for (const end of [...exclusiveIndexes, items.length]) {
-      await Promise.all(workers.map((worker) => runUpTo(end, worker)));
-      if (end < items.length) await runUpTo(end + 1, workers[0] as Worker);
+      await Promise.all(workers.map((worker) => queue.serve(worker, end)));
+      if (end < items.length) await queue.serve(workers[0] as Worker, end + 1);
     }
   };
-  if (isRunning) await Promise.race([runAll(), aborted]);
-  return deliveredCount;
+  if (!signal.aborted) await Promise.race([runAll(), aborted]);
+  return queue.deliveredCount;
+}
+
+/** Hands items to the workers that serve it, and delivers their results in item order until `deliver` returns false. */
+export class OrderedQueue<Item, Worker, Result> {
+  deliveredCount = 0;
+  readonly #undelivered = new Map<number, Result>();
+  #nextIndex = 0;
+  #neededCount: number;
+
+  constructor(
+    private readonly items: readonly Item[],
+    private readonly work: (item: Item, worker: Worker) => Promise<Result>,
+    private readonly deliver: (result: Result) => boolean,
+  ) {
+    this.#neededCount = items.length;
+  }
+
+  get waitingCount(): number {
+    return this.#neededCount - this.#nextIndex;
+  }
+
+  /** No item from this index on is started or delivered any more. */
+  stopAt(index: number): void {
+    this.#neededCount = Math.min(this.#neededCount, index);
+  }
+
+  /** Runs one waiting item after another, up to the index `end`. */
+  async serve(worker: Worker, end = this.items.length): Promise<void> {
+    while (this.#nextIndex < Math.min(end, this.#neededCount)) {
+      const index = this.#nextIndex++;
+      this.#undelivered.set(index, await this.work(this.items[index] as Item, worker));
+      while (this.deliveredCount < this.#neededCount && this.#undelivered.has(this.deliveredCount)) {
+        if (!this.deliver(this.#undelivered.get(this.deliveredCount) as Result)) this.stopAt(0);
+        this.#undelivered.delete(this.deliveredCount++);
+      }
+    }
+  }
 }

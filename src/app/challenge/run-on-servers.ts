@@ -4,6 +4,7 @@
 import { platform } from '#platform';
 import { limits } from '../../common/base/limits.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
+import { OrderedQueue } from '../../simulator/suite/in-order.js';
 
 /** It may wait for an earlier task. Once `signal` aborts, it should end soon. */
 export type Task<Result> = (server: DatabaseServer, signal: AbortSignal) => Promise<Result>;
@@ -18,12 +19,12 @@ export interface OrderOptions<Result> {
 }
 
 /** Returns the results of the tasks, up to the first final one. `server` is idle afterwards. */
-export async function runInOrder<Result>(
+export async function runOnServers<Result>(
   tasks: readonly Task<Result>[],
   server: DatabaseServer,
   options: OrderOptions<Result>,
 ): Promise<Result[]> {
-  const queue = new TaskQueue(tasks, options);
+  const { queue, results } = queueTasks(tasks, options);
   const extraServers: DatabaseServer[] = [];
   const offerServer = () => {
     const extraServer = queue.waitingCount >= limits.grading.tasksPerServer ? options.openServer() : null;
@@ -40,60 +41,38 @@ export async function runInOrder<Result>(
   let cancelTimer = platform.host.setTimer(limits.grading.millisecondsPerServer, offerServer);
   try {
     await queue.serve(server);
-    return await queue.collectResults();
+    return await results();
   } finally {
     cancelTimer();
     await Promise.all(extraServers.map((extraServer) => extraServer.close()));
   }
 }
 
-class TaskQueue<Result> {
-  readonly #started: { readonly result: Promise<Result>; readonly controller: AbortController }[] = [];
-  /** The number of tasks that matter, as far as is known. */
-  #neededCount: number;
-
-  constructor(
-    readonly tasks: readonly Task<Result>[],
-    readonly options: OrderOptions<Result>,
-  ) {
-    this.#neededCount = tasks.length;
-  }
-
-  get waitingCount(): number {
-    return this.#neededCount - this.#started.length;
-  }
-
-  /** Runs one waiting task after another, until none is left. It never rejects. */
-  async serve(server: DatabaseServer): Promise<void> {
-    const { signal, isFinal } = this.options;
-    for (;;) {
-      const index = this.#started.length;
-      const task = this.tasks[index];
-      if (!task || index >= this.#neededCount) return;
-      const controller = new AbortController();
-      const abort = () => controller.abort();
-      if (signal?.aborted) abort();
-      signal?.addEventListener('abort', abort);
-      const result = task(server, controller.signal);
-      this.#started.push({ result, controller });
-      if (await result.then(isFinal, () => true)) this.#dropAfter(index);
-      signal?.removeEventListener('abort', abort);
+/** Call `results` once no task is waiting. The queue's workers never reject. */
+function queueTasks<Result>(tasks: readonly Task<Result>[], { signal, isFinal }: OrderOptions<Result>) {
+  const started: { readonly result: Promise<Result>; readonly controller: AbortController }[] = [];
+  const work = async (task: Task<Result>, server: DatabaseServer) => {
+    const controller = new AbortController();
+    const abort = () => controller.abort();
+    if (signal?.aborted) abort();
+    signal?.addEventListener('abort', abort);
+    const result = task(server, controller.signal);
+    const count = started.push({ result, controller });
+    if (await result.then(isFinal, () => true)) {
+      queue.stopAt(count);
+      for (const later of started.slice(count)) later.controller.abort();
     }
-  }
-
-  /** Call it when no task is waiting. */
-  async collectResults(): Promise<Result[]> {
-    const results: Result[] = [];
-    for (const started of this.#started) {
-      const result = await started.result;
-      results.push(result);
-      if (this.options.isFinal(result)) break;
+    signal?.removeEventListener('abort', abort);
+  };
+  const queue = new OrderedQueue(tasks, work, () => true);
+  const results = async () => {
+    const values: Result[] = [];
+    for (const { result } of started) {
+      const value = await result;
+      values.push(value);
+      if (isFinal(value)) break;
     }
-    return results;
-  }
-
-  #dropAfter(index: number): void {
-    this.#neededCount = Math.min(this.#neededCount, index + 1);
-    for (const { controller } of this.#started.slice(this.#neededCount)) controller.abort();
-  }
+    return values;
+  };
+  return { queue, results };
 }

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { platform } from '#platform';
-import { runInOrder, type Task } from '../../../../src/app/challenge/run-in-order.js';
+import { runOnServers, type Task } from '../../../../src/app/challenge/run-on-servers.js';
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
 
 beforeEach(() => {
@@ -41,7 +41,7 @@ async function run(plan: readonly (readonly [string, number])[], serverCount: nu
         return name;
       },
   );
-  const results = runInOrder(tasks, createServer(), {
+  const results = runOnServers(tasks, createServer(), {
     isFinal: (name) => name.startsWith('lost'),
     openServer: () => (servers.length < serverCount ? createServer() : null),
   }).catch((error: Error) => `thrown: ${error.message}`);
