@@ -42,7 +42,7 @@ export function diagnoseExample(
   const isService = code !== undefined && SERVICE_CODES.includes(code);
   const input = example.startsWith('input:') ? '' : 'input: [{http: {get: /}}]\n';
   const text = isService ? `${example}\nprocesses: {api: ./api}\n${input}` : scenarioAround(example);
-  if (code === 'suspicious-code')
+  if (code === 'suspicious-code' || code === 'unknown-placeholder')
     return { text, diagnostics: diagnoseScenario(text, loadScenario(text, exampleFiles)) };
   const loaded = isService ? loadService('x.yaml', text, exampleSurroundings) : loadScenario(text, exampleFiles);
   return { text, diagnostics: loaded.kind === 'diagnostics' ? loaded.diagnostics : loaded.warnings };

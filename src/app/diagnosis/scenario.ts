@@ -1,4 +1,4 @@
-// Adds the diagnosis of inline code to the diagnostics of a scenario file. The loader does not do this itself, because
+// Adds the diagnosis of inline code and of `losses` to the diagnostics of a scenario file. The loader does not do this itself, because
 // `runScenario()` returns its warnings, and users store them.
 
 import type { Diagnostic } from '../../common/model/diagnostic.js';
@@ -9,6 +9,7 @@ import { type CodeBlock, listCodeBlocks } from '../../simulator/scenario/code-bl
 import { locateLines } from '../../simulator/scenario/link/code.js';
 import type { LoadResult } from '../../simulator/scenario/load.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
+import { diagnoseLosses } from './loss-placeholders.js';
 import { describeScope } from './scope.js';
 
 /** Returns the known errors and warnings too. A file that was valid stays valid. */
@@ -22,8 +23,11 @@ export function diagnoseScenario(
   const scenario = loaded.kind === 'scenario' ? loaded.scenario : null;
   for (const block of listCodeBlocks(text))
     diagnostics = withHints(diagnostics, diagnoseBlock(block, scenario), block, text);
-  return diagnostics;
+  const losses = scenario ? diagnoseLosses(text, scenario) : [];
+  return losses.length === 0 ? diagnostics : [...diagnostics, ...losses].sort(compareByPosition);
 }
+
+const compareByPosition = (one: Diagnostic, other: Diagnostic) => one.span.start - other.span.start;
 
 function withHints(
   diagnostics: readonly Diagnostic[],
@@ -49,9 +53,7 @@ function withHints(
     if (earlier) replaced.add(earlier);
     return { code: earlier?.code ?? 'suspicious-code', span, args: { line: hint.line, why: describeHint(hint) } };
   });
-  return [...diagnostics.filter((found) => !replaced.has(found)), ...added].sort(
-    (one, other) => one.span.start - other.span.start,
-  );
+  return [...diagnostics.filter((found) => !replaced.has(found)), ...added].sort(compareByPosition);
 }
 
 function diagnoseBlock({ value, process, program, schemaOf }: CodeBlock, scenario: Scenario | null): CodeHint[] {

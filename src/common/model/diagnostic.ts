@@ -152,6 +152,8 @@ export interface ErrorArgs {
 
 /** The message arguments for each warning code. A warning marks something valid that is probably a mistake. */
 export interface WarningArgs {
+  /** `fields` are those of the scenario's records and requests. */
+  readonly 'unknown-placeholder': { readonly name: string; readonly fields: string };
   readonly 'suspicious-code': { readonly line: number; readonly why: LocalText };
   readonly 'unknown-command': { readonly line: number; readonly why: LocalText };
   readonly 'fault-never-fires': {
@@ -295,6 +297,7 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'repeated-event-id': true,
   'unknown-command': true,
   'suspicious-code': true,
+  'unknown-placeholder': true,
   'wall-clock': true,
   'plain-transaction-id': true,
   'ambiguous-date': true,

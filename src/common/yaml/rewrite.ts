@@ -93,8 +93,8 @@ export function readScalar(source: string, path: Path): string {
   return String(parseExpanded(source).getIn(path));
 }
 
-/** Returns the source range of the scalar at `path`. */
+/** Returns the source range of the node at `path`. */
 export function findSourceRange(source: string, path: Path): readonly [start: number, end: number] {
-  const [start = 0, end = 0] = (parseExpanded(source).getIn(path, true) as Scalar).range ?? [];
+  const [start = 0, end = 0] = (parseExpanded(source).getIn(path, true) as Scalar | undefined)?.range ?? [];
   return [start, end];
 }

@@ -25,6 +25,9 @@ const challenge = (solution: string) =>
 
 const racingChallenge = challenge('{code: {history: commit offset}}\n  instances: 2');
 
+const lossSentence = (field: string) =>
+  `${challenge(`{code: {history: commit offset}}\n  losses: {drained: {stuck: "Stuck at \${${field}}."}}`)}\n  - publisher: {produce: {topic: tickets, value: {event_id: a}}}`;
+
 const compactedTopic = (extraConfig: string) =>
   `topics:\n  tickets:\n    partitions: 1\n    config: {cleanup.policy: compact${extraConfig}}\nsteps:\n  - advance: 1h\n  - run: history`;
 
@@ -258,6 +261,7 @@ steps:
   },
   'never-pending': { wrong: statusColumn('sent'), right: statusColumn('{sent: false}') },
   'suspicious-code': { wrong: handler('SELECT @value'), right: handler('SELECT :value') },
+  'unknown-placeholder': { wrong: lossSentence('customer'), right: lossSentence('event_id') },
   'unknown-command': { wrong: handler('efect charge'), right: handler('effect charge') },
   'repeated-event-id': {
     wrong:

@@ -123,3 +123,6 @@ export function listRequiredConditions(
   if (backlog) items.push('backlog');
   return listConditions(items);
 }
+
+/** Matches a placeholder in a sentence of `losses`, and captures its name. */
+export const lossPlaceholder = /\$\{\s*(.*?)\s*\}/;

@@ -20,6 +20,8 @@ export const warnings: { readonly [C in keyof WarningArgs]: (args: WarningArgs[C
   'fault-never-fires': describeUnreachableFault,
   'unknown-command': ({ line, why }) => `in line ${line} of the code: ${why.en}`,
   'suspicious-code': ({ line, why }) => `in line ${line} of the code: ${why.en}`,
+  'unknown-placeholder': ({ name, fields }) =>
+    `\${${name}} has no value, so this sentence is never shown; use a field of a record or a request (${fields || '-'}), or \${times} under "duplicated"`,
   'never-produced': ({ event }) => `no step sends "${event}"; produce it, or leave it out`,
   'postgres-spelling': ({ found, right }) =>
     `PostgreSQL prints ${found} as ${right}; write it so, or quote ${found} where a text is meant`,

@@ -243,6 +243,10 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means: 'A line of inline code has a likely mistake, such as a misspelled name or the syntax of another language.',
     why: 'PostgreSQL would reject the line, or the line would not do what it seems to. The code still runs as written.',
   },
+  'unknown-placeholder': {
+    means: 'A sentence in "losses" has a placeholder that no record or request has a field for.',
+    why: 'A student who loses gets the default sentence instead.',
+  },
   'unknown-command': {
     means: 'A line of inline code starts neither a command nor an SQL statement.',
     why: 'The line is sent to PostgreSQL, which rejects it or reads it as an alias in the statement above.',

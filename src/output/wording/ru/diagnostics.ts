@@ -131,6 +131,8 @@ export const ru = {
     'unknown-command': ({ line, why }) => `в строке ${line} кода: ${why.ru}`,
     'suspicious-code': ({ line, why }) => `в строке ${line} кода: ${why.ru}`,
     'fault-never-fires': describeUnreachableFault,
+    'unknown-placeholder': ({ name, fields }) =>
+      `у \${${name}} нет значения, поэтому эта фраза никогда не появится; возьмите поле записи или запроса (${fields || '-'}) либо \${times} в "duplicated"`,
     'never-produced': ({ event }) => `событие «${event}» не отправляет ни один шаг; отправьте его или уберите`,
     'postgres-spelling': ({ found, right: correctForm }) =>
       `PostgreSQL печатает ${found} как ${correctForm}; напишите так, а если это текст, возьмите ${found} в кавычки`,

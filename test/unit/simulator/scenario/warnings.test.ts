@@ -262,9 +262,10 @@ describe('likely errors', () => {
 
   test('every warning has a case', () => {
     const codes = new Set(rows.flatMap(([, ...said]) => said.map((line) => line.split(/[ :]/)[2])));
-    // The loader never reports that one; see test/integration/app/diagnosis.
+    // The loader never reports those; see test/integration/app/diagnosis.
     expect(WARNING_CODES.filter((code) => !codes.has(code) && !SERVICE_CODES.includes(code))).toEqual([
       'suspicious-code',
+      'unknown-placeholder',
     ]);
   });
 });
