@@ -83,10 +83,8 @@ steps:
     say:
       en: The power fails before COMMIT. The database rolls back both rows.
       ru: Питание отключается до COMMIT. База откатывает обе строки.
+  # The question comes before the restart, which shows the offset that billing resumes at.
   - restart: billing
-  - billing: { fetch: 1 }
-    as: order
-    expect: { records: [] }
     ask:
       question:
         en: Boris has not paid, and his record is still in the log. billing asks Kafka for a record. What does it get?
@@ -100,6 +98,9 @@ steps:
       because:
         en: Kafka does not see the database. It knows only the bookmark, which is past the order.
         ru: Базу Kafka не видит. Она знает только закладку, а та стоит уже за заказом.
+  - billing: { fetch: 1 }
+    as: order
+    expect: { records: [] }
   - say:
       en: >-
         An inbox can skip a duplicate, but it cannot recover an order that is never redelivered. Duplicates are safer

@@ -40,17 +40,17 @@ invariants:
 steps:
   - publisher: { produce: event-ticket-900 }
     say:
-      en: "Now from orders to support: history must store Boris's ticket event once."
-      ru: "Теперь не заказы, а поддержка: history должен записать тикет Бориса один раз."
+      en: "As in lesson 2, an inbox helps Boris: history must store his ticket once."
+      ru: "Как в уроке 2, Бориса спасёт inbox: history должен записать тикет один раз."
   - crash: publisher
     say:
-      en: The sender had not marked the event as sent, so it will send it again.
-      ru: Отправитель не успел отметить, что событие ушло, и отправит его снова.
+      en: "New: the sender causes the duplicate. It had not marked the event as sent."
+      ru: "Новое: дубль создаст отправитель. Он не успел отметить, что событие ушло."
   - restart: publisher
   - publisher: { produce: event-ticket-900 }
     say:
-      en: To detect duplicates, history stores each event id in its inbox, as a marker.
-      ru: Чтобы отсеять дубль, history хранит в таблице inbox маркер — id события.
+      en: "The inbox stores each event id, as a marker. New: we call that step tryInbox."
+      ru: "В inbox пишется маркер — id события. Новое: этот шаг назовём tryInbox."
   - run: history
     expect: { outcome: applied }
     say:

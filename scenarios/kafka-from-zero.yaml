@@ -107,10 +107,8 @@ steps:
     say:
       en: But the power fails first. The table and the bookmark survive; everything billing had in memory is gone.
       ru: Но тут отключается питание. Таблица и закладка уцелели, а всё, что было у billing в памяти, пропало.
+  # The question comes before the restart, which shows the offset that billing resumes at.
   - restart: billing
-  - billing: { fetch: 1 }
-    as: order
-    expect: { records: [order-2] }
     ask:
       question:
         en: Both orders are paid, and billing asks Kafka for a record. What does it get?
@@ -123,6 +121,9 @@ steps:
       because:
         en: The bookmark, or committed offset, still says 1. Getting a record again is called a redelivery.
         ru: Закладка (закоммиченный offset) всё ещё стоит на 1. Это называется повторной доставкой.
+  - billing: { fetch: 1 }
+    as: order
+    expect: { records: [order-2] }
   - billing: { do: charge }
     say:
       en: >-

@@ -32,6 +32,8 @@ export interface TextOptions {
   readonly omitsState?: boolean;
   /** Ends the report with an `explain` command for its new terms, as lessons do. */
   readonly offersTerms?: boolean;
+  /** The lessons that the student has read; absent if this run is no part of a student's progress. */
+  readonly doneLessons?: readonly string[] | undefined;
   /** For a caller that leads on by itself. */
   readonly omitsSuggestions?: boolean;
   /** Turns the arguments of a suggestion into a shell command. */

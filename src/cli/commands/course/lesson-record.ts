@@ -2,12 +2,14 @@ import { courseEntries, courseLessons } from '../../../simulator/course/course.j
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { withAnswer, withDone, withWin } from '../../../simulator/course/progress.js';
 import { type AuthoredQuestion, questionSignature } from '../../../simulator/course/questions.js';
-import { changeProgress, openProgressFile } from '../../progress.js';
+import { changeProgress, openProgressFile, progressIn } from '../../progress.js';
 import { isInCi } from '../../terminal/terminal.js';
 import type { RunFlags } from '../run/run-flags.js';
 
 /** Saves a student's progress in one lesson. */
 export interface LessonProgress {
+  /** The ids of the course's lessons that the student has read. */
+  listDone(): readonly string[];
   markRead(): void;
   /** `answerNumber` is 1-based. */
   addAnswer(question: AuthoredQuestion, answerNumber: number): void;
@@ -27,6 +29,7 @@ export function openLessonProgress(target: string, flags: RunFlags): LessonProgr
   if (!lesson) return null;
   const store = openProgressFile(process.env);
   return {
+    listDone: () => progressIn(store.read(), course.id).done,
     markRead: () => changeProgress(store, course.id, (progress) => withDone(progress, lesson.id)),
     addAnswer: (authored, answerNumber) => {
       const signature = questionSignature(authored);

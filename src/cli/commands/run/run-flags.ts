@@ -51,6 +51,8 @@ export interface RunFlags extends LimitOptions, ProgramFlags {
   /** In milliseconds. */
   readonly solutionTimeout?: number;
   readonly separator?: Separator;
+  /** As typed, because only the challenge knows its range. */
+  readonly hint?: string;
   readonly save?: string;
   readonly course?: string;
   /** False with `--no-progress`. */

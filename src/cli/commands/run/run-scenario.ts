@@ -57,7 +57,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
   const { file, flags, lang } = command;
   const original = await loadAndWarn(file, lang, flags);
   const hasGradingFlag =
-    flags.solution !== undefined || flags.save !== undefined || findClassOnlyOption(flags) !== null;
+    [flags.solution, flags.save, flags.hint].some((flag) => flag !== undefined) || findClassOnlyOption(flags) !== null;
   const gradesModule = (flags.module || flags.entry) && original.scenario.challenge && !asksForReport(flags);
   if (hasGradingFlag || gradesModule)
     return (await import('./solution/run-solution.js')).runSolution(command, original);
@@ -71,7 +71,12 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     checkVariant(scenario, variant);
     checkVariantNotReplaced(scenario, variant);
   }
-  const textOptions = { ...toTextOptions(scenario, flags, lang), offersTerms: file.target === scenario.id };
+  const textOptions = {
+    ...toTextOptions(scenario, flags, lang),
+    offersTerms: file.target === scenario.id,
+    // Piped output must not depend on the user's progress.
+    doneLessons: process.stdout.isTTY ? openLessonProgress(file.target, flags)?.listDone() : undefined,
+  };
   return withReportOutput(command, scenarioInputPaths(loaded), async (output) => {
     const engine = await command.engine;
     const { server, description } = engine;

@@ -8,7 +8,16 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import { type CatalogEntry, type Chapter, type Course, courseLessons } from '../../../simulator/course/course.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 import { pathWordings } from '../../wording/path-wordings.js';
-import { firstThatFits, type Hint, hintLines, type ListOptions, lessonLines, shorten, toText } from './list-layout.js';
+import {
+  firstThatFits,
+  type Hint,
+  hintLines,
+  type ListOptions,
+  lessonLines,
+  runArguments,
+  shorten,
+  toText,
+} from './list-layout.js';
 import {
   formatChallenge,
   furtherReadingLines,
@@ -131,7 +140,7 @@ function overviewLines(
   const firstCollapsedIndex = course.chapters.findIndex((chapter) => !expandedChapters.includes(chapter));
   const tasks = course.homework.map(({ title }) => toOneLine(title[language])).join('; ');
   const hints: Hint[] = [];
-  if (nextLesson) hints.push({ label: texts.next, args: `run ${nextLesson.id}` });
+  if (nextLesson) hints.push({ label: texts.next, args: runArguments(nextLesson) });
   hints.push(...recapHints(course, options));
   if (firstCollapsedIndex >= 0) {
     hints.push(

@@ -34,6 +34,11 @@ export function lessonLines({ id, title, teaches }: CatalogEntry, options: ListO
   return isLong ? ['', ...lines, ...wrapParagraph(toOneLine(teaches[language]), 5, columns)] : lines;
 }
 
+/** A lesson is suggested with its quiz, which a plain `run` would answer for the student. */
+export function runArguments({ id, questions }: CatalogEntry): string {
+  return questions.length > 0 ? `run ${id} --predict` : `run ${id}`;
+}
+
 export function hintLines(hints: readonly Hint[], { color, toCommand }: ListOptions): string[] {
   const width = Math.max(0, ...hints.map(({ label }) => label.length));
   return hints.map(({ label, args }) => `${padEnd(label, width)} ${createPalette(color).code(toCommand(args))}`);

@@ -16,7 +16,16 @@ import { findPathPosition, totalMinutes } from '../../../simulator/course/path.j
 import { wrapRecap } from '../../../simulator/course/recap.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 import { pathWordings } from '../../wording/path-wordings.js';
-import { firstThatFits, type Hint, hintLines, type ListOptions, lessonLines, shorten, toText } from './list-layout.js';
+import {
+  firstThatFits,
+  type Hint,
+  hintLines,
+  type ListOptions,
+  lessonLines,
+  runArguments,
+  shorten,
+  toText,
+} from './list-layout.js';
 
 /** Caps the width to keep lesson durations close to their titles. */
 const maxOverviewWidth = 100;
@@ -85,7 +94,7 @@ export function pathOverviews(course: Course, options: ListOptions): string[][] 
   const paint = createPalette(color);
   const texts = pathWordings[language];
   const { list } = courseWordings[language];
-  const hints: Hint[] = next ? [{ label: list.next, args: `run ${next.id}` }] : recapHints(course, options);
+  const hints: Hint[] = next ? [{ label: list.next, args: runArguments(next) }] : recapHints(course, options);
   if (chapters.length > 0) hints.push({ label: `${texts.deeper}:`, args: 'list deeper' });
   hints.push({ label: list.all, args: 'list --all' });
   if (homework.length > 0) hints.push({ label: list.tasks, args: 'list homework' });

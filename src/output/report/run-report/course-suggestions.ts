@@ -40,6 +40,20 @@ export function nextOnPath(course: Course, id: string, language: Language): Sugg
   return [...recap, ...(homework.length > 0 ? homework : [afterCourse(course, language)])];
 }
 
+/** Suggests the first lesson to a student who has opened a later one of the path, and has read none before it. */
+export function startOfPath(
+  { path = [] }: Course,
+  id: string,
+  done: readonly string[],
+  language: Language,
+): Suggestion[] {
+  const index = path.findIndex(({ lesson }) => lesson.id === id);
+  const earlierIds = path.slice(0, Math.max(0, index)).map(({ lesson }) => lesson.id);
+  const [firstId] = earlierIds;
+  if (!firstId || earlierIds.some((earlierId) => done.includes(earlierId))) return [];
+  return [{ command: `run ${firstId}`, why: pathWordings[language].next.start(path.length) }];
+}
+
 /** Suggests a lesson's companion lesson and, for a lesson or challenge in a chapter, what comes next. */
 export function nextInChapters(course: Course, id: string, language: Language): Suggestion[] {
   const { suggestions } = wordings[language].runReport;

@@ -6,7 +6,7 @@ import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { Formatter } from '../formatter.js';
 import type { Report } from '../report.js';
 import { branchNumber, branchTitle } from './branches.js';
-import { nextInChapters, nextOnPath, type Suggestion } from './course-suggestions.js';
+import { nextInChapters, nextOnPath, type Suggestion, startOfPath } from './course-suggestions.js';
 
 /** The commands to suggest after a report. `shownRuns` holds the runs that it printed in full. */
 export function suggestionsFor(
@@ -42,7 +42,9 @@ export function suggestionsFor(
   if (format.options.omitsSuggestions) return [];
   const nextHiddenRun = runs[runs.findLastIndex((run) => shownRuns.includes(run)) + 1];
   const isNamedById = options.target === scenario.id;
+  const { doneLessons } = format.options;
   const candidates = [
+    ...(doneLessons ? startOfPath(currentCourse(), scenario.id, doneLessons, format.language) : []),
     ...(isNamedById ? nextOnPath(currentCourse(), scenario.id, format.language) : []),
     ...(nextHiddenRun ? [suggestBranch(nextHiddenRun)] : suggestComparison(scenario, target, options.variant, format)),
     ...(isNamedById ? nextInChapters(currentCourse(), scenario.id, format.language) : []),

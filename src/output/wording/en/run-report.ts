@@ -64,7 +64,7 @@ export const runReport = {
     done: (server: string, operation: Operation) => `${server} ${describeOperation(operation).done.en}`,
   },
 
-  skippedBy: { each: 'skipped: nothing to process', unless: 'skipped: already found' },
+  skippedBy: { each: 'a step above returned nothing', unless: 'skipped: already found' },
   furtherColumns: (count: number) => `... ${pluralize(count, 'more column')}`,
   updated: (columns: string) => `updated ${columns}`,
   /** Follows a count or an offset that has just changed. */

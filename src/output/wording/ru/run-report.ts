@@ -71,7 +71,7 @@ export const runReport = {
     done: (server, operation) => `${server} ${describeOperation(operation).done.ru}`,
   },
 
-  skippedBy: { each: 'пропущен: нечего обрабатывать', unless: 'пропущен: уже найдено' },
+  skippedBy: { each: 'шаг выше ничего не вернул', unless: 'пропущен: уже найдено' },
   furtherColumns: (count) => `... ещё ${pluralize(count, 'столбец', 'столбца', 'столбцов')}`,
   updated: (columns) => `изменилось: ${columns}`,
   previousValue: (value) => (value === null ? 'раньше не было' : `было ${value}`),

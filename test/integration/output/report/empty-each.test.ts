@@ -4,7 +4,7 @@ import { commandOn, shop } from '../../../support/shop.js';
 test('the report says that a step with an empty "each" sent nothing', async () => {
   const steps = ['{ C: TABLE done, as: fresh }', '{ C: DELETE FROM items, each: fresh }'];
   const { out } = await commandOn('run', shop('', steps));
-  expect(out).toMatch(/^2 +C skips DELETE FROM items +skipped: nothing to process$/m);
+  expect(out).toMatch(/^2 +C skips DELETE FROM items +a step above returned nothing$/m);
   expect(out.match(/DELETE FROM/g)).toHaveLength(1);
 });
 

@@ -24,7 +24,8 @@ describe.each(LANGUAGES)('in %s', (language) => {
       const text = renderOverview(course, { ...options, done: ids.slice(0, count), wins: ids.slice(0, count) }, 23);
       expect(text.split('\n').length).toBeLessThanOrEqual(24);
       expect(text.split('\n').filter((line) => line.length > 80)).toEqual([]);
-      expect(text).toContain(`inbox-sim run ${next}\n`);
+      const hasQuiz = courseEntries(course).some(({ id, questions }) => id === next && questions.length > 0);
+      expect(text).toContain(`inbox-sim run ${next}${hasQuiz ? ' --predict' : ''}\n`);
     }
   });
 
@@ -99,7 +100,7 @@ test('a short course is listed in full on a terminal, with separate progress', (
             crash-before-offset-commit · A crash before the offset commit
             last · Lesson last
 
-      Next:     inbox-sim run duplicate-900 --course course.yaml
+      Next:     inbox-sim run duplicate-900 --predict --course course.yaml
       Homework: inbox-sim list homework --course course.yaml
       "
     `);
