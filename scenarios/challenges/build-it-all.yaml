@@ -14,14 +14,14 @@ survives: [pauses, outages, replay, backlog]
 challenge:
   goal:
     en: |-
-      Write all three programs, and add the tables that they need:
+      Write all three programs, and add tables; keep the given ones as tables, not views:
       - shop stores an order and responds with 2xx.
       - relay publishes it.
       - billing subtracts its amount from the balance exactly once.
       A client without a response gives up, or retries with the same event_id, even a day later. Ids arrive out of order.
       Records without a common key go to different partitions.
     ru: |-
-      Напишите три программы и добавьте нужные им таблицы:
+      Напишите три программы и добавьте таблицы; исходные не заменяйте на view:
       - shop сохраняет заказ и отвечает 2xx.
       - relay публикует его.
       - billing ровно один раз списывает сумму с баланса.

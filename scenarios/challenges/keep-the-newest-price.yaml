@@ -16,11 +16,12 @@ challenge:
     en: >-
       Make each item end with the price of its highest :version. Retries reorder the price events. A NULL :price deletes
       the item until a higher version brings it back: prices must then have no row for it, or a NULL price. Events of
-      one item can be in different partitions.
+      one item can be in different partitions. prices must stay a table, not a view.
     ru: >-
       Оставьте у каждого товара цену из события с наибольшей :version. Из-за ретраев события о ценах приходят не по
       порядку. NULL в :price удаляет товар, пока его не вернёт более новая версия: тогда в prices либо нет его строки,
-      либо цена равна NULL. События одного товара могут попасть в разные партиции.
+      либо цена равна NULL. События одного товара могут попасть в разные партиции. prices должна остаться таблицей, а не
+      view.
   backlog: { event_id: "event-${n}", item: "item-${n}" }
   replay: { event_id: event-99, item: spoon }
   searches:

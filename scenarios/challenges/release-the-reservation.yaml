@@ -17,12 +17,12 @@ challenge:
       Keep stock.reserved equal to the quantity in the orders that are not cancelled, and never release what an order
       has not reserved. shop's outbox publishes orders (type "placed") and their cancellations (type "cancelled", the
       same order_id and sku, a negative quantity). A cancellation can overtake its order by a day, or follow it a month
-      later. A duplicate can be 25 hours late.
+      later. A duplicate can be 25 hours late. stock must stay a table, not a view.
     ru: >-
       Держите в stock.reserved столько товара, сколько его в неотменённых заказах, и снимайте только то, что заказ
       зарезервировал. shop публикует через outbox заказы (type «placed») и их отмены (type «cancelled», те же order_id и
       sku, quantity с минусом). Отмена может обогнать заказ на сутки, а может прийти через месяц. Дубль может опоздать
-      на 25 часов.
+      на 25 часов. stock должна остаться таблицей, а не view.
   outage: warehouse.stock
   backlog: { event_id: "placed-${n}", order_id: "order-${n}" }
   replay: { event_id: placed-9, order_id: order-9 }

@@ -48,8 +48,8 @@ challenge:
         ru: Клиенту ответили, что заказ ${event_id} принят, но в магазине его больше нет.
     drained:
       stuck:
-        en: ${customer}'s ${event_id} stays in the outbox forever.
-        ru: Заказ ${event_id} (${customer}) навсегда остался в outbox.
+        en: The work on ${customer}'s ${event_id} never ends.
+        ru: Обработка заказа ${event_id} (${customer}) так и не заканчивается.
   hints:
     - en: Who gets the notification of an order that commits between the SELECT and the first LISTEN?
       ru: Кто получит уведомление о заказе, который закоммичен между SELECT и первым LISTEN?

@@ -161,6 +161,7 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
       .on('option:solution', () => run.allowExcessArguments())
       .option('--solution-timeout <duration>', help.run.solutionTimeout, parseTimeout)
       .addOption(separatorOption())
+      .option('--hint <n>', help.run.hint)
       .option('--save <file>', help.run.save)
       .option('--plain', help.run.plain)
       .option('--no-progress', courseMessages().help.noProgress)

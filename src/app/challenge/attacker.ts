@@ -4,6 +4,7 @@ import type { LocalText } from '../../common/model/text.js';
 import { withKeys } from '../../common/yaml/rewrite.js';
 import { conditionTexts } from '../../output/wording/challenge-conditions.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
+import { InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.js';
 import { type Run, runBranch } from '../../simulator/engine/run.js';
 import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-failed.js';
 import { hasFailed } from '../../simulator/explore/conditions/single-run.js';
@@ -11,13 +12,23 @@ import type { TrialFailure, TrialOutcome } from '../../simulator/explore/conditi
 import type { Counterexample } from '../../simulator/explore/counterexample/counterexample.js';
 import type { Exploration } from '../../simulator/explore/exploration.js';
 import { selectedBranch } from '../../simulator/explore/free-run/setup.js';
+import { loadScenario } from '../../simulator/scenario/load.js';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import type { AttackRecord } from './attack-record.js';
 import type { AttackResult } from './attack-result.js';
-import { explainStuckRun, findCodeError, toCodeError } from './code-errors.js';
+import {
+  explainStuckRun,
+  findCodeError,
+  findHiddenError,
+  type HiddenError,
+  listInvalidStatements,
+  toCodeError,
+} from './code-errors.js';
+import type { Loss } from './culprit/screening.js';
 import { explainLoss, worksForever } from './feedback/loss.js';
 import { explainRepeatedSend } from './feedback/module.js';
+import { explainHiddenError, isAuthorsError } from './hidden-code.js';
 import { Searcher } from './searcher.js';
 import { type SearchLimits, withNeededTime } from './searches.js';
 import { findSkippedShare, isTrialAdded } from './skipped-trials.js';
@@ -52,6 +63,7 @@ export interface PartOutcome {
 interface CheckedRun {
   readonly run: Run;
   readonly whyStuck: LocalText | null;
+  readonly hiddenError: HiddenError | null;
 }
 
 interface LostTrial {
@@ -79,7 +91,7 @@ export class Attacker {
   /** @throws StudentCodeError */
   async perform(part: AttackPart): Promise<PartOutcome> {
     try {
-      const setback = await part(this);
+      const setback = await part(this).catch((error: unknown) => this.#explainInvalidSql(error));
       return { setback, isFinal: setback?.kind === 'lost' || setback?.isInterrupted === true };
     } catch (error) {
       if (error instanceof ScenarioFailed) throw toCodeError(error, this.#scenario);
@@ -91,6 +103,16 @@ export class Attacker {
     }
   }
 
+  /** Invalid SQL stops a search, and only the run that leads to it shows who is to blame. Rethrows any other error. */
+  async #explainInvalidSql(error: unknown): Promise<Setback> {
+    const source = error instanceof InvalidSqlFound ? error.source : null;
+    const loaded = source === null ? null : loadScenario(source);
+    if (source === null || loaded?.kind !== 'scenario') throw error;
+    const checked = await this.#run(loaded.scenario, present(loaded.scenario.branches[0], 'branch'));
+    if (!checked.hiddenError) throw error;
+    return this.#toLoss(present(this.#scenario.branches[0], 'branch'), { source, branch: null }, checked);
+  }
+
   /** Passes the run to `onPassed` if the branch can be searched. */
   async runWithoutFaults(branch: BranchSpec, onPassed: (run: Run) => void): Promise<Setback | null> {
     const { edited, challenge } = this.record;
@@ -100,7 +122,7 @@ export class Attacker {
     const { run } = checked;
     const stop = this.#explainStoppedRun(run);
     if (stop) return stop;
-    if (hasFailed(run) || worksForever(run, scenario, challenge))
+    if (checked.hiddenError || hasFailed(run) || worksForever(run, scenario, challenge))
       return this.#toLoss(branch, { source, branch: branch.name }, checked);
     const repeatedSend = explainRepeatedSend(run, scenario);
     if (repeatedSend) return undecided(repeatedSend);
@@ -177,10 +199,10 @@ export class Attacker {
     return (run && this.#explainStoppedRun(run)) ?? (exploration && this.#explainSearch(exploration)) ?? null;
   }
 
-  #explainFailure(
+  async #explainFailure(
     { base, condition }: PlannedTrial,
     { counterexample, exploration, situation }: TrialFailure,
-  ): Setback {
+  ): Promise<Setback> {
     if (!counterexample)
       return (exploration && this.#explainSearch(exploration)) ?? undecided(conditionTexts.incomplete(condition));
     const replay = { source: counterexample.text, branch: null };
@@ -197,9 +219,9 @@ export class Attacker {
   }
 
   #reportLoss({ counterexample }: Exploration): void {
-    const { run, serverMessages } = present(counterexample, 'counterexample');
+    const { run } = present(counterexample, 'counterexample');
     const scenario = this.#scenario;
-    if (findCodeError(run, serverMessages, scenario) || findRunStop(run, scenario)) return;
+    if (listInvalidStatements(run, scenario).length > 0 || findRunStop(run, scenario)) return;
     this.record.reportLoss();
   }
 
@@ -221,20 +243,22 @@ export class Attacker {
     return { ...undecided(whyStopped, stop?.place ?? this.#busiestLine), isInterrupted: true };
   }
 
-  #toLoss(
+  /** @throws StudentCodeError */
+  async #toLoss(
     attacked: BranchSpec,
     replay: { readonly source: string; readonly branch: string | null },
-    { run, whyStuck }: CheckedRun,
+    { run, whyStuck, hiddenError }: CheckedRun,
     trial?: LostTrial,
-  ): Setback {
+  ): Promise<Setback> {
     const scenario = this.#scenario;
     const stop = this.#explainStoppedRun(run);
     if (stop) return stop;
-    const feedback = explainLoss(run, whyStuck, scenario, this.record.challenge);
+    const { edited, challenge } = this.record;
+    const explained = explainLoss(run, whyStuck, scenario, challenge);
+    const feedback = hiddenError ? explainHiddenError(hiddenError, run, scenario, explained) : explained;
     // A title in both languages would make the author's other texts look untranslated.
     const title = scenario.title.en === scenario.title.ru ? scenario.title.en : scenario.title;
-    this.record.reportLoss();
-    return {
+    const loss: Loss = {
       kind: 'lost',
       // An ordinary scenario with the challenge's title. `teaches` describes the starting code.
       source: withKeys(replay.source, { challenge: null, teaches: null, title }),
@@ -247,6 +271,9 @@ export class Attacker {
         why: joinSentences(conditionTexts.failed(trial.condition), ...trial.situation, feedback.why),
       }),
     };
+    if (hiddenError && (await isAuthorsError(loss, edited, this.server))) throw hiddenError.codeError;
+    this.record.reportLoss();
+    return loss;
   }
 
   /** @throws StudentCodeError */
@@ -264,6 +291,10 @@ export class Attacker {
   #check({ run, serverMessages }: Pick<Counterexample, 'run' | 'serverMessages'>): CheckedRun {
     const codeError = findCodeError(run, serverMessages, this.#scenario);
     if (codeError) throw codeError;
-    return { run, whyStuck: explainStuckRun(run, serverMessages, this.#scenario) };
+    return {
+      run,
+      whyStuck: explainStuckRun(run, serverMessages, this.#scenario),
+      hiddenError: findHiddenError(run, serverMessages, this.#scenario),
+    };
   }
 }

@@ -11,6 +11,7 @@ import { isWord } from '../../servers/postgres/sql/split.js';
 import { InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.js';
 import type { Run } from '../../simulator/engine/run.js';
 import type { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
+import { definesCode } from '../../simulator/explore/reply-cache/statement-effects.js';
 import {
   type Code,
   findStatement,
@@ -27,10 +28,11 @@ import {
 import { findErrorSection } from '../../simulator/programs/inline/execution.js';
 import { invalidStatementCodes } from '../../simulator/scenario/declared-errors.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { OperationDone } from '../../simulator/trace/event.js';
+import type { OperationDone, TraceEvent } from '../../simulator/trace/event.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import { availableFields } from './fields.js';
-import { challengeTexts } from './texts.js';
+import { explainMissingValue } from './missing-value.js';
+import { challengeTexts, joinSentences } from './texts.js';
 
 const texts = {
   keepAsTable: (name: string) => ({
@@ -91,7 +93,8 @@ function setupCodeError({ subject, problem, statement }: ScenarioFailed, { datab
     if (viewError) return viewError;
   }
   const isSomethingMissing = problem.kind.startsWith('no-');
-  if (database?.schema.kind !== 'custom' || isSomethingMissing) return new SchemaMismatchError(why);
+  if (database?.schema.kind !== 'custom' || isSomethingMissing)
+    return new SchemaMismatchError({ en: withoutAlias(why.en), ru: withoutAlias(why.ru) });
   const { sql } = database.schema;
   const start = statement ? sql.indexOf(statement.text) : -1;
   const offset = statement && start >= 0 ? start + textOffset(statement.text, statement.position ?? 1) : null;
@@ -116,14 +119,59 @@ export function findViewError(table: string, part: string, sql: string): Student
 /** PostgreSQL's error messages, by operation id. */
 type ServerMessages = ReadonlyMap<number, string>;
 
-/** Finds the first statement that PostgreSQL rejected as invalid. */
-export function findCodeError({ trace }: Run, messages: ServerMessages, scenario: Scenario): StudentCodeError | null {
-  const failedOperation = eventsOf(trace, 'operation').find(
+/** The statements that PostgreSQL rejected as invalid. */
+export function listInvalidStatements({ trace }: Pick<Run, 'trace'>, scenario: Scenario): OperationDone[] {
+  return eventsOf(trace, 'operation').filter(
     (operation) =>
       !operation.fault &&
       (invalidStatementCodes.test(operation.error?.code ?? '') || hasUnboundParameter(operation, scenario)),
   );
-  return failedOperation ? codeErrorAt(failedOperation, messages, scenario) : null;
+}
+
+/** Whether the process has inline code that the student cannot change. */
+export function isHiddenCode(actor: string, { challenge, processes }: Scenario): boolean {
+  const spec = findInstanceSpec(actor, processes);
+  const part = spec && !spec.module && challenge?.parts.find(({ id }) => id === `code:${declaredName(spec)}`);
+  return Boolean(part && part.solution === null);
+}
+
+/** Finds the first invalid statement of the student's own code or schema. */
+export function findCodeError(run: Run, messages: ServerMessages, scenario: Scenario): StudentCodeError | null {
+  for (const operation of listInvalidStatements(run, scenario)) {
+    if (!isHiddenCode(operation.actor, scenario)) return codeErrorAt(operation, messages, scenario, run.trace);
+    // An error inside a function or a trigger has no position in the statement that called it.
+    const schema = operation.error?.position ? undefined : findSchemaWithCode(operation.actor, scenario);
+    if (schema) return new StudentCodeError(schema.id, null, challengeTexts.postgres(messages.get(operation.id) ?? ''));
+  }
+  return null;
+}
+
+/** The schema of the process's database, if the student can change it and it has a function or a trigger. */
+function findSchemaWithCode(actor: string, { challenge, processes }: Scenario) {
+  const id = `schema:${findInstanceSpec(actor, processes)?.database}`;
+  return challenge?.parts.find((part) => part.id === id && part.solution !== null && definesCode(part.start));
+}
+
+/** An invalid statement of a process that the student cannot change. */
+export interface HiddenError {
+  readonly operation: OperationDone;
+  readonly process: string;
+  readonly message: string;
+  /** What to report if the author's solution has the error too. */
+  readonly codeError: StudentCodeError;
+}
+
+export function findHiddenError(run: Run, messages: ServerMessages, scenario: Scenario): HiddenError | null {
+  const operation = listInvalidStatements(run, scenario).find(({ actor }) => isHiddenCode(actor, scenario));
+  const process = operation && findProcessCode(operation.actor, scenario);
+  const codeError = operation && codeErrorAt(operation, messages, scenario);
+  if (!operation || !process || !codeError) return null;
+  return { operation, process: process.name, message: withoutAlias(messages.get(operation.id) ?? ''), codeError };
+}
+
+/** The aliases of the challenge's own SQL mean nothing to a student. */
+function withoutAlias(message: string): string {
+  return message.replace(/\bcolumn \w+\.(\w+) does not exist/, 'column "$1" does not exist');
 }
 
 const protocolViolation = '08P01';
@@ -153,6 +201,8 @@ export function explainStuckRun(
   const isCaught =
     code && findErrorSection(failedOperation.error?.code ?? '', code) && isInMainSection(failedOperation, code);
   const codeError = failsAgain && !isCaught ? codeErrorAt(failedOperation, messages, scenario) : null;
+  if (failedOperation && codeError && isHiddenCode(failedOperation.actor, scenario))
+    return joinSentences(challengeTexts.hiddenFailsAgain(failedOperation.actor), asSentence(codeError.why));
   if (failedOperation && codeError?.line)
     return challengeTexts.failsAgain(codeError.line, failedOperation.actor, asSentence(codeError.why));
   const lastHandlerStatement = statements.findLast(({ actor }) => findProcessCode(actor, scenario)?.role === 'handler');
@@ -198,6 +248,7 @@ function codeErrorAt(
   failedOperation: OperationDone,
   messages: ServerMessages,
   scenario: Scenario,
+  trace: readonly TraceEvent[] = [],
 ): StudentCodeError | null {
   const process = findProcessCode(failedOperation.actor, scenario);
   const { source } = failedOperation;
@@ -225,6 +276,8 @@ function codeErrorAt(
     !isInMainSection(failedOperation, process.code);
   const why = isLateRollback
     ? codeTexts.lateRollbackTo
-    : (explainParameterError(details, availableFields(process.name, scenario)) ?? challengeTexts.postgres(message));
+    : (explainMissingValue(failedOperation, trace, scenario) ??
+      explainParameterError(details, availableFields(process.name, scenario)) ??
+      challengeTexts.postgres(message));
   return new StudentCodeError(`code:${process.name}`, line, why);
 }

@@ -4,8 +4,10 @@ import { present } from '../../common/base/assert.js';
 import { limits } from '../../common/base/limits.js';
 import { isWarning } from '../../common/model/diagnostic.js';
 import { findDeclared } from '../../common/model/instance-name.js';
+import type { LocalText } from '../../common/model/text.js';
 import { findSourceRange, withBlocks } from '../../common/yaml/rewrite.js';
 import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
+import { findDefinedTables } from '../../servers/postgres/sql/defined-tables.js';
 import { withSeededFunctions } from '../../servers/postgres/sql/unrepeatable.js';
 import { CodeProblem, parseCode } from '../../simulator/programs/inline/code.js';
 import type { CodeRole } from '../../simulator/programs/inline/commands.js';
@@ -70,7 +72,20 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
     throw new StudentCodeError(null, null, challengeTexts.keepCommand(problem.args.operation));
   if (problem.code === 'unknown-name' && problem.args.what === 'end-of-run')
     throw new StudentCodeError(null, null, challengeTexts.keepCommand(problem.args.name));
-  throw new SchemaMismatchError(why);
+  // The diagnostic is about a key of the challenge, which the student has not written.
+  const key = source.slice(problem.span.start, problem.span.end);
+  throw new SchemaMismatchError(describeDroppedTable(key, parts, texts) ?? why);
+}
+
+/** Null unless `text` names a table of a starter schema that the student's schema lacks. */
+function describeDroppedTable(text: string, parts: readonly ChallengePart[], texts: PartTexts): LocalText | null {
+  const listTables = (sql: string) => findDefinedTables(sql).tables.map(({ name }) => name);
+  for (const { id, of: database, start } of parts.filter(({ kind }) => kind === 'schema')) {
+    const ownTables = listTables(texts[id] ?? start);
+    const table = listTables(start).find((name) => !ownTables.includes(name) && text.split(/\W+/).includes(name));
+    if (table) return challengeTexts.noTable(database, table);
+  }
+  return null;
 }
 
 /** The path and the value of a part in a scenario's YAML. */

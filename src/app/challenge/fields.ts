@@ -10,18 +10,22 @@ import {
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 
 /** Returns the field names that a process's code can read from its records or requests. */
-export function availableFields(process: string, { branches, processes, events }: Scenario): string[] {
+export function availableFields(process: string, { branches, processes, events, challenge }: Scenario): string[] {
   const requestSteps = (branches[0]?.steps ?? []).flatMap((step) =>
     step.action === 'run' && step.request ? [step] : [],
   );
   const isConsumer = Boolean(findDeclared(process, processes)?.consumer);
   const instances = processes.filter((spec) => declaredName(spec) === process).map(({ name }) => name);
   if (!isConsumer) return Object.keys(requestSteps.find(({ actor }) => instances.includes(actor))?.request ?? {});
+  const part = challenge?.parts.find(({ id }) => id === `code:${process}`);
+  const usedNames: readonly string[] = `${part?.start} ${part?.solution}`.match(/(?<=[^:]:)\w+/g) ?? [];
+  // Every record has these, but most challenges have no use for them.
+  const metadata = ['value', ...['key', 'partition', 'offset'].filter((name) => usedNames.includes(name))];
   try {
     const record = events[0] ? Object(JSON.parse(events[0].value ?? '')) : (requestSteps[0]?.request ?? {});
-    return [...new Set([...Object.keys(record), 'value'])];
+    return [...new Set([...Object.keys(record), ...metadata])];
   } catch {
-    return ['value'];
+    return metadata;
   }
 }
 

@@ -47,6 +47,19 @@ export const solutionMessages = {
     en: `${option} needs --solution`,
     ru: `${option} работает только с --solution`,
   }),
+  hintNeedsOneFile: {
+    en: '--hint works only with the report of a single solution',
+    ru: '--hint работает только с отчётом по одному решению',
+  },
+  noHints: { en: '--hint: this challenge has no hints', ru: '--hint: в этой задаче нет подсказок' },
+  noSuchHint: (total: number) => ({
+    en: `--hint needs the number of a hint; this challenge has ${total === 1 ? 'only hint 1' : `hints 1 to ${total}`}`,
+    ru: `--hint ждёт номер подсказки; в этой задаче есть ${total === 1 ? 'только подсказка 1' : `подсказки с 1 по ${total}`}`,
+  }),
+  hintOffer: (number: number, total: number) => ({
+    en: `For a hint (${number} of ${total}), repeat the command with --hint ${number}.`,
+    ru: `Нужна подсказка (${number} из ${total})? Повторите команду с --hint ${number}.`,
+  }),
   saveNeedsOneFile: {
     en: '--save works only with the report of a single solution; to write the table to a file, use --out',
     ru: '--save работает только с отчётом по одному решению; чтобы записать таблицу в файл, укажите --out',

@@ -41,6 +41,34 @@ export const challengeTexts = {
     en: `Line ${line} fails on every attempt that ${process} makes. ${why.en}`,
     ru: `Строка ${line} в ${process} падает при каждой попытке. ${why.ru}`,
   }),
+  hiddenFailsAgain: (process: string) => ({
+    en: `${process}, which you cannot change, fails on every attempt.`,
+    ru: `${process}, который менять нельзя, падает при каждой попытке.`,
+  }),
+  hiddenFails: (process: string) => ({
+    en: `${process} cannot do its work with your solution.`,
+    ru: `С вашим решением ${process} не может выполнить свою работу.`,
+  }),
+  hiddenRejected: (process: string) => ({
+    en: `${process}, which you cannot change, needs something that your solution does not provide.`,
+    ru: `В вашем решении нет того, что нужно ${process}, а его код менять нельзя.`,
+  }),
+  sentWithout: (sender: string, field: string, record: string) => ({
+    en: `${sender} sent a record without ${field}: ${record}.`,
+    ru: `${sender} отправил запись без поля ${field}: ${record}.`,
+  }),
+  sentColumns: (sendLine: number, queryLine: number) => ({
+    en: `Line ${sendLine} sends only the columns that line ${queryLine} returns.`,
+    ru: `Строка ${sendLine} отправляет только те колонки, которые вернул запрос в строке ${queryLine}.`,
+  }),
+  needsField: (process: string) => ({
+    en: `${process} cannot handle a record without that field.`,
+    ru: `Без этого поля ${process} не может обработать запись.`,
+  }),
+  noTable: (database: string, table: string) => ({
+    en: `the schema of ${database} has no table "${table}"`,
+    ru: `в схеме ${database} нет таблицы «${table}»`,
+  }),
   keepTables: (problem: { readonly en: string; readonly ru: string }) => ({
     en: `keep the tables that the challenge checks: ${problem.en}`,
     ru: `таблицы, по которым проверяется решение, нужно сохранить: ${problem.ru}`,

@@ -41,9 +41,7 @@ function withDiagnosis(result: AttackResult, scenario: Scenario, texts: PartText
     return part === result.part && (!role || (errorLine !== null && mayCause(line, errorLine, text, role as CodeRole)));
   });
   // A hint about valid code, such as a missing COMMIT, must not hide the error.
-  const ownCause = related.find(({ mayRun }) => !mayRun);
-  // The author's code fails only because of what the student's code gave it.
-  const cause = failedPart?.solution === null ? hints[0] : ownCause;
+  const cause = related.find(({ mayRun }) => !mayRun);
   if (!cause) return { ...result, hints };
   const { part, line } = cause;
   return { ...result, part, line, why: describeHint(cause), cause, hints: hints.filter((hint) => hint !== cause) };

@@ -17,6 +17,8 @@ export interface Choice<T> {
   readonly name: string;
   /** Replaces a long name once it is chosen. */
   readonly short?: string;
+  /** Lowercase letters that select this choice at once. */
+  readonly keys?: readonly string[];
   /** One word, for {@link Prompter.chooseInRow}. */
   readonly label?: string;
   /** Help text shown while the choice is highlighted. */
@@ -76,7 +78,11 @@ const menuPrompter: TextPrompter = {
       loop: false,
       ...preselected,
     };
-    return runPrompt('menu', (context) => select<T>(config, context));
+    return runPrompt(
+      'menu',
+      (context) => select<T>(config, context),
+      (key) => findByKey(allChoices, key),
+    );
   },
   chooseInRow: async (message, choices, panel) => {
     const index = await runPrompt('menu', (context) => rowMenu({ message, choices, panel }, context));
@@ -87,6 +93,10 @@ const menuPrompter: TextPrompter = {
   edit: (message, text) => readText(message, text, undefined, { isPrefilled: true }),
   editCode: (message, text) => readText(message, text, undefined, { isPrefilled: text !== undefined, kind: 'lines' }),
 };
+
+function findByKey<T>(choices: readonly Choice<T>[], text: string): Choice<T> | undefined {
+  return choices.find(({ keys }) => keys?.includes(text.toLowerCase()));
+}
 
 function promptColumns(): number {
   return process.stdout.columns || 80;
@@ -163,9 +173,9 @@ class LinePrompter implements TextPrompter {
       'menu',
       [message, ...choiceLines, `q ${leaveMenu}`, numberPrompt(enabledChoices.length)].join('\n'),
       String(defaultIndex + 1),
-      (text) => (isChoiceNumber(text) ? null : unavailable),
+      (text) => (isChoiceNumber(text) || findByKey(enabledChoices, text) ? null : unavailable),
     );
-    const chosen = enabledChoices[Number(answer) - 1];
+    const chosen = findByKey(enabledChoices, answer) ?? enabledChoices[Number(answer) - 1];
     if (!chosen) throw new PromptCancelled(exitCodes.success);
     return chosen.value;
   }

@@ -35,12 +35,15 @@ class Interruption {
   ) {}
 }
 
+/** Finds the choice that a key selects at once. */
+type FindShortcut<T> = (key: string) => { readonly value: T } | undefined;
+
 /** @throws PromptCancelled */
-export async function runPrompt<T>(kind: PromptKind, ask: Ask<T>): Promise<T> {
+export async function runPrompt<T>(kind: PromptKind, ask: Ask<T>, findShortcut?: FindShortcut<T>): Promise<T> {
   let interruption: Interruption | null = null;
   let hasPasted = false;
   for (;;) {
-    const result: PromptResult<T> = await runUntilErased(kind, ask, interruption);
+    const result: PromptResult<T> = await runUntilErased(kind, ask, interruption, findShortcut);
     if (result && 'answer' in result) return result.answer;
     interruption = result;
     if (interruption) process.stdout.write(interruption.notice);
@@ -56,6 +59,7 @@ async function runUntilErased<T>(
   kind: PromptKind,
   ask: Ask<T>,
   earlier: Interruption | null,
+  findShortcut: FindShortcut<T> | undefined,
 ): Promise<PromptResult<T>> {
   const { stdin } = process;
   // On a TTY, Inquirer ignores the keys that were pressed before it asked. Between lines of code, they are the next line.
@@ -66,7 +70,7 @@ async function runUntilErased<T>(
   const close = () => abortController.abort();
   process.once('beforeExit', close);
   const context = { input, signal: abortController.signal, clearPromptOnDone: false };
-  const erase = (reason: PromptDismissed | Interruption | 'paste') => {
+  const erase = (reason: PromptDismissed | Interruption | 'paste' | 'shortcut') => {
     context.clearPromptOnDone = true;
     abortController.abort(reason);
   };
@@ -78,10 +82,13 @@ async function runUntilErased<T>(
     if (kind === 'menu') erase('paste');
   };
   const keys = [...(earlier?.keys ?? [])];
+  let shortcut: { readonly value: T } | undefined;
   const reader = new KeyReader({
     takesText: kind !== 'menu',
     onPaste: paste,
     onKey: (text, key) => {
+      shortcut ??= isShown ? findShortcut?.(text ?? '') : undefined;
+      if (shortcut) return erase('shortcut');
       if (isShown || earlier) keys.push({ text, key });
       if (isShown || !earlier) input.emit('keypress', text, key);
       if (key.name === 'escape' || (kind === 'menu' && isQuitInput(text ?? ''))) erase(new PromptDismissed());
@@ -104,6 +111,7 @@ async function runUntilErased<T>(
     return { answer: await answer };
   } catch (error) {
     const { reason } = abortController.signal;
+    if (shortcut && reason === 'shortcut') return { answer: shortcut.value };
     if (reason === 'paste') return null;
     if (reason instanceof Interruption) return reason;
     if (reason instanceof PromptDismissed) throw reason;

@@ -229,6 +229,8 @@ export const limits = {
     namedLines: { tried: 30, graded: 3 },
     anyLine: { tried: 60, graded: 6 },
     keys: { tried: 20, graded: 2 },
+    /** Most graded edits soon lose, so their attack declines this many offers of another PostgreSQL. */
+    declinedServers: 3,
     /** A longer part is not edited, because the number of its moves is quadratic. */
     instructions: 60,
   },

@@ -87,27 +87,31 @@ export function describeCulprit({ part, edit, line, lastLine }: Culprit, isNumbe
 }
 
 const resultTexts: Readonly<Record<LineResult, LocalText>> = {
-  finds: { en: 'finds a row', ru: 'находит строку' },
+  finds: { en: 'finds a row', ru: 'находит данные' },
   'finds-nothing': { en: 'finds no row', ru: 'ничего не находит' },
-  writes: { en: 'writes a row', ru: 'записывает строку' },
+  writes: { en: 'writes a row', ru: 'записывает данные' },
   'writes-nothing': { en: 'writes nothing', ru: 'ничего не записывает' },
   waits: { en: 'waits for a lock', ru: 'ждёт блокировку' },
   rejected: { en: 'is rejected as a duplicate', ru: 'отклоняется как дубль' },
   fails: { en: 'fails', ru: 'завершается ошибкой' },
 };
 
-export function describeLink({ change }: CulpritLink, numbering: Numbering = () => true): LocalText {
+/** The student never sees the winning edit, so the sentence names only its part. */
+export function describeLink({ change }: CulpritLink, culprit: Culprit, numbering: Numbering = () => true): LocalText {
+  const fixed = describePart(culprit.part);
   if (!change)
     return {
-      en: 'The explanation says where the failure shows. This edit prevents it, and those lines can stay as they are.',
-      ru: 'В объяснении сказано, где ошибка проявилась. Эта правка её предотвращает, а те строки можно не менять.',
+      en: `The explanation says where the failure shows. The right fix ${fixed.en} prevents it, and the lines that it names can stay as they are.`,
+      ru: `В объяснении сказано, где ошибка проявилась. Верная правка ${fixed.ru} её предотвратит, а названные там строки можно не менять.`,
     };
   const { part, line, result, newResult } = change;
   const where = describePart(part);
-  const place = numbering(part) ? { en: `line ${line}`, ru: `строка ${line}` } : { en: 'a statement', ru: 'запрос' };
+  const place = numbering(part)
+    ? { en: `line ${line}`, ru: `запрос в строке ${line}` }
+    : { en: 'a statement', ru: 'запрос' };
   return {
-    en: `In the failing run, ${place.en} ${where.en} ${resultTexts[result].en}. With this edit, it ${resultTexts[newResult].en}.`,
-    ru: `В проигранном прогоне ${place.ru} ${where.ru} ${resultTexts[result].ru}, а с этой правкой ${resultTexts[newResult].ru}.`,
+    en: `In the failing run, ${place.en} ${where.en} ${resultTexts[result].en}. Once you make the right fix ${fixed.en}, it ${resultTexts[newResult].en} there.`,
+    ru: `В проигранном прогоне ${place.ru} ${where.ru} ${resultTexts[result].ru}, а после верной правки ${fixed.ru} — ${resultTexts[newResult].ru}.`,
   };
 }
 
@@ -124,14 +128,10 @@ export const culpritTexts = {
     en: 'No single faulty line was found. The fix may take several lines.',
     ru: 'Одну строку с ошибкой найти не удалось. Возможно, нужно исправить несколько.',
   },
-  hintInMenu: (item: string): LocalText => ({
-    en: `For a next step, choose "${item}".`,
-    ru: `Чтобы узнать следующий шаг, выберите «${item}».`,
+  hintKey: (number: number, total: number): LocalText => ({
+    en: `Press h for a hint (${number} of ${total}).`,
+    ru: `Нажмите h, чтобы получить подсказку (${number} из ${total}).`,
   }),
-  hintInGame: {
-    en: 'For a hint, open the challenge without --solution, and choose it in the menu:',
-    ru: 'Чтобы получить подсказку, откройте задачу без --solution и выберите её в меню:',
-  },
   starterLines: (process: string): LocalText => ({
     en: `These are lines of the starter code of ${process}, which is not in your file.`,
     ru: `Это строки исходного кода ${process}: в вашем файле его нет.`,

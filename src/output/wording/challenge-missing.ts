@@ -20,6 +20,10 @@ function describeAction({ kind, name }: Action): LocalText {
 }
 
 export const missingTexts = {
+  secondProblem: (difference: LocalText): LocalText => ({
+    en: `Besides the failure above, there may be a second problem. ${difference.en}`,
+    ru: `Кроме ошибки выше, возможна и вторая проблема. ${difference.ru}`,
+  }),
   never: (process: string, action: Action): LocalText => ({
     en: `In the runs of your solution, ${process} never ${describeAction(action).en}. In the author's, it does.`,
     ru: `В прогонах вашего решения ${process} ни разу не ${describeAction(action).ru}, а в авторском решении делает это.`,

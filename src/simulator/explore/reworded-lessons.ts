@@ -85,6 +85,6 @@ export const rewordedLessons: readonly (readonly [id: string, currentHash: strin
   ['two-events-901', '506258493901', '5aededec20f4', 'd00db2f49056'],
   ['two-relays-skip-locked', '054b1df8c19b', '477b383fbc9e', 'd3fc2bee8923', '5f2b767e31e7'],
   ['unknown-holds-checkpoint', 'c1d146b1b435', '5d8d102f2df8', 'c721c8b9aede'],
-  ['wake-the-relay', 'c133c9c81410', '3af9764bdd1d'],
+  ['wake-the-relay', 'e0bbb3de7e47', 'c133c9c81410', '3af9764bdd1d'],
   ['work-and-bookmark', '1fba7c45ea07', '0c41462e6d11', '307743657fba', '75eaf19d6cd2'],
 ];

@@ -262,3 +262,16 @@ it('adds the faulty line below an unchanged verdict, and marks its clause or its
   expect(await page.locator('[data-add-after]').textContent({ timeout: 120_000 })).toBe(insert(':amount'));
   expect(await student.wrongLines()).toEqual([]);
 });
+
+it('a loss offers a hint at once, and shows it only on request', async () => {
+  const student = await studentAt('save-boris', 'laptop');
+  const hints = student.page.locator('[data-hint]');
+  await student.write(code, 'commit offset');
+  expect([await student.attack(), await hints.count()]).toEqual(['lost', 0]);
+  await student.press(student.action('hint-after-loss'));
+  await hints.waitFor();
+  expect([await hints.evaluate(isOnTop), await student.action('hint-after-loss').textContent()]).toEqual([
+    true,
+    'Hint 2 of 3',
+  ]);
+});

@@ -12,7 +12,7 @@ import {
   rowCount,
   tracePasses,
 } from '../feedback/passes.js';
-import { targetsTable } from '../feedback/writes.js';
+import { findFailure, targetsTable } from '../feedback/writes.js';
 import type { TrialRun } from './screening.js';
 
 /** The actions of one line. Only a commit has several. */
@@ -87,6 +87,20 @@ export class Conduct {
     return [...new Set(split.flat().map(({ name }) => name))];
   }
 
+  /** Whether a pass that failed had done `done`, and never did `undone`. */
+  isCutBetween(done: Action, undone: Action): boolean {
+    return this.#passes.filter(findFailure).some(({ lines }) => {
+      const has = (action: Action) => lines.flatMap(listActions).some((own) => isSameAction(own, action));
+      return has(done) && !has(undone);
+    });
+  }
+
+  /** Whether two passes of one run have written or called something for the same event. */
+  get repeatsWork(): boolean {
+    const works = (line: ExecutedLine) => listActions(line).some(({ kind }) => kind === 'write' || kind === 'effect');
+    return this.#findRepeatedEvent(works) !== undefined;
+  }
+
   /** Whether a unique key has kept an INSERT from adding a row. */
   isRejectedBy(table: string): boolean {
     const isRejected = (line: ExecutedLine) =>
@@ -101,8 +115,12 @@ export class Conduct {
   findRepeatedInsert(table: string): string | undefined {
     const inserts = ({ changes }: ExecutedLine) =>
       changes.some((change) => change.table === table && change.kind === 'insert');
+    return this.#findRepeatedEvent(inserts);
+  }
+
+  #findRepeatedEvent(matches: (line: ExecutedLine) => boolean): string | undefined {
     for (const passes of this.#passesByRun) {
-      const events = passes.flatMap(({ record, lines }) => (lines.some(inserts) ? (record?.event ?? []) : []));
+      const events = passes.flatMap(({ record, lines }) => (lines.some(matches) ? (record?.event ?? []) : []));
       const repeated = events.find((event, index) => events.indexOf(event) < index);
       if (repeated !== undefined) return repeated;
     }

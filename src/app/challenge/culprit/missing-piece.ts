@@ -8,7 +8,7 @@ import type { CachingServerPool } from '../../../simulator/explore/reply-cache/c
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { PartTexts } from '../edited-challenge.js';
-import { findHarm } from '../feedback/harm.js';
+import { findHarm, type Harm } from '../feedback/harm.js';
 import { solutionTexts } from '../soundness.js';
 import { Conduct, isSameAction } from './conduct.js';
 import { type FailingSchedule, runBranches } from './screening.js';
@@ -17,16 +17,26 @@ interface Comparison {
   readonly process: string;
   readonly own: Conduct;
   readonly authors: Conduct;
+  /** What the process did in the run that the student has seen. */
+  readonly failing: Conduct;
+  /** Null if the explanation of that run is about another process. */
+  readonly harm: Harm | null;
   /** Translates an action of the author's code, because a student may name a table differently. */
   toOwn(action: Action): Action;
 }
 
-type Rule = (comparison: Comparison) => LocalText | undefined;
+interface Difference {
+  readonly text: LocalText;
+  /** Whether it accounts for the failing run. Otherwise, fixing it would bring back the same loss. */
+  readonly isCause: boolean;
+}
+
+type Rule = (comparison: Comparison) => Difference[];
 
 /** Work flows in this order, so a gap in one process may only leave the later ones idle. */
 const roles = ['endpoint', 'poller', 'handler'];
 
-/** Null if the runs show no such difference. */
+/** Prefers a difference that accounts for the loss, and calls any other a second problem. Null if the runs show none. */
 export async function findMissingPiece(
   schedule: FailingSchedule,
   texts: PartTexts,
@@ -35,27 +45,42 @@ export async function findMissingPiece(
   const { loaded } = schedule;
   const challenge = present(loaded.scenario.challenge, 'challenge') as FixChallenge;
   const failing = await schedule.repeat(texts, servers);
+  if (!failing) return null;
   const authorsTexts = solutionTexts(challenge);
   const authorsRepeat = await schedule.repeat(authorsTexts, servers);
-  const ownRuns = [...(await runBranches(loaded, texts, servers)), ...(failing ? [failing] : [])];
+  const ownRuns = [...(await runBranches(loaded, texts, servers)), failing];
   const authorsRuns = [
     ...(await runBranches(loaded, authorsTexts, servers)),
     ...(authorsRepeat ? [authorsRepeat] : []),
   ];
-  const isDuplicate = failing !== null && findHarm(failing.run, challenge.losses).kind === 'duplicated';
-  // A split transaction or an early step loses work, while a missing table or key lets it repeat.
-  const rules = isDuplicate
-    ? [findMissingAction, findIdleKey, findSplitTransaction, findEarlyAction]
-    : [findSplitTransaction, findEarlyAction, findMissingAction, findIdleKey];
-  for (const process of listEditableProcesses(loaded.scenario, challenge)) {
+  const harm = findHarm(failing.run, challenge.losses);
+  const blamedProcess = schedule.loss.lines[0]?.part.replace('code:', '');
+  const differences = listEditableProcesses(loaded.scenario, challenge).flatMap((process) => {
     const own = new Conduct(process, ownRuns, loaded.scenario);
+    if (!own.hasRun) return [];
     const authors = new Conduct(process, authorsRuns, loaded.scenario);
-    if (!own.hasRun) continue;
-    const comparison = { process, own, authors, toOwn: matchTables(own, authors) };
-    const [piece] = rules.flatMap((rule) => rule(comparison) ?? []);
-    if (piece) return piece;
-  }
-  return null;
+    const comparison = {
+      process,
+      own,
+      authors,
+      failing: new Conduct(process, [failing], loaded.scenario),
+      harm: (blamedProcess ?? process) === process ? harm : null,
+      toOwn: matchTables(own, authors),
+    };
+    // A split transaction or an early step loses work, while a missing table or key lets it repeat.
+    const rules = isDuplicate(comparison)
+      ? [findMissingActions, findIdleKeys, findSplitTransactions, findEarlyActions]
+      : [findSplitTransactions, findEarlyActions, findMissingActions, findIdleKeys];
+    return rules.flatMap((rule) => rule(comparison));
+  });
+  const [first] = differences;
+  return differences.find(({ isCause }) => isCause)?.text ?? (first ? missingTexts.secondProblem(first.text) : null);
+}
+
+/** A counter or a custom invariant does not say whether work was repeated. */
+function isDuplicate({ harm, failing }: Comparison): boolean {
+  const isVague = harm !== null && (harm.kind === undefined || harm.evidence?.code === 'counter-differs');
+  return harm?.kind === 'duplicated' || (isVague && failing.repeatsWork);
 }
 
 /** The processes whose code or tables the student may change. */
@@ -83,49 +108,71 @@ function matchTables(own: Conduct, authors: Conduct): Comparison['toOwn'] {
   };
 }
 
-const findMissingAction: Rule = ({ process, own, authors, toOwn }) => {
-  const action = authors.actions.map(toOwn).find((candidate) => !own.does(candidate));
-  if (!action) return undefined;
-  const lacksTable = action.kind === 'write' && !own.tables.includes(action.name);
-  return lacksTable ? missingTexts.noTable(process) : missingTexts.never(process, action);
+const findMissingActions: Rule = (comparison) => {
+  const { process, own, authors, toOwn } = comparison;
+  // A process that is not to blame may just keep its data in other tables.
+  const matters = ({ kind }: Action) => kind !== 'write' || comparison.harm !== null;
+  const actions = authors.actions.map(toOwn).filter((action) => !own.does(action) && matters(action));
+  return actions.map((action) => {
+    const lacksTable = action.kind === 'write' && !own.tables.includes(action.name);
+    const text = lacksTable ? missingTexts.noTable(process) : missingTexts.never(process, action);
+    return { text, isCause: explainsHarm(action, comparison) };
+  });
 };
 
-const findIdleKey: Rule = ({ own, authors, toOwn }) => {
-  for (const action of authors.actions.filter(({ kind, name }) => kind === 'write' && authors.isRejectedBy(name))) {
-    const { name } = toOwn(action);
-    const event = own.findRepeatedInsert(name);
-    if (event !== undefined && !own.isRejectedBy(name) && !own.listChangeKinds(name).includes('delete'))
-      return missingTexts.idleKey(name, event);
-  }
-  return undefined;
+/** Whether the harm is the kind that follows from never doing `action`. */
+function explainsHarm({ kind, name }: Action, comparison: Comparison): boolean {
+  const { harm, own } = comparison;
+  if (!harm) return false;
+  if (isDuplicate(comparison)) return kind === 'write';
+  if (kind === 'commit-offset') return harm.invariant === 'drained';
+  if (harm.kind === 'wrong') return false;
+  if (kind !== 'write') return true;
+  // A write to another table matters only if the harm is further downstream, as with an outbox.
+  const harmedTables = [harm.table, ...(harm.queriedTables ?? [])].flatMap((table) =>
+    own.tables.filter((ownTable) => table.endsWith(`.${ownTable}`)),
+  );
+  return harmedTables.length === 0 || harmedTables.includes(name);
+}
+
+const findIdleKeys: Rule = (comparison) => {
+  const { own, authors, failing, toOwn } = comparison;
+  const keyedWrites = authors.actions.filter(({ kind, name }) => kind === 'write' && authors.isRejectedBy(name));
+  return keyedWrites.map(toOwn).flatMap(({ name }) => {
+    const failingEvent = failing.findRepeatedInsert(name);
+    const event = failingEvent ?? own.findRepeatedInsert(name);
+    if (event === undefined || own.isRejectedBy(name) || own.listChangeKinds(name).includes('delete')) return [];
+    return { text: missingTexts.idleKey(name, event), isCause: failingEvent !== undefined && isDuplicate(comparison) };
+  });
 };
 
-/** Finds two actions that always have `authorsOrder` in the author's runs, and at least once another one that `isWrong`. */
-function findPair({ own, authors, toOwn }: Comparison, authorsOrder: string, isWrong: (order: string) => boolean) {
+/** Lists the pairs of actions that always have `authorsOrder` in the author's runs, and at least once one that `isWrong`. */
+function listPairs({ own, authors, toOwn }: Comparison, authorsOrder: string, isWrong: (order: string) => boolean) {
   // The student's first write is the one that a failure leaves behind.
   const rank = (action: Action) => own.actions.findIndex((other) => isSameAction(toOwn(action), other));
   const actions = authors.actions.toSorted((one, other) => rank(one) - rank(other));
   const pairs = actions.flatMap((one) => actions.flatMap((other) => (one === other ? [] : { one, other })));
-  const pair = pairs.find(
-    ({ one, other }) =>
-      [...authors.listOrders(one, other)].join() === authorsOrder &&
-      [...own.listOrders(toOwn(one), toOwn(other))].some(isWrong),
-  );
-  return pair && { one: toOwn(pair.one), other: toOwn(pair.other) };
+  return pairs
+    .filter(({ one, other }) => [...authors.listOrders(one, other)].join() === authorsOrder)
+    .map(({ one, other }) => ({ one: toOwn(one), other: toOwn(other) }))
+    .filter(({ one, other }) => [...own.listOrders(one, other)].some(isWrong));
 }
 
-const findSplitTransaction: Rule = (comparison) => {
-  const pair = findPair(comparison, 'together', (order) => order !== 'together');
-  if (!pair) return undefined;
-  const { process, own, authors } = comparison;
+const findSplitTransactions: Rule = (comparison) => {
+  const { process, own, authors, failing } = comparison;
   // The student may also write tables that the author's solution lacks.
   const tables = authors.listSplitTables().length === 0 ? own.listSplitTables() : [];
-  return tables.length > 2
-    ? missingTexts.severalTransactions(process, tables)
-    : missingTexts.splitTransaction(process, pair.one.name, pair.other.name);
+  return listPairs(comparison, 'together', (order) => order !== 'together').map(({ one, other }) => ({
+    text:
+      tables.length > 2
+        ? missingTexts.severalTransactions(process, tables)
+        : missingTexts.splitTransaction(process, one.name, other.name),
+    isCause: failing.isCutBetween(one, other),
+  }));
 };
 
-const findEarlyAction: Rule = (comparison) => {
-  const pair = findPair(comparison, 'before', (order) => order === 'after');
-  return pair && missingTexts.wrongOrder(comparison.process, pair.other, pair.one);
-};
+const findEarlyActions: Rule = (comparison) =>
+  listPairs(comparison, 'before', (order) => order === 'after').map(({ one: late, other: early }) => ({
+    text: missingTexts.wrongOrder(comparison.process, early, late),
+    isCause: comparison.failing.isCutBetween(early, late),
+  }));

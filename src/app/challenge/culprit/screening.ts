@@ -5,13 +5,15 @@ import { findDeclared, listDeclared } from '../../../common/model/instance-name.
 import { withBlocks, withKeys } from '../../../common/yaml/rewrite.js';
 import { type Run, runBranch } from '../../../simulator/engine/run.js';
 import { ScenarioFailed } from '../../../simulator/engine/scenario-failed.js';
+import type { World } from '../../../simulator/engine/world/world.js';
 import { hasFailed } from '../../../simulator/explore/conditions/single-run.js';
 import type { CachingServerPool } from '../../../simulator/explore/reply-cache/caching-server-pool.js';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
 import { type LoadedScenario, loadFile, parseFile } from '../../load.js';
 import type { AttackResult } from '../attack-result.js';
-import { StudentCodeError } from '../code-errors.js';
+import { isHiddenCode, listInvalidStatements, StudentCodeError } from '../code-errors.js';
 import { applyPartTexts, type PartTexts, toBlock } from '../edited-challenge.js';
 import { listCodeProcesses, tracePasses } from '../feedback/passes.js';
 import { findErrorStop } from '../undecided.js';
@@ -88,6 +90,8 @@ function listEditableParts({ scenario }: LoadedScenario): ChallengePart[] {
   return present(scenario.challenge, 'challenge').parts.filter(({ solution }) => solution !== null);
 }
 
+class AlreadyLost extends Error {}
+
 /** Runs the branches of a challenge as they are written, with edited solutions. */
 export class BranchScreen {
   readonly #scenarios: ScenarioCache;
@@ -110,11 +114,19 @@ export class BranchScreen {
     if (!scenario) return true;
     const runs: TrialRun[] = [];
     for (const branch of scenario.branches) {
-      const run = await tryRun(scenario, branch, servers);
+      const run = await tryRun(scenario, branch, servers, (world) => this.#stopIfLost(world, scenario));
       if (!run || hasFailed(run)) return true;
       runs.push({ scenario, run });
     }
     return listDeadStatements(runs).some((statement) => !this.deadStatements.includes(statement));
+  }
+
+  /** Saves the recovery, which takes longest if a consumer is stuck. @throws AlreadyLost */
+  #stopIfLost({ recorder: { events: trace } }: World, scenario: Scenario): void {
+    const breaksHiddenCode = listInvalidStatements({ trace }, scenario).some(({ actor }) =>
+      isHiddenCode(actor, scenario),
+    );
+    if (breaksHiddenCode || eventsOf(trace, 'expectation').some(({ met }) => !met)) throw new AlreadyLost();
   }
 
   #load(texts: PartTexts): Scenario | null {
@@ -156,15 +168,18 @@ export async function runBranches(
 }
 
 /** Returns null if the run cannot start or finish. */
-async function tryRun(scenario: Scenario, branch: BranchSpec, servers: CachingServerPool): Promise<Run | null> {
+async function tryRun(
+  scenario: Scenario,
+  branch: BranchSpec,
+  servers: CachingServerPool,
+  onLastStepEnded?: (world: World) => void,
+): Promise<Run | null> {
   try {
-    return await runBranch(
-      scenario,
-      { ...branch, end: { ...branch.end, violates: null } },
-      servers.serverFor(scenario),
-    );
+    const unexcused = { ...branch, end: { ...branch.end, violates: null } };
+    return await runBranch(scenario, unexcused, servers.serverFor(scenario), { onLastStepEnded });
   } catch (error) {
-    if (error instanceof ScenarioFailed || findErrorStop(error, scenario)) return null;
-    throw error;
+    if (!(error instanceof AlreadyLost || error instanceof ScenarioFailed || findErrorStop(error, scenario)))
+      throw error;
+    return null;
   }
 }

@@ -101,10 +101,19 @@ async function findWinningEdit(
       if (await isRejected(edited)) continue;
       gradedCount++;
       servers.release();
-      const result = await attack(loaded, edited, servers.server, { ...options, onProgress });
+      const result = await attack(loaded, edited, servers.server, {
+        ...options,
+        onProgress,
+        openServer: openLate(options),
+      });
       if (result.kind === 'won') return candidate;
       if (result.kind === 'lost') schedules.push(new FailingSchedule(loaded, result));
     }
   }
   return null;
+}
+
+function openLate({ openServer }: SearchOptions): SearchOptions['openServer'] {
+  let offerCount = 0;
+  return (serverCount) => (++offerCount > limits.culprit.declinedServers ? (openServer?.(serverCount) ?? null) : null);
 }

@@ -1,6 +1,7 @@
 // Explains why an event was applied twice.
 
 import { recordName } from '../../../common/model/record.js';
+import { findErrorSection } from '../../../simulator/programs/inline/execution.js';
 import type { Narrator } from './narrator.js';
 import { type ExecutedLine, type Pass, rowCount } from './passes.js';
 import { findStaleRead, listRelatedWrites } from './related-writes.js';
@@ -12,6 +13,7 @@ import {
   flatten,
   isQuery,
   listWrites,
+  nameSection,
   sqlWords,
   suppliesValue,
   type Write,
@@ -168,10 +170,37 @@ export function explainRedelivery(narrator: Narrator, first: Pass, second: Pass)
     const newId = [null, first.record.event].includes(second.record.event) ? null : narrator.nameEvent(second);
     return texts.repeatedDelivery.duplicate(event, second.clock - first.clock, newId);
   }
-  if (hasFailed) return texts.repeatedDelivery.afterFailure(narrator.describeFailure(failure), event);
+  if (hasFailed) return explainFailedDelivery(narrator, first, second, failure);
   if (first.actor !== second.actor) return texts.repeatedDelivery.bothInstances(event);
   const commitsOffset = first.lines.some(({ instruction }) => instruction.kind === 'commit-offset');
   return commitsOffset ? texts.repeatedDelivery.handled(event) : texts.repeatedDelivery.noOffsetCommit(event);
+}
+
+/** An error brings a record back only if it stops the code. Otherwise the record returns because its offset is not committed. */
+function explainFailedDelivery(narrator: Narrator, first: Pass, second: Pass, failure: ExecutedLine): string {
+  const { repeatedDelivery } = narrator.texts;
+  const event = narrator.nameEvent(first);
+  const isRestarted = narrator.run.trace
+    .slice(failure.endedAt, second.startedAt)
+    .some((traced) => traced.kind === 'process' && traced.name === first.actor);
+  const hasSurvived = isRestarted && failure.operation.client !== 'crashed';
+  if (hasSurvived && failure.instruction.kind === 'commit-offset')
+    return repeatedDelivery.afterFailedCommit(narrator.describeFailure(failure), event);
+  const section = hasSurvived ? findHandlingSection(first, failure) : undefined;
+  if (!section) return repeatedDelivery.afterFailure(narrator.describeFailure(failure), event);
+  const clause = narrator.withoutMarks().describeFailure(failure);
+  return repeatedDelivery.afterSection(clause, nameSection(section.error), event);
+}
+
+/** The `on` section that ran to its end after the failure, unless the pass has tried to commit its offset. */
+function findHandlingSection({ process, lines }: Pass, failure: ExecutedLine) {
+  const section = findErrorSection(failure.operation.error?.code ?? '', process.code);
+  const isClean = lines.every(
+    (line) => line.instruction.kind !== 'commit-offset' && (line === failure || line.operation.client === 'ok'),
+  );
+  const isCaught = flatten(process.code.main).includes(failure.instruction);
+  const mayFail = flatten(section?.body ?? []).some(({ kind }) => kind === 'fail');
+  return isClean && isCaught && !mayFail ? section : undefined;
 }
 
 function explainSecondWrite(narrator: Narrator, first: Write, { pass, line, change: { table } }: Write): string {

@@ -10,7 +10,7 @@ import { feedbackWordings } from '../../../output/wording/challenge-wordings.js'
 import type { Run } from '../../../simulator/engine/run.js';
 import { invariantTraits } from '../../../simulator/invariants/registry.js';
 import type { Instruction } from '../../../simulator/programs/inline/code.js';
-import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
+import { type FixChallenge, lossPlaceholder } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { explainCause, explainHowItGotStuck } from './cause.js';
@@ -120,7 +120,7 @@ export function toSentence(clause: string, names: readonly string[]): string {
   return `${startsWithName ? clause : clause.charAt(0).toUpperCase() + clause.slice(1)}.`;
 }
 
-function listLineNumbers(instruction: Instruction): number[] {
+export function listLineNumbers(instruction: Instruction): number[] {
   if (instruction.kind !== 'sql') return [instruction.line];
   return instruction.text.split('\n').map((_, index) => instruction.line + index);
 }
@@ -188,7 +188,7 @@ function countCalls({ effect, events }: Harm, { world }: Run): number {
 /** Returns null if a placeholder has no value. */
 function fillIn(template: string, lookUp: (name: string) => string | null | undefined): string | null {
   // Splitting at a capture group puts the placeholder names at the odd indexes.
-  const pieces = template.split(/\$\{\s*(.*?)\s*\}/).map((piece, index) => (index % 2 === 0 ? piece : lookUp(piece)));
+  const pieces = template.split(lossPlaceholder).map((piece, index) => (index % 2 === 0 ? piece : lookUp(piece)));
   return pieces.some((piece) => piece == null) ? null : pieces.join('');
 }
 

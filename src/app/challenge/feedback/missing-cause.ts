@@ -17,6 +17,7 @@ import {
   flatten,
   isQuery,
   listWrites,
+  nameSection,
   sqlWords,
   type Write,
   writesTo,
@@ -49,6 +50,11 @@ export function explainMissing(narrator: Narrator, work: MissingWork): string[] 
     if (first) return explainSkippedWork(narrator, first, work);
     return process.role === 'endpoint' ? [describeNoWork(narrator, work)] : [];
   }
+  const failsHere = (pass: Pass) => pass.lines.at(-1)?.instruction === failure.instruction && findFailure(pass);
+  // A consumer gets the record until the code stops failing, while a poller may give up.
+  const isRedelivered = process.role === 'handler' && attempts.length > 1;
+  if (isRedelivered && !failure.operation.fault && attempts.every(failsHere))
+    return [texts.everyAttempt(narrator.describeFailure(failure), event)];
   return (
     explainLostRecovery(narrator, failedPass, failure, work) ?? explainInterruption(narrator, failedPass, failure, work)
   );
@@ -110,9 +116,6 @@ function explainInterruption(narrator: Narrator, failedPass: Pass, failure: Exec
     ...describeContinuation(describeEffects(peer, ({ instruction }) => instruction.kind === 'commit-offset')),
   ];
 }
-
-const nameSection = (error: string | readonly string[]) =>
-  typeof error === 'string' ? error : `error ${error.join(', ')}`;
 
 /** Whether a later line changed every row of this commit again. */
 function isSuperseded({ changes, sentAt }: ExecutedLine, lines: readonly ExecutedLine[]): boolean {

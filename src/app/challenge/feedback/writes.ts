@@ -14,6 +14,10 @@ export interface Write {
 
 export const eventOf = ({ pass }: Write) => pass.record?.event;
 
+/** The words after `on` in an error section's first line. */
+export const nameSection = (error: string | readonly string[]) =>
+  typeof error === 'string' ? error : `error ${error.join(', ')}`;
+
 /** Lists the instructions together with those nested in them. */
 export function flatten(instructions: readonly Instruction[]): Instruction[] {
   return instructions.flatMap((instruction) => [instruction, ...flatten(nestedInstructions(instruction))]);

@@ -4,7 +4,7 @@ import { type LossAdvice, listCulpritLines, listLinkedLines } from '../../../out
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
 import { attackWithProgress } from './attack-progress.js';
 import { blamedLines, describeHints, type Loss, showAttack, summarizeSetback } from './attack-report.js';
-import { CulpritSearch, needsHint } from './culprit-search.js';
+import { CulpritSearch } from './culprit-search.js';
 import type { Draft } from './draft.js';
 import { type LastAttack, recallFindings } from './editor/earlier-findings.js';
 import type { GameContext } from './game.js';
@@ -88,7 +88,7 @@ export class Attacker {
     this.#search = search;
     const conclude = (advice: LossAdvice | null) => {
       const lines = search.render(advice);
-      if (advice && !needsHint(advice)) {
+      if (advice && (advice.kind === 'culprit' || advice.missing)) {
         const culpritLines = advice.kind === 'culprit' ? listCulpritLines(advice.culprit) : [];
         this.#blame = { lines: [...culpritLines, ...listLinkedLines(advice, loss.lines)] };
         this.#findings.unshift(lines);
@@ -98,8 +98,10 @@ export class Attacker {
         advice?.kind === 'culprit'
           ? []
           : search.renderCommands('saveAndWatchRun', solutionFileName(loaded.scenario.id));
-      return [...lines, ...(needsHint(advice) ? this.hints.pointerLines() : []), ...commands];
+      return [...lines, ...commands];
     };
+    if (isInteractive) screen.showAtMenu(this.hints.offerLines());
+    else screen.show(this.hints.offerLines());
     if (isInteractive && search.isPossible) search.startInBackground((advice) => screen.notify(conclude(advice)));
     else screen.show(conclude(await search.runWithProgress()));
   }

@@ -1,19 +1,16 @@
 import { canFindCulprit, findAdvice } from '../../../app/challenge/culprit/search.js';
 import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
+import { reduceOptimization } from '../../../common/platform/node/compiler-flags.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { pathArgument } from '../../../library/suggest-command.js';
 import { adviceLines } from '../../../output/report/challenge/culprit.js';
 import { culpritTexts, type LossAdvice, type Numbering } from '../../../output/wording/challenge-culprit.js';
+import { ownsProcess } from '../../interrupt.js';
 import { hasStatusLine, StatusLine } from '../../terminal/status-line.js';
 import type { Loss } from './attack-report.js';
 import type { GameContext } from './game.js';
 
 const savedRunName = 'failing-run.yaml';
-
-/** Whether the search has run, and has found nothing to tell the student. */
-export function needsHint(advice: LossAdvice | null): boolean {
-  return advice?.kind === 'no-line' && advice.missing === null;
-}
 
 /** Looks for the faulty line of one loss, and renders what follows the verdict. */
 export class CulpritSearch {
@@ -36,6 +33,7 @@ export class CulpritSearch {
     const { screen, loaded } = this.context;
     if (!this.isPossible) return null;
     await screen.flush();
+    if (ownsProcess()) await reduceOptimization();
     const status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 2000, logsOnlyChanges: true });
     // A screen reader would announce every redraw.
     if (screen.isPlain && hasStatusLine()) status.update(() => culpritTexts.searching[loaded.lang]);

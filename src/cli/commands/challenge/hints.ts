@@ -3,6 +3,16 @@ import type { Challenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
 import type { Action, Screen } from './screen.js';
 
+/** `р` is the same key in the Russian layout. It never opens the solution. */
+const hintKeys = ['h', 'р'];
+
+/** The lines of each hint. */
+export function renderHints({ hints }: Challenge, { format, texts }: Screen): string[][] {
+  return hints.map((hint, index) =>
+    format.prose(texts.hint(index + 1, hint[format.language]), 0).map(format.paint.question),
+  );
+}
+
 /** Reveals the hints one at a time, and then the solution. */
 export class Hints {
   hasShownSolution = false;
@@ -16,19 +26,17 @@ export class Hints {
 
   /** The hints so far, or only the last `count` of them. */
   lines(count = this.#shownCount): string[] {
-    const { format, texts } = this.screen;
-    return this.challenge.hints
-      .map((hint, index) => format.prose(texts.hint(index + 1, hint[format.language]), 0).map(format.paint.question))
+    return renderHints(this.challenge, this.screen)
       .slice(Math.max(0, this.#shownCount - count), this.#shownCount)
       .flat();
   }
 
   /** Says how to open the next hint; empty if none is left. */
-  pointerLines(): string[] {
-    const { format, texts } = this.screen;
+  offerLines(): string[] {
+    const { format } = this.screen;
     const { length } = this.challenge.hints;
     if (this.#shownCount === length) return [];
-    return format.prose(culpritTexts.hintInMenu(texts.menu.hint(this.#shownCount + 1, length))[format.language], 0);
+    return format.prose(culpritTexts.hintKey(this.#shownCount + 1, length)[format.language], 0);
   }
 
   /** The next hint or the solution; nothing if the solution is withheld. */
@@ -36,7 +44,7 @@ export class Hints {
     const { menu } = this.screen.texts;
     const { length } = this.challenge.hints;
     if (this.#shownCount < length)
-      return [{ value: () => this.#giveHint(), name: menu.hint(this.#shownCount + 1, length) }];
+      return [{ value: () => this.#giveHint(), name: menu.hint(this.#shownCount + 1, length), keys: hintKeys }];
     return this.challenge.isWithheld ? [] : [{ value: () => this.#showSolution(), name: menu.solution }];
   }
 

@@ -26,6 +26,7 @@ export class Screen {
   /** The text of {@link notify} that waits for the next menu. */
   #notice = '';
   #expectsNotice = false;
+  #menuNote: readonly string[] = [];
 
   constructor(
     readonly format: Formatter,
@@ -45,6 +46,11 @@ export class Screen {
 
   say(text: string, paint = (line: string) => line): void {
     this.show(this.format.item(text, 0).map(paint));
+  }
+
+  /** Prints the lines right above the next menu. A key that they name would do nothing during a pause. */
+  showAtMenu(lines: readonly string[]): void {
+    this.#menuNote = lines;
   }
 
   /** Makes the menus leave room for the text of {@link notify}. */
@@ -90,13 +96,16 @@ export class Screen {
     preselected?: T,
   ): Promise<T> {
     const reservedRows = this.#expectsNotice ? noticeRows : this.#notice.split('\n').length - 1;
-    await this.flush(Math.min(choices.length, menuLines) + rowsAroundMenu + reservedRows);
+    await this.flush(Math.min(choices.length, menuLines) + rowsAroundMenu + reservedRows + this.#menuNote.length);
+    for (const line of this.#menuNote) this.output.write(`${line}\n`);
+    this.#menuNote = [];
     if (this.#notice !== '') this.output.write(this.#notice);
     this.#notice = '';
-    const displayedChoices = choices.map(({ value, name, short = name, isCode }) => {
+    const displayedChoices = choices.map(({ value, name, short = name, keys = [], isCode }) => {
       const text = truncateToWidth(escapeControlChars(name), this.format.columns - menuMargin);
       return {
         value,
+        keys,
         name: isCode ? paintSpans(highlight(text).flat(), this.format) : text,
         short: escapeControlChars(short.trim()),
       };

@@ -31,7 +31,7 @@ export function adviceLines(
   return [
     ...format.prose(`${describeCulprit(culprit, isNumbered)[language]}:`, 0).map(paint.heading),
     ...quote(culprit, textOf(culprit.part), format),
-    ...(link ? format.prose(describeLink(link, numbering)[language], 0) : []),
+    ...(link ? format.prose(describeLink(link, culprit, numbering)[language], 0) : []),
   ];
 }
 

@@ -41,10 +41,18 @@ export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' |
     (entry, index) =>
       entry.unit !== '' || interruptsWork(entry, index) || isFollowedByWork(entry, shown.slice(index + 1)),
   );
-  const { keepsRetrying, timePasses } = challengeWordings[format.language].narration;
+  const { finalRestart, keepsRetrying, timePasses } = challengeWordings[format.language].narration;
   const visibleEntries = shorten(relevantEntries, scenario);
   const renderNote = (text: string) => format.item(text, 2).map(format.paint.warning);
   const renderGap = (count: number) => (count > 0 ? renderNote(format.wording.furtherOperations(count)) : []);
+  // After a crash, a start needs no reason.
+  const firstFinalRestart = visibleEntries.find(
+    ({ unit, moment: { step, actor } }) =>
+      unit === '' &&
+      step > run.branch.steps.length &&
+      shown.findLast(({ moment, operation }) => operation && moment.actor === actor && moment.step < step)?.operation
+        ?.client !== 'crashed',
+  );
   const lines: string[] = [];
   let previousIndex = -1;
   for (const entry of visibleEntries) {
@@ -52,6 +60,7 @@ export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' |
     lines.push(...renderGap(index - previousIndex - 1));
     const elapsed = entry.clock - (relevantEntries[previousIndex] ?? entry).clock;
     if (elapsed > 0) lines.push(...format.item(timePasses(durationText(elapsed, format.language)), 2));
+    if (entry === firstFinalRestart) lines.push(...format.item(finalRestart, 2));
     lines.push(...renderEntry(entry, format));
     previousIndex = index;
   }

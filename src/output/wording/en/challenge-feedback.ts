@@ -177,6 +177,10 @@ export const challengeFeedback = {
         `a duplicate of ${event} arrived in a new record${later(gapMilliseconds)}${newId ? `, with the new id ${newId}` : ''}`,
       nextPoll: (failure: string, event: string) => `${failure}, and a later poll picked up ${event} again`,
       afterFailure: (failure: string, event: string) => `${failure}, so ${event} was redelivered`,
+      afterFailedCommit: (failure: string, event: string) =>
+        `${failure}, and a failed offset commit is not retried, so ${event} was redelivered after the next restart`,
+      afterSection: (failure: string, errorKind: string, event: string) =>
+        `${failure}; the section "on ${errorKind}" handled that error, but committed no offset, so ${event} was redelivered after a restart`,
       bothInstances: (event: string) => `both instances received ${event}`,
       noOffsetCommit: (event: string) =>
         `the code ended without "commit offset", so ${event} was redelivered after a restart`,
@@ -216,6 +220,7 @@ export const challengeFeedback = {
       endpoint: (event: string) => `the client does not retry ${event}`,
       poller: (event: string) => `no later poll picked up ${event}`,
     },
+    everyAttempt: (failure: string, event: string) => `on every attempt at ${event}, ${failure}`,
     onRetry: (clause: string) => `on the next attempt, ${clause}`,
     forEvent: (event: string, clause: string) => `for ${event}, ${clause}`,
     skipped: (result: string, line: number) => `${result}, so line ${line} was skipped`,

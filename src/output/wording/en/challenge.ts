@@ -88,6 +88,7 @@ export const challenge = {
 
   narration: {
     timePasses: (duration: string) => `${duration} later:`,
+    finalRestart: 'Every run ends with a restart, as in a deploy, to check what was saved:',
     keepsRetrying: (name: string) => `${name} keeps retrying, with the same result.`,
     empty: (tables: string) => `Empty: ${tables}`,
     workNotDone: (subject: string, expected: string, found: string) =>
@@ -104,7 +105,7 @@ export const challenge = {
     lost: (faults: number): string =>
       faults === 0 ? 'The code fails even without a fault:' : `The code fails after ${pluralize(faults, 'fault')}:`,
     shortening: 'The attack succeeded. Looking for the shortest run…',
-    otherInput: 'The attack also tries other input than the example, as it did here.',
+    otherInput: 'The attack tries several inputs, and the code must handle them all.',
     cannotRun: 'The code cannot run.',
     undecided: 'The result is inconclusive.',
     won: 'You win!',

@@ -51,6 +51,7 @@ export const help = {
     solution:
       'grade a solution to a challenge (a YAML file with "schema" and "code", or with "moves"); a folder or a pattern grades a whole class, as text, json or csv',
     solutionTimeout: 'time limit for each solution of a class (default: 10m of CPU time)',
+    hint: 'with --solution: show the first n hints, unless the solution wins',
     save: 'with --solution: save the failing run as a scenario',
     plain: 'use plain text prompts in --step and --predict, for screen readers',
     answers: 'like --predict, and save your answers to a JSON file',

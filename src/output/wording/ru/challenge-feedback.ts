@@ -83,7 +83,7 @@ export const challengeFeedback: FeedbackWording = {
       oldSnapshot: (reader, snapshotLine, writer, commitLine, checkLine) =>
         `${reader} взял снапшот в строке ${snapshotLine} раньше, чем ${writer} сделал коммит в строке ${commitLine}, поэтому строка ${checkLine} не увидела его изменений`,
       snapshot:
-        'REPEATABLE READ здесь не помогает: снапшот скрывает строки другой транзакции, а конфликт возникает, только если обе меняют или блокируют одну и ту же строку',
+        'REPEATABLE READ здесь не помогает: снапшот скрывает изменения другой транзакции, а конфликт возникает, только если обе меняют или блокируют одни и те же данные',
       keyedRecord:
         'ключ записи от этого не защищает: после ребаланса прежний владелец партиции ещё может обрабатывать запись, которую уже получил новый',
       missingRow: (clause, line) =>
@@ -173,6 +173,10 @@ export const challengeFeedback: FeedbackWording = {
         `${gapMilliseconds > 0 ? `через ${delayText(gapMilliseconds)} ` : ''}отдельной записью пришёл дубль ${event}${newId ? ` с новым id ${newId}` : ''}`,
       nextPoll: (failure, event) => `${failure}, и событие ${event} снова попало в выборку`,
       afterFailure: (failure, event) => `${failure}, поэтому событие ${event} пришло повторно`,
+      afterFailedCommit: (failure, event) =>
+        `${failure}, а неудачный коммит offset не ретраится, поэтому после ближайшего перезапуска событие ${event} пришло повторно`,
+      afterSection: (failure, errorKind, event) =>
+        `${failure}; блок «on ${errorKind}» обработал эту ошибку, но не закоммитил offset, поэтому после перезапуска событие ${event} пришло повторно`,
       bothInstances: (event) => `событие ${event} получили оба инстанса`,
       noOffsetCommit: (event) =>
         `код завершился без «commit offset», поэтому после перезапуска событие ${event} пришло повторно`,
@@ -209,6 +213,7 @@ export const challengeFeedback: FeedbackWording = {
       endpoint: (event) => `клиент запрос ${event} не повторяет`,
       poller: (event) => `в следующие выборки событие ${event} уже не попало`,
     },
+    everyAttempt: (failure, event) => `при каждой попытке обработать ${event} ${failure}`,
     onRetry: (clause) => `при повторной обработке ${clause}`,
     forEvent: (event, clause) => `для события ${event} ${clause}`,
     skipped: (result, line) => `${result}, поэтому строка ${line} не выполнилась`,

@@ -84,6 +84,7 @@ export const challenge: ChallengeWording = {
 
   narration: {
     timePasses: (duration) => `Проходит ${duration}.`,
+    finalRestart: 'В конце прогона — перезапуск, как при деплое: он покажет, что сохранилось.',
     keepsRetrying: (name) => `${name} бесконечно ретраит, и результат не меняется.`,
     empty: (tables) => `Пусто: ${tables}`,
     workNotDone: (subject, expected, found) =>
@@ -102,7 +103,7 @@ export const challenge: ChallengeWording = {
         ? 'Код ломается даже без сбоев:'
         : `Код ломается после ${pluralize(faults, 'сбоя', 'сбоев', 'сбоев')}:`,
     shortening: 'Атака удалась. Ищем самый короткий прогон…',
-    otherInput: 'Атака пробует разные входные данные: здесь они не такие, как в примере.',
+    otherInput: 'Атака пробует разные входные данные, и код должен справиться со всеми.',
     cannotRun: 'Код не запускается.',
     undecided: 'Проверка не дала результата.',
     won: 'Победа!',

@@ -39,27 +39,24 @@ export function useCulprit({ client, source, lang }: Game, result: AttackResult 
 }
 
 export function CulpritNotice({ game, search: { state, advice } }: { game: Game; search: CulpritSearch }) {
-  const { lang, challenge, work, words } = game;
+  const { lang } = game;
   if (state === 'searching')
     return (
       <p class="playground-hint challenge-culprit" data-culprit={state}>
         {culpritTexts.searching[lang]}
       </p>
     );
-  if (advice?.kind !== 'culprit') {
-    const hintCount = challenge.hints.length;
-    const pointer = work.hints < hintCount && culpritTexts.hintInMenu(words.hint(work.hints + 1, hintCount))[lang];
+  if (advice?.kind !== 'culprit')
     return (
       <p class="challenge-culprit" data-culprit="none">
-        {culpritTexts.notFound[lang]} {advice?.missing ? <b>{advice.missing[lang]}</b> : pointer}
+        {culpritTexts.notFound[lang]} {advice?.missing && <b>{advice.missing[lang]}</b>}
       </p>
     );
-  }
   const { culprit, link } = advice;
   return (
     <p class="challenge-culprit" data-culprit={culprit.edit}>
       <b>{describeCulprit(culprit)[lang]}.</b>
-      {link && ` ${describeLink(link)[lang]}`}
+      {link && ` ${describeLink(link, culprit)[lang]}`}
       <Correction line={culprit.correctedLine} lang={lang} />
     </p>
   );

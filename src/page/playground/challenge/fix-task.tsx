@@ -8,7 +8,7 @@ import { HintNotice, useLiveHints } from './code-hints.js';
 import { CulpritNotice, useCulprit } from './culprit.js';
 import { Editor } from './editor.js';
 import { FileButtons } from './file-buttons.js';
-import { FoldedPart, Hints, Listing, SyntaxReference } from './help.js';
+import { FoldedPart, HintButton, Hints, Listing, SyntaxReference } from './help.js';
 import type { ChallengeWork } from './stored-work.js';
 import { TaskLayout, useNarrowWindow } from './task-layout.js';
 import { type AttackResult, useAttack } from './use-attack.js';
@@ -170,6 +170,7 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
       {end.kind === 'lost' && end.faults === 0 && <p class="playground-hint">{words.noFault}</p>}
       {end.kind === 'lost' && end.isOtherInput && <p class="playground-hint">{words.otherInput}</p>}
       <div class="playground-row">
+        {end.kind === 'lost' && <HintButton game={game} />}
         {picture && <JumpButtons game={game} />}
         {end.kind === 'lost' && (
           <details class="challenge-details" data-part="violations">

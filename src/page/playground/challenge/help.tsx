@@ -76,6 +76,18 @@ export function Hints({ game, children, onPlay }: HintsProps) {
   );
 }
 
+/** Offers the next hint beside a loss. It never opens the solution. */
+export function HintButton({ game: { challenge, words, work, changeWork } }: { game: Game }) {
+  const { length } = challenge.hints;
+  if (work.hints >= length) return null;
+  const showHint = () => changeWork({ hints: work.hints + 1 });
+  return (
+    <button type="button" class="playground-button" data-action="hint-after-loss" onClick={showHint}>
+      {words.hint(work.hints + 1, length)}
+    </button>
+  );
+}
+
 export function FoldedPart({ game: { words }, part, isOpen }: { game: Game; part: PagePart; isOpen?: boolean }) {
   return (
     <details open={isOpen} data-part={part.id}>

@@ -24,6 +24,8 @@ export interface InvalidStatement {
 /** Invalid SQL stopped a search. */
 export class InvalidSqlFound extends ScenarioFailed implements ReplayableError {
   schedule: FailedSchedule | null = null;
+  /** A scenario with the steps that led to the statement, if the search has recorded them. */
+  source: string | null = null;
   readonly mayBeDataError: boolean;
 
   constructor(

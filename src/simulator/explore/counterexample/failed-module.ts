@@ -5,15 +5,17 @@ import {
   type UncaughtError,
 } from '../../../common/model/program-module.js';
 import { type DatabaseServer, LimitExceeded } from '../../../servers/postgres/database.js';
+import { InvalidSqlFound } from '../../engine/expectations/invalid-sql.js';
 import { SetupStopped } from '../../engine/scenario-failed.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { Move } from '../free-run/move.js';
 import { prepareSetup, type RunSetup, startRun } from '../free-run/setup.js';
 import type { CrashPath } from '../free-run/work-log.js';
 import { encodeReplayToken } from '../replay.js';
+import { scheduleToYaml } from './counterexample.js';
 import { ScheduleRecorder } from './schedule-recorder.js';
 
-/** If `error` is a failure of a module, adds the schedule that led to it. Returns the same error. */
+/** If `error` is a failure of a module or invalid SQL, adds the schedule that led to it. Returns the same error. */
 export async function withFailedSchedule(
   error: unknown,
   setup: RunSetup,
@@ -21,6 +23,8 @@ export async function withFailedSchedule(
   server: DatabaseServer,
 ): Promise<unknown> {
   const hasModule = setup.scenario.processes.some(({ module }) => module);
+  if (!hasModule && error instanceof InvalidSqlFound)
+    error.source ??= scheduleToYaml(setup.base, { steps: await recordFailingSteps(setup, moves, server), without: {} });
   if (!hasModule || !isReplayable(error) || error.schedule) return error;
   error.schedule = await recordSchedule(setup, moves, server);
   return error;
@@ -50,7 +54,7 @@ export async function listUncaughtExamples(
   return examples;
 }
 
-async function recordSchedule(setup: RunSetup, moves: readonly Move[], server: DatabaseServer) {
+async function recordFailingSteps(setup: RunSetup, moves: readonly Move[], server: DatabaseServer) {
   let recorder: ScheduleRecorder | undefined;
   try {
     recorder = new ScheduleRecorder(await startRun(setup, server));
@@ -58,8 +62,13 @@ async function recordSchedule(setup: RunSetup, moves: readonly Move[], server: D
   } catch (repeatedError) {
     if (!isReplayable(repeatedError)) throw repeatedError;
   }
+  return recorder?.steps() ?? [];
+}
+
+async function recordSchedule(setup: RunSetup, moves: readonly Move[], server: DatabaseServer) {
+  const steps = await recordFailingSteps(setup, moves, server);
   return {
-    token: encodeReplayToken(setup.base, { schedule: { steps: recorder?.steps() ?? [], without: {} }, violated: [] }),
+    token: encodeReplayToken(setup.base, { schedule: { steps, without: {} }, violated: [] }),
     faults: moves.flatMap(({ actor, action, fault }) => (fault ? `${fault} (${actor}: ${action})` : [])),
   };
 }

@@ -71,7 +71,12 @@ export class BackingServer {
 
   async define(name: string, definition: string, isOnly: boolean): Promise<Database> {
     if (this.#definedDatabases.length === 0) await this.#resetServer();
-    const database = await this.server.createDatabase(name, definition, isOnly);
+    else if (this.#isReleased) await this.#recreateDatabases();
+    const database = await this.server.createDatabase(name, definition, isOnly).catch((error: unknown) => {
+      // A rejected definition leaves its database behind, and a later run may try it again.
+      this.release();
+      throw error;
+    });
     // Initial rows reach the trace with their real keys.
     const hasHiddenKey = (table: string) => this.hiddenKeys.some((key) => key.table === table);
     const hasInitialKeys = database.initial.some(({ table, rows }) => rows.length > 0 && hasHiddenKey(table));

@@ -98,7 +98,7 @@ test("a student's schema cannot name a file next to the challenge", () =>
     const loaded = loadFile(readScenario(join(cwd, 'save-boris.yaml')), 'en');
     expect(await attack(loaded, billing(usual, './secret.sql'), server)).toMatchObject({
       kind: 'mistake',
-      why: { en: 'keep the tables that the challenge checks: there is no table "payments"; define it first' },
+      why: { en: 'keep the tables that the challenge checks: the schema of billing has no table "payments"' },
     });
   }));
 

@@ -46,13 +46,12 @@ test('a verdict keeps its kind, and gains the cause', options, async () => {
   expect(results).toMatchSnapshot();
 });
 
-test('an error in read-only code points at the line that gave it bad input', options, async () => {
+test('an error in read-only code is a loss, and points at the line that gave it bad input', options, async () => {
   const code = 'SELECT event_id, customer amount FROM outbox\nfor each row\nsend\nend\nDELETE FROM outbox';
   const relay = loadFile(readScenario('mend-the-relay'), 'en');
   expect(await attackAndDiagnose(relay, { 'code:relay': code }, server)).toMatchObject({
-    kind: 'mistake',
-    cause: { part: 'code:relay', line: 1, word: 'customer amount' },
-    hints: [],
+    kind: 'lost',
+    hints: [{ part: 'code:relay', line: 1, word: 'customer amount' }],
   });
 });
 

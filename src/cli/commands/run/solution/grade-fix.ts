@@ -2,12 +2,10 @@ import type { PartTexts } from '../../../../app/challenge/edited-challenge.js';
 import { locateCodeError, locateHints, type SolutionFile } from '../../../../app/challenge/solution-file.js';
 import type { DiagnosedResult } from '../../../../app/diagnosis/verdict.js';
 import type { Language } from '../../../../common/model/text.js';
-import { escapeControlChars } from '../../../../common/text/visible.js';
-import { pathArgument } from '../../../../library/suggest-command.js';
-import { type Culprit, culpritTexts } from '../../../../output/wording/challenge-culprit.js';
+import type { Culprit } from '../../../../output/wording/challenge-culprit.js';
 import type { FixChallenge } from '../../../../simulator/scenario/challenge.js';
 import { showAttack } from '../../challenge/attack-report.js';
-import { CulpritSearch, needsHint } from '../../challenge/culprit-search.js';
+import { CulpritSearch } from '../../challenge/culprit-search.js';
 import { Draft } from '../../challenge/draft.js';
 import type { GameContext } from '../../challenge/game.js';
 import type { CulpritRecord, CulpritReport, Grade, GradeOrErrors } from './grade.js';
@@ -47,18 +45,14 @@ async function reportCulprit(
   search: CulpritSearch,
   file: SolutionFile,
   challenge: FixChallenge,
-  { screen: { format }, loaded, suggest }: GameContext,
+  { loaded }: GameContext,
 ): Promise<CulpritReport> {
   const advice = await search.runWithProgress();
   const culprit = advice?.kind === 'culprit' ? advice.culprit : null;
-  const hintLines = [
-    ...format.prose(culpritTexts.hintInGame[loaded.lang], 0),
-    `   ${format.paint.code(escapeControlChars(suggest(`run ${pathArgument(loaded.file.target)}`)))}`,
-  ];
   return {
     record: culprit && toCulpritRecord(culprit, file, challenge),
     missing: advice?.kind === 'no-line' ? (advice.missing?.[loaded.lang] ?? null) : null,
-    lines: [...search.render(advice), ...(needsHint(advice) && challenge.hints.length > 0 ? hintLines : [])],
+    lines: search.render(advice),
     renderCommands: (solutionPath) => (culprit ? [] : search.renderCommands('watchRun', solutionPath)),
   };
 }

@@ -24,6 +24,7 @@ import { isFolderOrPattern } from './class-files.js';
 import type { Grade } from './grade.js';
 import { gradeClass } from './grade-class.js';
 import { createGradingContext, gradeFile } from './grade-file.js';
+import { parseHintCount, showHints } from './hint-option.js';
 import { renderGradeJson, showSolutionErrors } from './solution-report.js';
 
 type Command = ScenarioCommand<RunFlags>;
@@ -39,16 +40,19 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
   const modulePath = findModulePath(flags);
   const path = solutionPath ?? modulePath;
   if (path === undefined && save !== undefined) throw new UsageError(solutionMessages.saveNeedsSolution[lang]);
-  if (path === undefined) throw new UsageError(solutionMessages.needsSolution(findClassOnlyOption(flags) ?? '')[lang]);
-  if (!loaded.scenario.challenge)
-    throw new UsageError(solutionMessages.notChallenge(escapeControlChars(loaded.file.target))[lang]);
+  if (path === undefined)
+    throw new UsageError(solutionMessages.needsSolution(findClassOnlyOption(flags) ?? '--hint')[lang]);
+  const { challenge } = loaded.scenario;
+  if (!challenge) throw new UsageError(solutionMessages.notChallenge(escapeControlChars(loaded.file.target))[lang]);
   if (format !== 'text' && format !== 'json' && format !== 'csv')
     throw new UsageError(solutionMessages.wrongFormat(format)[lang]);
   const isClass = moreSolutions.length > 0 || isFolderOrPattern(path) || findClassOnlyOption(flags) !== null;
   if (modulePath !== undefined) checkModules(loaded, flags.module ? '--module' : '--entry', isClass);
+  if (isClass && flags.hint !== undefined) throw new UsageError(solutionMessages.hintNeedsOneFile[lang]);
   if (isClass) return gradeClass(command, loaded, [path, ...moreSolutions], format);
   if (save !== undefined && out !== undefined && resolve(save) === resolve(out))
     throw new UsageError(cliMessages().sameFile('--out', '--save'));
+  const askedHintCount = parseHintCount(flags.hint, challenge, lang);
   const inputs = [...scenarioInputPaths(loaded), path];
   return withReportOutput(command, inputs, async (output) => {
     const saveOutput = save === undefined ? null : openNamedOutput('--save', save, { ...flags, inputs });
@@ -56,10 +60,14 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
       const context = createGradingContext(command, loaded, output);
       const { screen } = context;
       const grade = await gradeFile(solutionPath ?? null, context, (texts) => attackWithProgress(texts, context));
-      if (flags.format === 'json') output.write(await renderGradeJson(grade, path, loaded));
-      else if ('errors' in grade) showSolutionErrors(grade, path, screen);
-      else {
+      const hintCount = 'result' in grade && grade.result === 'won' ? 0 : askedHintCount;
+      if (flags.format === 'json') output.write(await renderGradeJson(grade, path, loaded, hintCount));
+      else if ('errors' in grade) {
+        showSolutionErrors(grade, path, screen);
+        showHints(hintCount, challenge, { offersNext: false }, screen);
+      } else {
         await grade.show();
+        showHints(hintCount, challenge, { offersNext: grade.result === 'lost' }, screen);
         const report = await grade.findCulprit?.();
         if (report) screen.show([...report.lines, ...(saveOutput ? [] : report.renderCommands(solutionPath ?? null))]);
         // A script is probably grading someone else's work, so its wins are not the user's progress.

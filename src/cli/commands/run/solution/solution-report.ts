@@ -14,6 +14,7 @@ export async function renderGradeJson(
   grade: GradeOrErrors,
   path: string,
   { scenario, lang }: LoadedScenario,
+  hintCount: number,
 ): Promise<string> {
   const report = 'errors' in grade ? null : await grade.findCulprit?.();
   const record = toGradeRecord(grade, path, lang);
@@ -23,6 +24,8 @@ export async function renderGradeJson(
     challenge: scenario.id,
     ...record,
     ...(report && { culprit: report.record, missing: report.missing }),
+    // The key `hints` is taken by the diagnosis of the code.
+    ...(hintCount > 0 && { authorHints: scenario.challenge?.hints.slice(0, hintCount).map((hint) => hint[lang]) }),
   };
   return `${toEscapedJson(document, 2)}\n`;
 }

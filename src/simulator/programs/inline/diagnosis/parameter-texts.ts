@@ -28,6 +28,21 @@ export const parameterTexts = {
       en: 'you can use only the columns that an earlier statement returned',
       ru: 'оно есть только у колонок, которые вернул один из прежних запросов',
     }),
+  outsideLoop: (typed: string, queryLine: number) =>
+    noValue(typed, {
+      en: `this line is outside "for each row", so it also runs when line ${queryLine} returns no rows`,
+      ru: `эта строка стоит вне «for each row», поэтому выполняется, даже когда запрос в строке ${queryLine} ничего не вернул`,
+    }),
+  noRows: (typed: string, queryLine: number) =>
+    noValue(typed, {
+      en: `line ${queryLine} returned no rows; use its columns only inside "for each row" or "if row"`,
+      ru: `запрос в строке ${queryLine} ничего не вернул; его колонки можно брать только внутри «for each row» или «if row»`,
+    }),
+  notSent: (typed: string, sender: string, record: string) =>
+    noValue(typed, {
+      en: `${sender} sent a record without that field: ${record}`,
+      ru: `${sender} отправил запись без этого поля: ${record}`,
+    }),
   noColon: (name: string) => ({
     en: `without a colon, ${name} is a column; the parameter is :${name}`,
     ru: `без двоеточия ${name} — это колонка; параметр пишется :${name}`,

@@ -108,7 +108,7 @@ test.for<[string, string, string]>([
     ),
   ],
   [
-    'nothing but the way to a hint',
+    'nothing but the offer of a hint',
     'save-boris',
     toFile(['BEGIN', mark('inbox'), pay.replace(':amount', '0'), 'COMMIT', 'commit offset']),
   ],
@@ -117,6 +117,6 @@ test.for<[string, string, string]>([
     writeFiles(cwd, { 's.yaml': solution });
     const { out } = await cli(['run', challenge, '--solution', 's.yaml'], { cwd, input: null });
     const blocks = out.trim().split('\n\n');
-    expect([blocks[0], blocks.at(-1)].join('\n\n')).toMatchSnapshot();
+    expect([blocks[0], ...blocks.slice(-2)].join('\n\n')).toMatchSnapshot();
   }),
 );

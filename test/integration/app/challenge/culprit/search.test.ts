@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { attack } from '../../../../../src/app/challenge/attack.js';
-import { FailingSchedule, type Loss } from '../../../../../src/app/challenge/culprit/screening.js';
+import { BranchScreen, FailingSchedule, type Loss } from '../../../../../src/app/challenge/culprit/screening.js';
 import { findAdvice } from '../../../../../src/app/challenge/culprit/search.js';
 import { loadFile } from '../../../../../src/app/load.js';
 import { readScenario } from '../../../../../src/app/scenario-files.js';
@@ -62,6 +62,17 @@ test('the failing schedule gives the edited code to every instance', async () =>
   const serializable = billing(checkThenInsert('BEGIN ISOLATION LEVEL SERIALIZABLE'));
   const servers = new CachingServerPool(server);
   expect([await schedule.rejects({}, servers), await schedule.rejects(serializable, servers)]).toEqual([true, false]);
+});
+
+test('a schema that PostgreSQL rejects can be screened again, at once or after other work', async () => {
+  const loaded = loadFile(readScenario('build-it-all'), 'en');
+  const broken = { 'schema:billing': 'CREATE TABLE accounts (customer nope)' };
+  const screen = new BranchScreen(loaded, []);
+  const servers = new CachingServerPool(server);
+  const first = await screen.rejects(broken, servers);
+  const second = await screen.rejects(broken, servers);
+  await screen.rejects({}, servers);
+  expect([first, second, await screen.rejects(broken, servers)]).toEqual([true, true, true]);
 });
 
 test('a stopped search claims nothing', async () => {

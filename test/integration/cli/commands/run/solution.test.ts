@@ -66,7 +66,7 @@ test('a loss names the lines of the file', { tags: 'slow', timeout: 60_000 }, as
       ],
       "message": "Boris paid twice for order-2.",
       "missing": null,
-      "reason": "Line 5 never reached the server, so order-2 was redelivered. Nothing stopped line 4 from writing to payments again.",
+      "reason": "Line 5 never reached the server, and a failed offset commit is not retried, so order-2 was redelivered after the next restart. Nothing stopped line 4 from writing to payments again.",
       "result": "lost",
       "violations": [
         {
