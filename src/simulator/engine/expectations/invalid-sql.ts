@@ -26,6 +26,8 @@ export interface InvalidStatement {
 export class InvalidSqlFound extends ScenarioFailed implements ReplayableError {
   schedule: FailedSchedule | null = null;
   readonly excuse: SqlExcuse | null;
+  /** A scenario with the steps that led to the statement, if the search has recorded them. */
+  source: string | null = null;
 
   constructor(
     readonly found: InvalidStatement,

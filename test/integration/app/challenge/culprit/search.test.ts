@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { attack } from '../../../../../src/app/challenge/attack.js';
-import { FailingSchedule, type Loss } from '../../../../../src/app/challenge/culprit/screening.js';
+import { BranchScreen, FailingSchedule, type Loss } from '../../../../../src/app/challenge/culprit/screening.js';
 import { findAdvice } from '../../../../../src/app/challenge/culprit/search.js';
 import { loadFile } from '../../../../../src/app/load.js';
 import { readScenario } from '../../../../../src/app/scenario-files.js';
 import { culpritTexts } from '../../../../../src/output/wording/challenge-culprit.js';
 import { challengeWordings } from '../../../../../src/output/wording/challenge-wordings.js';
+import { CachingServerPool } from '../../../../../src/simulator/explore/reply-cache/caching-server-pool.js';
 import { cli, inFolder } from '../../../../support/cli.js';
 import { root } from '../../../../support/pages.js';
 import { openServer } from '../../../../support/server.js';
@@ -59,7 +60,19 @@ test('the failing schedule gives the edited code to every instance', async () =>
   const loaded = loadFile(readScenario('two-billings'), 'en');
   const schedule = new FailingSchedule(loaded, (await attack(loaded, {}, server)) as Loss);
   const serializable = billing(checkThenInsert('BEGIN ISOLATION LEVEL SERIALIZABLE'));
-  expect([await schedule.rejects({}, server), await schedule.rejects(serializable, server)]).toEqual([true, false]);
+  const servers = new CachingServerPool(server);
+  expect([await schedule.rejects({}, servers), await schedule.rejects(serializable, servers)]).toEqual([true, false]);
+});
+
+test('a schema that PostgreSQL rejects can be screened again, at once or after other work', async () => {
+  const loaded = loadFile(readScenario('build-it-all'), 'en');
+  const broken = { 'schema:billing': 'CREATE TABLE accounts (customer nope)' };
+  const screen = new BranchScreen(loaded, []);
+  const servers = new CachingServerPool(server);
+  const first = await screen.rejects(broken, servers);
+  const second = await screen.rejects(broken, servers);
+  await screen.rejects({}, servers);
+  expect([first, second, await screen.rejects(broken, servers)]).toEqual([true, true, true]);
 });
 
 test('a stopped search claims nothing', async () => {
