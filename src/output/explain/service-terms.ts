@@ -16,6 +16,7 @@ const templateParts = {
   postgres: POSTGRES_PARTS,
   'databases.NAME': POSTGRES_PARTS,
   kafka: KAFKA_PARTS,
+  registry: STUB_PARTS,
   'processes.NAME': PROCESS_PARTS,
   'stubs.NAME': STUB_PARTS,
 };

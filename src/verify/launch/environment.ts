@@ -55,6 +55,11 @@ export function buildEnvironment(
     const value = lookup(template);
     if (value !== undefined) env[name] = value;
   }
+  // As in `run`, where the shell does this, `MY_DSN: $DATABASE_URL` passes an address under another name.
+  const resolveAlias = (value: string) => {
+    const name = Object.keys(addressVariables).find((variable) => value === `$${variable}`);
+    return (name && env[name]) ?? value;
+  };
   const prependOptions = (name: string, options: string) => ({
     [name]: `${options} ${overrides[name] ?? ''}`.trimEnd(),
   });
@@ -67,7 +72,7 @@ export function buildEnvironment(
     PYTHONUNBUFFERED: '1',
     // A build daemon would be shared by the service instances, and killed along with one of them.
     MSBUILDDISABLENODEREUSE: '1',
-    ...overrides,
+    ...Object.fromEntries(Object.entries(overrides).map(([name, value]) => [name, resolveAlias(value)])),
     ...prependOptions('GRADLE_OPTS', '-Dorg.gradle.daemon=false'),
     // The JVM ignores TMPDIR, and leaves its performance counter files in /tmp when killed.
     ...prependOptions(

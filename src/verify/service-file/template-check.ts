@@ -37,7 +37,7 @@ const templateCandidate = /(?<!\$)\$\{(?:(?!\$\{)[^}\n])*\}?/g;
 const shellVariableName = /^[A-Z_][A-Z\d_]*$/;
 const maxShownChars = 60;
 const availableExamples =
-  '${postgres.url}, ${kafka.brokers}, ${port}, ${processes.NAME.url}, ${stubs.NAME.url}, ${files}, ${folder}, ${env.NAME}';
+  '${postgres.url}, ${kafka.brokers}, ${registry.url}, ${port}, ${processes.NAME.url}, ${stubs.NAME.url}, ${files}, ${folder}, ${env.NAME}';
 
 /** The templates in a text that cannot be filled in. */
 export function* findTemplateProblems(

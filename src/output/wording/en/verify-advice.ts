@@ -21,7 +21,7 @@ export const advice = {
   mustStayInForeground: 'The command must run in the foreground until it is stopped. Put migrations in "setup".',
   needsTables: 'The database starts empty. If the service does not create its tables, add its migrations to the setup.',
   providedVariables:
-    'The service receives DATABASE_URL, PG*, KAFKA_BROKERS and PORT, and inherits almost nothing from your environment. If it reads other variables, set them explicitly.',
+    'The service receives DATABASE_URL, PG*, KAFKA_BROKERS and PORT, and with Avro also SCHEMA_REGISTRY_URL. It inherits almost nothing from your environment. If it reads other variables, set them explicitly.',
   noPostgres: 'the service did not connect to the test database',
   noDatabase: (name: string) => `no process connected to the test database ${name}`,
   connectsLater:

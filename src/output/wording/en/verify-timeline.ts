@@ -115,7 +115,7 @@ export const narration = {
     `${input} arrives${isRepeat ? ' again' : ''}${isToSecondInstance ? ' at the second instance' : ''}`,
   aged: (columns: string) => `inbox-sim moves ${columns} back in time, so that the lease or backoff expires now`,
   badRecordArrives: (record: string, topic: string) => `${record} arrives in ${topic}`,
-  backlogBuildsUp: 'fetches and reads of the outbox or job table are paused to build up a backlog',
+  backlogBuildsUp: 'fetches, and reads of any outbox or job table, are paused to build up a backlog',
   backlogReleased: 'the backlog is ready, and the service resumes',
   server: {
     silent: (server: string) => `${server} drops the replication connection without closing it, as in a failover`,

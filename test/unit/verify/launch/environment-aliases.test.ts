@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { buildEnvironment } from '../../../../src/verify/launch/environment.js';
+
+test('a variable in env may stand for an address that verify provides', () => {
+  const overrides = { DSN: '$DATABASE_URL', REGISTRY: '$SCHEMA_REGISTRY_URL', PRICE: '$HOME', TEXT: 'a $DATABASE_URL' };
+  const lookup = (name: string) => (name === 'postgres.url' ? 'postgresql://test' : undefined);
+  expect(buildEnvironment({ HOME: '/home' }, overrides, lookup, '/tmp')).toMatchObject({
+    ...overrides,
+    DSN: 'postgresql://test',
+  });
+});
