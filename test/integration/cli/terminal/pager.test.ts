@@ -31,7 +31,10 @@ describe('a report that is longer than the screen', () => {
     terminal.press('a');
     expect(await terminal.ended).toBe(0);
     expect([steps(first), steps(second)]).toEqual(['12345', '6']);
-    expect((first + second + (await terminal.shown(/Try next/))).replaceAll('\r', '').replaceAll(keys, '')).toBe(out);
+    // Only a terminal tracks progress, and so knows that the student is new.
+    const pointer = '   inbox-sim run kafka-from-zero\n     new to this? Start the course at lesson 1 of 11\n';
+    const shown = first + second + (await terminal.shown(/Try next/));
+    expect(shown.replaceAll('\r', '').replaceAll(keys, '')).toBe(out.replace('Try next\n', `Try next\n${pointer}`));
   });
 
   test('ignores Enter that was pressed before the text appeared', async () => {
