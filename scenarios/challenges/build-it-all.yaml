@@ -184,8 +184,8 @@ invariants:
       SELECT o.customer FROM shop.orders o LEFT JOIN billing.accounts a ON a.customer = o.customer
       GROUP BY o.customer, a.balance HAVING (a.balance <= 1000 - sum(o.amount)) IS NOT TRUE
     message:
-      en: An order is stored, but its amount was never subtracted from the balance.
-      ru: Заказ сохранён, но его сумму так и не списали с баланса.
+      en: An order is stored, but the final balance does not reflect its amount.
+      ru: Заказ сохранён, но в итоговом балансе его сумма не учтена.
   - drained
 
 define:

@@ -15,10 +15,10 @@ challenge:
   goal:
     en: >-
       Change shop so that an order is paid if, and only if, it is stored. The outbox table exists, and relay sends every
-      row in it. Order ids can arrive out of order.
+      row with sent = false. Order ids can arrive out of order.
     ru: >-
       Измените shop так, чтобы заказ оплачивался тогда и только тогда, когда он сохранён. Таблица outbox уже есть, а
-      relay отправляет всё, что в неё попадёт. Id заказов могут идти не по порядку.
+      relay отправляет все строки с sent = false. Id заказов могут идти не по порядку.
   outage: orders
   backlog: { event_id: "order-${n}" }
   scripted: [more-orders, slow-relay, slow-relay-one-customer]

@@ -54,8 +54,8 @@ challenge:
         en: The label for ${customer}'s ${event_id} was requested ${times} in less than 30 seconds, without a fault.
         ru: Этикетку для ${event_id} (${customer}) запросили ${times} меньше чем за 30 секунд, хотя сбоев не было.
   hints:
-    - en: The SELECT finds a lease that has not expired. Whose lease is it? And is it still valid one line later?
-      ru: SELECT находит lease, который ещё не истёк. Но чей он? И будет ли он действовать строкой ниже?
+    - en: The starter code's SELECT finds a lease that has not expired. Whose lease is it? And is it still valid one line later?
+      ru: В исходном коде SELECT находит lease, который ещё не истёк. Но чей он? И будет ли он действовать строкой ниже?
     - en: Give each lease its own number. Increase token in the first UPDATE, and return it.
       ru: Дайте каждому lease свой номер. Увеличивайте token в первом UPDATE и возвращайте его.
     - en: >-

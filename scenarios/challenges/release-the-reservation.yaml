@@ -39,8 +39,8 @@ challenge:
         en: The reserved quantity of the ${sku} does not match the open orders.
         ru: Резерв товара ${sku} не совпадает с неотменёнными заказами.
   hints:
-    - en: The cancellation arrives first and deletes nothing. What tells warehouse later that the order is cancelled?
-      ru: Отмена пришла первой и ничего не удалила. Откуда warehouse потом узнает, что заказ отменён?
+    - en: The cancellation can arrive before the reservation. What tells warehouse later that the order is cancelled?
+      ru: Отмена может прийти раньше резерва. Откуда warehouse потом узнает, что заказ отменён?
     - en: >-
         Keep one row for each order, with a status, and never delete it. Let both events insert that row, so that the
         primary key decides which one is first.

@@ -38,8 +38,8 @@ export const challengeTexts = {
     ru: `${process} дошёл до конца кода, не выполнив «commit offset». Запись приходит снова после каждого перезапуска.`,
   }),
   failsAgain: (line: number, process: string, why: { readonly en: string; readonly ru: string }) => ({
-    en: `Line ${line} fails on every attempt that ${process} makes. ${why.en}`,
-    ru: `Строка ${line} в ${process} падает при каждой попытке. ${why.ru}`,
+    en: `Line ${line} in ${process} fails again on every retry. ${why.en}`,
+    ru: `Строка ${line} в ${process} снова падает при каждом ретрае. ${why.ru}`,
   }),
   hiddenFailsAgain: (process: string) => ({
     en: `${process}, which you cannot change, fails on every attempt.`,

@@ -66,10 +66,12 @@ function describeInterference(narrator: Narrator, { read, change }: StaleRead): 
 export function explainStaleWrite(narrator: Narrator, write: Write, until = write.line): string[] | null {
   const staleRead = findStaleRead(narrator, write.pass, until);
   if (!staleRead) return null;
+  const { stale } = narrator.texts;
+  const isBeforeChange = write.line.endedAt < staleRead.change.line.sentAt;
   return [
     ...describeStaleRead(narrator, write.pass, staleRead),
     ...describeLaterCheck(narrator, write, staleRead),
-    narrator.texts.stale.usedAnyway(write.pass.actor, describeWrite(narrator, write)),
+    (isBeforeChange ? stale.usedEarlier : stale.usedAnyway)(write.pass.actor, describeWrite(narrator, write)),
     ...explainEmptyLock(narrator, write),
   ];
 }

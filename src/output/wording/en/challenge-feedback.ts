@@ -106,6 +106,8 @@ export const challengeFeedback = {
         `that result became stale${later(gapMilliseconds)}: ${instance ? `in another instance, ${instance}, ` : ''}${change}`,
       unnoticed: (result: string) => `the check did not notice that: ${result}`,
       untested: (result: string) => `${result}, but no "if row" tests that`,
+      usedEarlier: (actor: string, change: string) =>
+        `before that, in ${actor}, ${change}. ${actor} did not notice the change, and continued`,
       usedAnyway: (actor: string, change: string) => `${actor} continued with the stale result, and ${change}`,
       next: (actor: string, result: string, gapMilliseconds = 0) =>
         `${later(gapMilliseconds).trim() || 'then'}, in ${actor}, ${result}`,

@@ -103,6 +103,8 @@ export const challengeFeedback: FeedbackWording = {
         `${gapMilliseconds > 0 ? `через ${delayText(gapMilliseconds)}` : 'потом'} этот результат устарел: ${instance ? `в другом инстансе, ${instance}, ` : ''}${change}`,
       unnoticed: (result) => `проверка этого не заметила: ${result}`,
       untested: (result) => `${result}, но «if row» после него нет`,
+      usedEarlier: (actor, change) =>
+        `ещё до этого в ${actor} ${change}. ${actor} не заметил изменения и продолжил работу`,
       usedAnyway: (actor, change) => `${actor} продолжил работу с устаревшим результатом, и ${change}`,
       next: (actor, result, gapMilliseconds = 0) =>
         `${gapMilliseconds > 0 ? `через ${delayText(gapMilliseconds)}` : 'после этого'} у ${actor} ${result}`,

@@ -117,7 +117,7 @@ test('a failed solution reports the line where the code is stuck', { tags: 'slow
     kind: 'lost',
     why: {
       en: expect.stringMatching(
-        /redelivered\. Line 2 fails on every attempt that billing .* says: duplicate key value/,
+        /redelivered\. Line 2 in billing fails again on every retry.* says: duplicate key value/,
       ),
     },
   });
