@@ -5,7 +5,7 @@ challenge:
   goal: Mark each payment as seen.
   faults: [error]
   solution:
-    schema: { billing: }
+    schema: { billing: null }
     code: { auditor: UPDATE payments SET seen = true WHERE NOT seen }
 databases:
   billing:
