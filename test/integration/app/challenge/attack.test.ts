@@ -117,11 +117,11 @@ test('a failed solution reports the line where the code is stuck', { tags: 'slow
     kind: 'lost',
     why: {
       en: expect.stringMatching(
-        /redelivered\. Line 2 in billing fails again on every retry.* says: duplicate key value/,
+        /redelivered after the next restart\. Line 2 in billing fails again on every retry.* says: duplicate key value/,
       ),
     },
   });
-  expect(await attacked('save-boris', {})).toMatchObject({ why: { en: expect.not.stringContaining('every attempt') } });
+  expect(await attacked('save-boris', {})).toMatchObject({ why: { en: expect.not.stringContaining('every retry') } });
 });
 
 test('a loss distinguishes a missing offset commit from an error in an `on` section', {
@@ -132,7 +132,7 @@ test('a loss distinguishes a missing offset commit from an error in an `on` sect
   const told = async (...lines: string[]) => {
     const end = await attacked('get-past-the-bad-order', billing([...usual, 'on bad data', ...lines]));
     return end.kind === 'lost'
-      ? /billing reached the end of|Line \d+ (?:fails on every attempt|wrote .*)/.exec(end.why.en)?.[0]
+      ? /billing reached the end of|Line \d+ (?:in billing fails again|wrote .*)/.exec(end.why.en)?.[0]
       : end;
   };
   expect([
@@ -141,7 +141,7 @@ test('a loss distinguishes a missing offset commit from an error in an `on` sect
     await told('INSERT INTO bad_orders VALUES (:event_id, :customer) ON CONFLICT DO NOTHING', 'commit offset'),
   ]).toEqual([
     'billing reached the end of',
-    'Line 9 fails on every attempt',
+    'Line 9 in billing fails again',
     'Line 9 wrote (order-2, Boris) to bad_orders.',
   ]);
 });

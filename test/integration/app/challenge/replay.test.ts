@@ -107,7 +107,7 @@ withSlowRows(test, { except: ['keeps a day', 'keeps 25 hours'] }).each<[string, 
       [expire('1 hour'), mark, 'if row', 'INSERT INTO ledger VALUES (:event_id)', debit, 'end'],
       `${inbox} CREATE TABLE ledger (event_id text PRIMARY KEY);`,
     ),
-    expect.stringMatching(/^lost: Failed condition: replay. A day later.* Line 5 fails on every attempt/),
+    expect.stringMatching(/^lost: Failed condition: replay. A day later.* Line 5 in \w+ fails again on every retry/),
   ],
   [
     'logs every delivery',
