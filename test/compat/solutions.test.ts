@@ -23,10 +23,11 @@ test.each([
 });
 
 test.each([
-  { key: 'culprit', folder: 'v0.10.0/culprit' },
-  { key: 'missing', folder: 'v0.11.0/missing' },
-])('a losing solution keeps its JSON with the key $key', async ({ folder }) => {
-  const args = ['run', 'challenge.yaml', '--solution', 'solution.yaml', '--format', 'json'];
+  { key: 'culprit', folder: 'v0.10.0/culprit', flags: [] },
+  { key: 'missing', folder: 'v0.11.0/missing', flags: [] },
+  { key: 'authorHints', folder: 'v0.12.0/hints', flags: ['--hint', '2'] },
+])('a losing solution keeps its JSON with the key $key', async ({ folder, flags }) => {
+  const args = ['run', 'challenge.yaml', '--solution', 'solution.yaml', '--format', 'json', ...flags];
   const { code, out } = await cli(args, { cwd: pathOf(folder) });
   expect({ code, report: parseWithoutWording(out, sentences) }).toMatchObject({
     code: 1,

@@ -58,6 +58,7 @@ function limitConnections(bin: string): NodeJS.ProcessEnv {
 test.concurrent.each([
   { folder: 'v0.4.0/service', count: 55, hasPoller: false },
   { folder: 'v0.5.0/job-queue', count: 70, hasPoller: true },
+  { folder: 'v0.12.0/api', count: 63, hasPoller: false },
 ])('$folder keeps its schedule ids', { tags: 'posix', timeout }, ({ folder, count, hasPoller }) =>
   inFolder(async (bin) => {
     const then = parseSchedules(stored(`${folder}/list.txt`));
