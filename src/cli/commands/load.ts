@@ -7,20 +7,22 @@ import { withoutSignalHandlers } from '../interrupt.js';
 import { writeStderr } from '../stderr.js';
 import { detectDiagnosticLayout } from '../terminal/terminal.js';
 
+/** Loads a scenario without printing its warnings. @throws UsageError if it has errors. */
+export function loadQuietly(file: ScenarioFile, lang: Language, options: WarningOptions): Promise<LoadedScenario> {
+  return withoutSignalHandlers(() =>
+    loadFile(file, lang, detectDiagnosticLayout(process.stderr, process.env), options),
+  );
+}
+
 /** Loads a scenario and prints its warnings to stderr. @throws UsageError if it has errors. */
-export function loadAndWarn(
+export async function loadAndWarn(
   file: ScenarioFile,
   lang: Language,
   { program, postgres }: ProgramFlags & Pick<WarningOptions, 'postgres'> = {},
   // This warning is based on the operations of the built-in programs, so it does not apply to an external handler.
   ignoredWarning: Diagnostic['code'] | undefined = program ? 'fault-never-fires' : undefined,
 ): Promise<LoadedScenario> {
-  return withoutSignalHandlers(() => {
-    const loaded = loadFile(file, lang, detectDiagnosticLayout(process.stderr, process.env), {
-      ignoredWarning,
-      postgres,
-    });
-    writeStderr(loaded.warnings);
-    return loaded;
-  });
+  const loaded = await loadQuietly(file, lang, { ignoredWarning, postgres });
+  writeStderr(loaded.warnings);
+  return loaded;
 }

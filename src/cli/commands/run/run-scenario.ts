@@ -34,7 +34,7 @@ import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { detectDisplay } from '../../terminal/terminal.js';
 import { openLessonProgress } from '../course/lesson-record.js';
 import { isMenuChild, rowsForNextStep } from '../course/menu-child.js';
-import { loadAndWarn } from '../load.js';
+import { loadAndWarn, loadQuietly } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import { asksForReport, findClassOnlyOption, type RunFlags } from './run-flags.js';
@@ -157,7 +157,8 @@ async function loadReplay(original: LoadedScenario, token: string, flags: RunFla
   const applied = applyReplayToken(file.text, scenario, token, flags.program !== undefined);
   if ('problem' in applied) throw new UsageError(cliMessages().replay[applied.problem](scenario.id));
   const replay = { ...file, name: `${file.name} --replay`, text: applied.text };
-  const loaded = await loadAndWarn(replay, lang, flags);
+  // The user's file has had its warnings. These would repeat them, or point to generated text.
+  const loaded = await loadQuietly(replay, lang, flags);
   // Without the challenge, the starter code would excuse the violations of an external handler.
   const { challenge } = scenario;
   const keepsChallenge = flags.program !== undefined && challenge?.kind === 'mend';

@@ -19,6 +19,24 @@ steps:
   - run: billing
 `;
 
+/** A buggy handler, with a message in one language. The title of a replay has two. */
+const untranslated = `id: charge
+databases: {billing: {schema: CREATE TABLE charges (event_id text)}}
+topics: {orders: {partitions: 1, records: [{value: {event_id: e1}}]}}
+groups: {billing: {topic: orders, reset: earliest}}
+processes:
+  billing:
+    program: handler
+    database: billing
+    group: billing
+    code: |
+      INSERT INTO charges VALUES (:event_id)
+      commit offset
+invariants: [{name: once, message: Charged twice., sql: SELECT count(*) FROM charges HAVING count(*) > 1}]
+steps:
+  - run: billing
+`;
+
 describe('explore', () => {
   test('finds a counterexample for a buggy variant, and prints a replay command', async () => {
     const { code, out, err } = await cli(['explore', 'duplicate-900', '--variant', 'split-inbox-first']);
@@ -28,6 +46,16 @@ describe('explore', () => {
     expect([replayed.code, replayed.err]).toEqual([0, '']);
     expect(replayed.out).toContain('split-inbox-first');
     expect(replayed.out).toContain('marker-with-row');
+  });
+
+  test('a replay prints no warning about the text that it generates', async () => {
+    await inFolder(async (cwd) => {
+      writeFileSync(join(cwd, 'charge.yaml'), untranslated);
+      const { out, err } = await cli(['explore', 'charge.yaml'], { cwd });
+      const [, token = ''] = /--replay (\S+)/.exec(out) ?? [];
+      const replayed = await cli(['run', 'charge.yaml', '--replay', token], { cwd });
+      expect([err, replayed.code, replayed.err]).toEqual(['', 0, '']);
+    });
   });
 
   test('saves a scenario that run and test accept', { tags: 'slow' }, async () => {
