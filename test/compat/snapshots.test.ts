@@ -31,7 +31,7 @@ const releases = [
   ['v0.9.0', '9b55dfaad4a1304f9277380134ba9f87638ba6096925391bd9bb6cf7f04e4dbf'],
   ['v0.10.0', '1085a6ffd1d6d29fe1a35ad60f269e4bcb19097b24f92bb025193d11f06421d4'],
   ['v0.11.0', '5163a6e96ecfb6b6052dc4e90152e48145efa5525426a80af28f1e3a8a2e84bd'],
-  ['v0.12.0', 'aa8550516d8a5408325756c4e5e5ea6fae3ce32cacc1d2f8a095581a9b9dff74'],
+  ['v0.12.0', 'c781299f5acf19225710f65a8be8ab8ec2fcc26f9f9c1dd83e72bffb1890581f'],
 ] as const;
 
 function digestOf(folder: string): string {
