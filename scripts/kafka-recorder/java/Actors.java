@@ -65,7 +65,7 @@ final class Actors {
       if (what.has(unknown)) throw new IllegalArgumentException("A schedule cannot say " + unknown);
     if (operation.matches("produce|send-offsets|.*-transactions?")) return askProducer(actor, operation, what, fault);
     String clientId = Names.shared(schedule, actor);
-    if (!fault.isMissingNode()) gateway.harm(clientId, faultOf(REQUESTS.get(operation), fault));
+    if (!fault.isMissingNode()) gateway.harm(clientId, faultOf(REQUESTS.get(operation), fault, false));
     try {
       return switch (operation) {
         case "join" -> join(actor);
@@ -95,7 +95,9 @@ final class Actors {
     } catch (KafkaException refused) {
       return refused.getClass().getSimpleName();
     }
-    Gateway.Fault harm = fault.isMissingNode() ? null : faultOf(REQUESTS.get(operation), fault);
+    boolean setsRetries = scenario.path("actors").path(actor).path("producer").has("retries");
+    boolean sparesRetries = operation.equals("produce") && setsRetries && !fault.has("retries");
+    Gateway.Fault harm = fault.isMissingNode() ? null : faultOf(REQUESTS.get(operation), fault, sparesRetries);
     String answer = producer.ask(operation, harm, () -> switch (operation) {
       case "produce" -> producer.produce(recordOf(what));
       case "send-offsets" -> producer.sendOffsets(offsetsOf(actor, what), consumer(actor).groupMetadata());
@@ -105,11 +107,14 @@ final class Actors {
     return answer;
   }
 
-  private static Gateway.Fault faultOf(ApiKeys request, JsonNode fault) {
-    if (fault.has("delay")) return new Gateway.Fault(request, Gateway.Fault.Kind.DELAY, null);
-    if (fault.has("error")) return new Gateway.Fault(request, Gateway.Fault.Kind.ERROR, fault.path("error").asText());
+  /** As in a scenario, an error always hits the retries too. */
+  private static Gateway.Fault faultOf(ApiKeys request, JsonNode fault, boolean sparesRetries) {
+    if (fault.has("delay")) return new Gateway.Fault(request, Gateway.Fault.Kind.DELAY, null, false);
+    if (fault.has("error"))
+      return new Gateway.Fault(request, Gateway.Fault.Kind.ERROR, fault.path("error").asText(), false);
+    String loss = fault.isTextual() ? fault.asText() : fault.path("kind").asText();
     return new Gateway.Fault(
-        request, Gateway.Fault.Kind.valueOf(fault.asText().toUpperCase().replace('-', '_')), null);
+        request, Gateway.Fault.Kind.valueOf(loss.toUpperCase().replace('-', '_')), null, sparesRetries);
   }
 
   ConsumerActor consumer(String actor) {

@@ -143,7 +143,7 @@ final class Cluster implements AutoCloseable {
     }
     switch (change) {
       case "pause-replication" -> {
-        gateway.harm(FOLLOWER, new Gateway.Fault(ApiKeys.FETCH, Gateway.Fault.Kind.LOST_REQUEST, null));
+        gateway.harm(FOLLOWER, new Gateway.Fault(ApiKeys.FETCH, Gateway.Fault.Kind.LOST_REQUEST, null, false));
         // The leader may still answer the fetch that it has.
         Thread.sleep(4 * Brokers.REPLICA_WAIT_MILLISECONDS);
       }

@@ -21,9 +21,9 @@ import org.apache.kafka.common.requests.RequestUtils;
 final class Gateway implements AutoCloseable {
   /**
    * What happens to each request of one kind: it gets an error, or no reply comes, because one of the two is lost, or
-   * it is under way until the fault is over.
+   * it is under way until the fault is over. With {@code sparesRetries}, only the first request is lost.
    */
-  record Fault(ApiKeys request, Kind kind, String error) {
+  record Fault(ApiKeys request, Kind kind, String error, boolean sparesRetries) {
     enum Kind { ERROR, LOST_REQUEST, LOST_REPLY, DELAY }
   }
 
@@ -47,7 +47,7 @@ final class Gateway implements AutoCloseable {
     return "127.0.0.1:" + listeners.get(0).getLocalPort();
   }
 
-  /** Holds for all requests of the client until {@link #heal}, and so for its retries. */
+  /** Holds for all requests of the client until {@link #heal}, and so for its retries, unless it spares them. */
   void harm(String clientId, Fault fault) {
     faults.put(clientId, fault);
   }
@@ -103,6 +103,7 @@ final class Gateway implements AutoCloseable {
         ByteBuffer reply = isRefused ? ErrorReplies.to(frame, fault.error()) : ByteBuffer.allocate(0);
         replaced.put(header.correlationId(), reply);
         if (fault.kind() != Fault.Kind.LOST_REPLY) frame = harmless(header);
+        if (fault.sparesRetries()) faults.remove(header.clientId());
       }
       write(out, frame);
     }

@@ -20,12 +20,17 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * the application makes a call that needs the answer, so that the schedule alone says when the request arrives.
  */
 final class ProducerActor {
+  /** How long a request or the end of a connection may take to get through the gateway. */
+  private static final long TRANSIT_MILLISECONDS = 1_000;
+
   /** Null without transactions. */
   final String transactionalId;
   private final String schedule;
   private final String clientId;
   private final Gateway gateway;
   private final KafkaProducer<String, String> producer;
+  /** With acks=0, a send returns before the gateway has seen its request. */
+  private final boolean isOneWay;
   /** The operation that has timed out, or null. */
   private String unanswered;
 
@@ -33,6 +38,7 @@ final class ProducerActor {
     this.schedule = schedule;
     this.clientId = clientId;
     this.gateway = gateway;
+    isOneWay = settings.path("acks").asText().equals("0");
     JsonNode id = settings.path("transactional.id");
     transactionalId = id.isMissingNode() ? null : Names.shared(schedule, id.asText());
     Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", gateway.bootstrap(), "client.id", clientId));
@@ -63,7 +69,9 @@ final class ProducerActor {
       if (refused instanceof TimeoutException && !operation.equals("produce")) unanswered = operation;
       return refused.getClass().getSimpleName();
     } finally {
+      if (isOneWay) Thread.sleep(TRANSIT_MILLISECONDS);
       if (unanswered == null) heal();
+      if (isOneWay) Thread.sleep(TRANSIT_MILLISECONDS);
     }
   }
 

@@ -38,7 +38,7 @@ record Replicas(Brokers brokers, SimulatedBroker simulated, Gateway gateway) {
   private void changeReal(String change, int broker) throws IOException {
     switch (change) {
       case "stall" ->
-          gateway.harm(fetcherOf(broker), new Gateway.Fault(ApiKeys.FETCH, Gateway.Fault.Kind.LOST_REQUEST, null));
+          gateway.harm(fetcherOf(broker), new Gateway.Fault(ApiKeys.FETCH, Gateway.Fault.Kind.LOST_REQUEST, null, false));
       case "catch-up" -> gateway.heal(fetcherOf(broker));
       case "stop" -> brokers.stop(nodeOf(broker));
       case "start" -> {
