@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+
 /** Lines that a release printed with a wrong value. */
 export interface Correction {
   /** Relative to this folder, such as `v0.1.0/snapshots/case-a09-claim.txt`. */
@@ -16,6 +18,21 @@ const firstPoll = 'A consumer took its position when the scenario started, and n
 const idleConnection =
   'A dead relay was never restarted after a restart of PostgreSQL, although Node exits once the broker has closed its idle connection.';
 const newRow = 'A row that is new in a step was marked as changed where the step had changed it, too.';
+
+const storyReasons = {
+  acks0: 'A producer with acks=0 waited for a reply.',
+  retries: 'An explicit "retries" had no effect.',
+  batches: 'An explicit "max.poll.records" did not set the batch.',
+  busyMember: 'A "rebalance" step auto-committed records that a member had not finished.',
+  droppedRequest: 'A request to a paused endpoint was dropped.',
+};
+const stories: Record<keyof typeof storyReasons, Omit<Correction, 'reason'>[]> = JSON.parse(
+  readFileSync(new URL('corrected-stories.json', import.meta.url), 'utf8'),
+);
+/** The scenarios of release 0.12.0 whose whole story was wrong. */
+const storyCorrections = Object.entries(storyReasons).flatMap(([bug, reason]) =>
+  stories[bug as keyof typeof storyReasons].map((lines) => ({ ...lines, reason })),
+);
 
 /**
  * A correction fails the tests of users who stored the old lines. Add one only for a wrong value, never for better
@@ -169,4 +186,5 @@ export const corrections: readonly Correction[] = [
     ],
     reason: idleConnection,
   },
+  ...storyCorrections,
 ];

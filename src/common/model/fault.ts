@@ -43,7 +43,7 @@ export type Arrival =
  *
  * A lost SQL request or reply also ends the session. `noticed` says when PostgreSQL detects that (default: at once).
  * With `connection: kept`, the client only stops waiting for the reply to its COMMIT, and the session stays open.
- * With `retries: fail`, every retry of an entry's Kafka client fails too, so the service's own code gets the error.
+ * With `retries: fail`, every retry of the Kafka client fails too, so the application gets the error.
  */
 export type Fault =
   | { readonly kind: KindWithClientEffect<'crashes'> }
@@ -104,6 +104,8 @@ export function isError(name: Name): name is KindWithClientEffect<'gets-error'> 
 export function isDelay(name: Name): name is DelayKind {
   return traitsByName.get(name)?.client === 'waits';
 }
+
+export const LOSS_KINDS: readonly FaultKind[] = FAULT_KINDS.filter(isLoss);
 
 /** Whether the fault is written with a value, as in `{delay: 5s}`, rather than as a plain word. */
 export function takesValue(name: Name): name is KindWithClientEffect<'gets-error' | 'waits'> {

@@ -1,4 +1,4 @@
-import type { FaultKind } from '../../common/model/fault.js';
+import { type FaultKind, LOSS_KINDS } from '../../common/model/fault.js';
 import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import { FailedAttempts } from '../../simulator/explore/free-run/failed-attempts.js';
 import { serializationFailure } from '../../simulator/explore/free-run/failures.js';
@@ -122,8 +122,8 @@ export abstract class WorkLoop {
   }
 
   /** See `ModuleChoice.retriedFaults`. */
-  findRetriedFaults(_call: PendingCall): readonly FaultKind[] | null {
-    return null;
+  findRetriedFaults({ signal }: PendingCall): readonly FaultKind[] | null {
+    return signal.call.retriesLosses ? LOSS_KINDS : null;
   }
 
   /** Call it with the final event of each operation. */
@@ -172,7 +172,7 @@ export abstract class WorkLoop {
   protected endUnit(result: WorkResult): void {
     this.isBusy = false;
     this.result = result;
-    this.instance.process.consumer?.waitInPoll();
+    this.instance.process.consumer?.finishUnit();
   }
 
   /** Calls the program in the sandbox. The callbacks run outside it. */

@@ -148,9 +148,8 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   /** The usual error of a fetch is a missing permission, after which a real client rightly stops. */
   #createFault(kind: FaultKind, operation: Operation, form: Move['form']): Fault {
     const isRealFetch = operation === 'fetch' && this.process.module.entry;
-    const fault: Fault =
-      isRealFetch && kind === 'error' ? { kind, code: 'KAFKA_STORAGE_ERROR' } : createFault(kind, operation);
-    return { ...fault, ...(form === 'lasting' && { retries: 'fail' }) };
+    const fault = createFault(kind, operation, form);
+    return isRealFetch && fault.kind === 'error' ? { ...fault, code: 'KAFKA_STORAGE_ERROR' } : fault;
   }
 
   /** The run clears `isIdle` when the data or the time changes. */

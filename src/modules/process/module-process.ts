@@ -108,6 +108,10 @@ export class ModuleProcess extends Process {
     return this.#state !== null && holdsSessionLock(this.#state);
   }
 
+  override get isInUnit(): boolean {
+    return this.#state?.work.isBusy === true && this.#state.work.hasStarted;
+  }
+
   override get hasExited(): boolean {
     return this.#hasExited;
   }
@@ -307,10 +311,8 @@ export class ModuleProcess extends Process {
   }
 
   #beginUnit({ instance, work }: ModuleState, isPartial = false): void {
-    const incarnation = this.requireIncarnation();
-    const fetch = work.beginNext(incarnation.request, isPartial);
+    const fetch = work.beginNext(this.requireIncarnation().requests.take(), isPartial);
     if (fetch) instance.calls.push(fetch);
-    incarnation.request = null;
   }
 
   async #send(state: ModuleState, pending: PendingCall, plan: FaultPlan, splits: boolean): Promise<void> {

@@ -82,6 +82,7 @@ export const traceSchema = {
         },
       },
       {
+        attempt: { enum: ['lost', 'retry'] },
         sql: object({ text, values: list(textOrNull) }),
         writes: object({ item: text }, { value: textOrNull }),
         reads: object({
@@ -99,7 +100,10 @@ export const traceSchema = {
     changesResult: object({ transactions: count, position: countOrNull }),
     responseResult: object({ status: count, body: { oneOf: [{ type: 'null' }, ref('row')] } }),
     positionResult: object({ position: count }),
-    recordResult: object({ record: { oneOf: [{ type: 'null' }, ref('recordRef')] } }),
+    recordResult: object(
+      { record: { oneOf: [{ type: 'null' }, ref('recordRef')] } },
+      { batch: list(ref('recordRef')), isFromBatch: { type: 'boolean' } },
+    ),
     offsetResult: object({ topic: text, partition: count, offset: count }),
     errorResult: object({ error: text, constraint: textOrNull }, { exception: textOrNull }),
     changes: object(

@@ -89,6 +89,8 @@ export interface OperationDocument {
   /** The session in which the operation resumed after being blocked; otherwise null. */
   readonly resumed: string | null;
   readonly result: ResultDocument | null;
+  /** Marks the two entries of a send that the Kafka client retried. The second one is `late`. */
+  readonly attempt?: 'lost' | 'retry';
   /** The statement with its parameters. Present only for an external handler. */
   readonly sql?: { readonly text: string; readonly values: readonly (string | null)[] };
   /** The item written. Present only if the scenario names one. */
@@ -108,7 +110,13 @@ export type ResultDocument =
       readonly columns: readonly string[];
       readonly rows: readonly (readonly (string | null)[])[];
     }
-  | { readonly record: RecordRefDocument | null }
+  | {
+      readonly record: RecordRefDocument | null;
+      /** All records of a process's poll, if it returned more than `record`. */
+      readonly batch?: readonly RecordRefDocument[];
+      /** Set if the process took the record from the batch of an earlier poll, without a request. */
+      readonly isFromBatch?: true;
+    }
   | { readonly records: readonly RecordRefDocument[] }
   | { readonly group: string }
   | { readonly transactionalId: string }

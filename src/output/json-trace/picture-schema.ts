@@ -138,6 +138,8 @@ export const pictureDefinitions = {
     {
       blockedBy: list(text),
       oneWay: flag,
+      isRetry: flag,
+      isLocal: flag,
       record: object({ key: textOrNull, value: textOrNull }),
       locks: object({ session: text, table: text, rows: list(list(textOrNull)) }),
       wrote: object({ item: text, value: textOrNull }),

@@ -31,8 +31,8 @@ export function serverOf(operation: Operation, database: string): string {
  * Whether the call stays inside the client. Beginning a Kafka transaction sends no request, so it has a message only if
  * the producer crashes.
  */
-export function isLocalCall({ operation }: Message): boolean {
-  return operation === 'begin-transaction';
+export function isLocalCall({ operation, isLocal }: Message): boolean {
+  return isLocal === true || operation === 'begin-transaction';
 }
 
 /**

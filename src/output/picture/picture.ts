@@ -158,7 +158,7 @@ export interface PictureQuestion {
 
 /** A request from the moment's actor to a server, and its reply. */
 export interface Message {
-  /** A delayed or blocked operation has several moments with the same id. All but the first are `late`. */
+  /** A delayed, blocked or retried operation has several moments with the same id. All but the first are `late`. */
   readonly id: number;
   readonly late: boolean;
   readonly operation: string;
@@ -177,6 +177,10 @@ export interface Message {
   readonly blockedBy?: readonly string[];
   /** Whether the server sends no reply, as with `acks=0`. */
   readonly oneWay?: boolean;
+  /** Whether the Kafka client sends the request again by itself. */
+  readonly isRetry?: boolean;
+  /** Whether the client answers the call without a request, from the batch of an earlier poll. */
+  readonly isLocal?: boolean;
   /** The record that the request stored or fetched, if there is exactly one. */
   readonly record?: { readonly key: string | null; readonly value: string | null };
   /** The stored rows that `SELECT ... FOR UPDATE` has locked until the session's transaction ends. */

@@ -86,6 +86,7 @@ function operationDocument(event: OperationDone, world: WorldState): OperationDo
     blockedBy: blockedBy ?? null,
     resumed: resumed ?? null,
     result: resultDocument(event),
+    ...(event.attempt && { attempt: event.attempt }),
     ...(event.sql && runsExternalHandler(actor, world) && { sql: { text: event.sql.text, values: event.sql.values } }),
     ...(event.writes ? { writes: event.writes } : {}),
     ...(event.reads ? { reads: event.reads } : {}),
@@ -118,7 +119,11 @@ function resultDocument({ result, error }: OperationDone): ResultDocument | null
     case 'sql':
       return { tag: result.tag, columns: result.columns, rows: result.rows };
     case 'record':
-      return { record: result.record };
+      return {
+        record: result.record,
+        ...(result.batch && { batch: result.batch }),
+        ...(result.isFromBatch && { isFromBatch: true }),
+      };
     case 'offset':
       return { topic: result.topic, partition: result.partition, offset: result.offset };
     case 'records':

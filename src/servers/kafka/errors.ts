@@ -75,7 +75,7 @@ export type ClientExceptionName =
   | 'TransactionAbortedException';
 
 /** Not a Kafka error: the real client just waits when this setting holds a record back. */
-type BlockingSetting = 'max.in.flight.requests.per.connection';
+type BlockingSetting = 'max.in.flight.requests.per.connection' | 'retries';
 
 export type KafkaErrorName = NonNullable<ErrorCode> | ClientExceptionName | BlockingSetting;
 

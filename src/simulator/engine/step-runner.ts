@@ -5,6 +5,7 @@ import { type ErrorSite, findSite, withSite } from '../../servers/postgres/error
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import type { Step } from '../scenario/scenario.js';
 import { toStepSubject } from '../scenario/steps/registry.js';
+import { requestText } from '../scenario/steps/world/run.js';
 import type { StepBegan, StepSubject, TraceEvent } from '../trace/event.js';
 import { errorNotes } from './expectations/error-notes.js';
 import type { ExpectationChecker } from './expectations/expectation-checker.js';
@@ -143,6 +144,7 @@ export class StepRunner {
 
   #subjectOf(step: Step): StepSubject {
     const subject = toStepSubject(step);
+    if (step.action === 'run') return this.#withRunningRequest(subject, step);
     if (!isActorStep(step)) return subject;
     const actor = this.world.participant(step.actor);
     if (!(actor instanceof Actor)) return subject;
@@ -153,6 +155,15 @@ export class StepRunner {
     const text = subject.text ?? subject.event ?? '';
     if (step.action === 'sql' || !text.includes('${')) return subject;
     return withHiddenProperty(subject, 'values', actor.evaluateReferences(text, step.each));
+  }
+
+  /** A request waits behind the earlier ones, so a step may run another request than its own. */
+  #withRunningRequest(subject: StepSubject, { actor, request, until, order }: Step & { action: 'run' }): StepSubject {
+    const process = this.world.processes.get(actor);
+    const [running] = process?.unfinishedRequests ?? [];
+    const onlyContinues = request === null && process?.isInUnit;
+    if (!running || onlyContinues || until === 'idle' || order) return subject;
+    return { ...subject, text: requestText(running) };
   }
 
   /** Whether the step's process or session still waits for a reply. */
@@ -207,9 +218,10 @@ export class StepRunner {
         throw withSite(new StepRefused(this.#stepNumber, line, driverSessions.withTracedNames(error)), findSite(error));
       const { recorder } = this.world;
       if (error instanceof NoValue) recorder.emit(error.skipEvent);
-      else if (error instanceof KafkaRefusal)
-        recorder.emit({ kind: 'step-skipped', why: 'refused', subject: error.code });
-      else throw error;
+      else if (error instanceof KafkaRefusal) {
+        const why = error.code === 'retries' ? 'no-retry-left' : 'refused';
+        recorder.emit({ kind: 'step-skipped', why, subject: error.code });
+      } else throw error;
     }
   }
 

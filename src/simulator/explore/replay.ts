@@ -1,6 +1,7 @@
 import { platform } from '#platform';
 import { limits } from '../../common/base/limits.js';
 import { setSetupChecks } from '../../common/model/program-module.js';
+import { type ClientSetting, listClientBehaviors } from '../scenario/client-behaviors.js';
 import { toCurrentName } from '../scenario/former-names.js';
 import type { Derivation } from '../scenario/generate/derivation.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
@@ -26,6 +27,8 @@ interface TokenPayload
   readonly needsModule?: true;
   /** Set for an entry since release 0.10.0, in which kafkajs no longer sees a test runner's `NODE_ENV`. */
   readonly realRetries?: true;
+  /** Set since release 0.13.0 if the scenario has a setting that earlier releases ignored; see `listClientBehaviors`. */
+  readonly clientBehavior?: true;
   /** Set if the schedule was still allowed to blame a module's setup; see `ProgramModule.setupChecks`. */
   readonly checksSetup?: true;
   /** Set if `processes` counts the instances of each inline program. */
@@ -55,6 +58,7 @@ export function encodeReplayToken(
     ...(recovery && { recovery }),
     ...(hasModule(scenario) && { needsModule: true }),
     ...(scenario.processes.some(({ module }) => module?.isEntry) && { realRetries: true }),
+    ...(listClientBehaviors(scenario, branch).length > 0 && { clientBehavior: true }),
     ...(scenario.processes.some(({ module }) => module?.setupChecks === 'once') && { checksSetup: true }),
     ...((hasInlineCode || hasModule(scenario)) && (processes > 1 || instances) && { byCode: true }),
     ...(origin && { origin: packOrigin(origin), ...packOpening(schedule) }),
@@ -91,13 +95,19 @@ function hasModule({ processes }: Scenario): boolean {
 /** Why a replay token cannot be used. `no-token` means that it is malformed. */
 export type TokenProblem = 'no-token' | 'other-version' | 'other-scenario' | 'needs-program' | 'needs-module';
 
+interface AppliedToken {
+  readonly text: string;
+  /** The settings that `text` omits, because they had no effect in the release that made the token. */
+  readonly omittedSettings: readonly ClientSetting[];
+}
+
 /** Rewrites the scenario's source so that its steps run the token's schedule. */
 export function applyReplayToken(
   source: string,
   scenario: Scenario,
   token: string,
   hasProgram = false,
-): { readonly text: string } | { readonly problem: TokenProblem } {
+): AppliedToken | { readonly problem: TokenProblem } {
   const [tokenVersion, hash, packed] = token.split('.');
   if (!tokenVersion || !hash || !packed) return { problem: 'no-token' };
   if (tokenVersion !== version) return { problem: 'other-version' };
@@ -116,6 +126,7 @@ export function applyReplayToken(
   for (const { module } of scenario.processes) if (module) module.keepsTestRetries = !payload.realRetries;
   if (!payload.checksSetup) setSetupChecks(scenario.processes, 'off');
   const { variant, processes, instances, partitions, violates, recovery } = payload;
+  const omittedSettings = payload.clientBehavior ? [] : listClientBehaviors(scenario, branch);
   try {
     const base = {
       ...(payload.origin ? unpackOrigin(source, scenario, payload.origin) : { source, scenario, branch }),
@@ -125,11 +136,13 @@ export function applyReplayToken(
       partitions,
       recovery,
       ignoresCode: !payload.byCode,
+      omittedSettings,
       asWritten: payload.asWritten === true,
     };
     // A token from `check` changes only one step of a lesson, so keep the lesson's title.
     const { title, teaches } = scenario;
     return {
+      omittedSettings,
       text: scheduleToYaml(
         base,
         withCurrentNames(unpackOpening(payload, base.scenario), scenario),

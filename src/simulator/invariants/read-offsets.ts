@@ -2,7 +2,7 @@
 
 import { type PartitionOffset, partitionKey } from '../../common/model/record.js';
 import type { GroupInfo } from '../trace/event.js';
-import { fetchedRecords } from '../trace/fetched-records.js';
+import { polledRecords } from '../trace/fetched-records.js';
 import { restartPosition } from '../trace/restart-position.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
@@ -69,7 +69,7 @@ export function trackReadOffsets(state: ReadOffsets, event: CheckedEvent, world:
       }
       break;
     case 'operation':
-      for (const record of fetchedRecords(event)) trackGroup(state, world, world.groupOf(event.actor), record);
+      for (const record of polledRecords(event)) trackGroup(state, world, world.groupOf(event.actor), record);
       break;
     case 'process': {
       const group = world.groupOf(event.name);

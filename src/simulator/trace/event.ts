@@ -159,7 +159,7 @@ export type ClientView = 'ok' | 'error' | 'no-reply' | 'crashed' | 'not-sent' | 
 /**
  * An operation as the server sees it:
  * - `done`: it applied the request;
- * - `nothing`: the request never arrived, or the client ended an empty Kafka transaction without one;
+ * - `nothing`: the request never arrived, or the client needed none;
  * - `refused`: it rejected the request;
  * - `pending`: the request is in flight;
  * - `blocked`: the request waits for another session.
@@ -174,7 +174,15 @@ export type OperationResult =
       readonly columns: readonly string[];
       readonly rows: readonly (readonly SqlValue[])[];
     }
-  | { readonly kind: 'record'; readonly record: RecordRef | null; readonly obstacle?: EmptyFetchReason }
+  | {
+      readonly kind: 'record';
+      readonly record: RecordRef | null;
+      readonly obstacle?: EmptyFetchReason;
+      /** All that a program's poll returned, if that is more than `record`. */
+      readonly batch?: readonly RecordRef[];
+      /** Set if the program took the record from an earlier poll's batch, without a request. */
+      readonly isFromBatch?: true;
+    }
   | { readonly kind: 'records'; readonly records: readonly RecordRef[]; readonly obstacle?: EmptyFetchReason }
   | { readonly kind: 'offset'; readonly topic: string; readonly partition: number; readonly offset: number }
   | { readonly kind: 'transaction'; readonly transactionalId: string }
@@ -210,8 +218,10 @@ export interface OperationDone extends ProgramStatement {
    * blocked operation is reported when it blocks and when it resumes.
    */
   readonly id: number;
-  /** True for the later events of a delayed or blocked operation. */
+  /** True for the later events of a delayed, blocked or retried operation. */
   readonly arrived: boolean;
+  /** Marks the two events of a send that the client library retried. The application waits during the `lost` one. */
+  readonly attempt?: 'lost' | 'retry';
   /** The sessions that directly block the operation; absent if it is not blocked. */
   readonly blockedBy?: readonly string[];
   /** The session in which the operation resumed after being blocked; otherwise absent. */

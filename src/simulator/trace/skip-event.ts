@@ -8,6 +8,8 @@ type SkipReason =
   | 'not-frozen'
   /** Kafka or its client rejected the call. */
   | 'refused'
+  /** An `ack` step would be one more retry than the producer's `retries` allows. */
+  | 'no-retry-left'
   /** The process never becomes idle. */
   | 'endless'
   /** The process never reached the operation before which it should pause. */

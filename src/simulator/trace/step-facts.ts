@@ -37,6 +37,15 @@ export function isEmptyPoll(event: TraceEvent): boolean {
   );
 }
 
+/**
+ * Whether this is a fire-and-forget produce (acks=0). The client then reports success and offset -1, even if the broker
+ * rejects the record.
+ */
+export function isOneWay({ name, client, server, result }: OperationDone): boolean {
+  const hasNoOffset = result?.kind === 'record' && result.record?.offset === -1;
+  return name === 'produce' && client === 'ok' && (server === 'refused' || hasNoOffset);
+}
+
 /** Stored traces call this reason `obstacle`. */
 export function emptyFetchReason(event: TraceEvent): EmptyFetchReason | undefined {
   return event.kind === 'operation' && event.result && 'obstacle' in event.result ? event.result.obstacle : undefined;

@@ -1,5 +1,6 @@
 import { IMPLICIT_COMMIT } from '../../common/model/names.js';
 import type { OperationDone, StepBegan, TraceEvent } from './event.js';
+import { isFromBatch } from './fetched-records.js';
 
 /** A step with everything that happened in it. */
 export interface StepEvents {
@@ -31,9 +32,10 @@ export function eventsOf<K extends TraceEvent['kind']>(
 }
 
 /** Whether a request has left the client, so that a fault could have hit it. */
-export function isRequest({ name, client, server, result }: OperationDone): boolean {
+export function isRequest(operation: OperationDone): boolean {
+  const { name, client, server, result } = operation;
   const endsEmptyTransaction = result?.kind === 'transaction' && server === 'nothing';
-  return client !== 'not-sent' && !endsEmptyTransaction && name !== IMPLICIT_COMMIT;
+  return client !== 'not-sent' && !endsEmptyTransaction && !isFromBatch(operation) && name !== IMPLICIT_COMMIT;
 }
 
 /** The operations that the step itself sent. */

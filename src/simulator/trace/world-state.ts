@@ -6,7 +6,7 @@ import type { TableRole } from '../../common/model/sql.js';
 import { ConsumerStates } from './consumer-states.js';
 import { DeadLetters } from './dead-letters.js';
 import type { GroupInfo, ParticipantInfo, ReplicaInfo, RunNote, TraceEvent, WorldBegan } from './event.js';
-import { fetchedRecords } from './fetched-records.js';
+import { polledRecords } from './fetched-records.js';
 import { type GroupChanged, memberPartitions } from './group-event.js';
 import { type LogChange, PartitionState, type StoredRecord } from './partition-state.js';
 import { RecordsByEvent } from './records-by-event.js';
@@ -98,7 +98,7 @@ export class WorldState {
       case 'operation':
         if (event.name === 'produce') this.deadLetters.claim(this.groupOf(event.actor));
         if (event.name === 'leave') this.#consumers.forgetPauses(event.actor);
-        for (const record of fetchedRecords(event)) this.#consumers.movePast(event.actor, record);
+        for (const record of polledRecords(event)) this.#consumers.movePast(event.actor, record);
         break;
       case 'concluded':
       case 'transaction-began':

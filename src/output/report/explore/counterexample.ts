@@ -19,6 +19,7 @@ import { describeBugPattern, findHandlerBugs } from './bug-patterns.js';
 import { restartsEveryProcess, worksBeforeRestart } from './drain.js';
 import { numberedOperation } from './matrix.js';
 import {
+  clientRetriesText,
   describeEviction,
   describeModuleShutdown,
   describeOrdinaryRebalance,
@@ -118,6 +119,7 @@ export function summarizeSteps(
           ? [
               `${faultTexts[operation.fault.kind].sentence(operation.actor, label ?? nameOf(operation))[language]}.`,
               ...(outlastsRetries(operation.fault) ? [failedRetriesText[language]] : []),
+              ...(operation.attempt ? [clientRetriesText[language]] : []),
             ].join(' ')
           : [],
       );

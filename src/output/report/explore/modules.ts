@@ -85,6 +85,11 @@ export function describeOrdinaryRebalance(name: string): LocalText {
   };
 }
 
+export const clientRetriesText: LocalText = {
+  en: 'The Kafka client sends it again.',
+  ru: 'Клиент Kafka повторяет отправку.',
+};
+
 export const failedRetriesText: LocalText = {
   en: "The client's retries fail too.",
   ru: 'Ретраи клиента тоже не проходят.',

@@ -1,6 +1,6 @@
 import { limits } from '../../../common/base/limits.js';
 import { sum } from '../../../common/base/sum.js';
-import { REBALANCE, SHUTDOWN } from '../../../common/model/fault.js';
+import { isLoss, REBALANCE, SHUTDOWN } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { EngineRefusal } from '../../../servers/postgres/database.js';
@@ -9,6 +9,7 @@ import { type Exploration, isFinished } from '../../../simulator/explore/explora
 import { isUnsupported } from '../../../simulator/explore/free-run/script.js';
 import { programFailed } from '../../../simulator/explore/stateless/stateless-search.js';
 import type { WrittenViolation } from '../../../simulator/explore/written-steps.js';
+import { listClientBehaviors } from '../../../simulator/scenario/client-behaviors.js';
 import type { Step } from '../../../simulator/scenario/scenario.js';
 import { stopText } from '../../stored/problems/stop.js';
 import type { Wording } from '../../wording/wordings.js';
@@ -295,6 +296,15 @@ function describeLimit({ exceededLimit }: Exploration, wording: Wording): string
   return exceededLimit && wording.exploration.outcome.exceededLimit(stopText(exceededLimit, wording));
 }
 
+/** Says how the search treated the retries and batches that the scenario asks for. */
+function clientTexts({ scenario, fired }: Exploration, { exploration: texts }: Wording): string[] {
+  const settings = listClientBehaviors(scenario, null);
+  return [
+    ...(settings.includes('retries') && fired.some(isLoss) ? [texts.retries] : []),
+    ...(settings.includes('max.poll.records') ? [texts.batches] : []),
+  ];
+}
+
 /** Describes the bound of the search and how much of it was covered. */
 export function coverageTexts(exploration: CheckedExploration, wording: Wording, language: Language): string[] {
   const {
@@ -332,6 +342,7 @@ export function coverageTexts(exploration: CheckedExploration, wording: Wording,
   if (exploration.checklist) sentences.unshift(texts.conditions.statistics);
   if (bound.maxFaults > 0) sentences.push(...recoveryTexts(exploration, wording));
   if (fired.includes(SHUTDOWN) && !shutsDownOnlyModules(exploration.scenario)) sentences.push(texts.shutdown.meaning);
+  sentences.push(...clientTexts(exploration, wording));
   if (replacedSteps !== '') sentences.push(texts.replacedSteps(replacedSteps));
   if (time) sentences.push(texts.time[time]);
   if (exploration.hasLateAdvances) sentences.push(texts.time.late);

@@ -11,8 +11,10 @@ import {
 import { statementFrame } from '../../../common/text/statement-frame.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
+import { isFromBatch } from '../../../simulator/trace/fetched-records.js';
 import { findMissingValue } from '../../../simulator/trace/missing-value.js';
 import { isAborted } from '../../../simulator/trace/partition-state.js';
+import { isOneWay } from '../../../simulator/trace/step-facts.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { describeMissingValue } from '../errors/sql-error.js';
 import { type Formatter, indent } from '../formatter.js';
@@ -25,6 +27,7 @@ import { partitionNote, recordList } from './places.js';
 import {
   clientRefusalText,
   describeCause,
+  hasReachedServer,
   isImmediateSuccess,
   operationKeyword,
   operationName,
@@ -32,7 +35,7 @@ import {
   subjectText,
   summarizeReply,
 } from './reply.js';
-import { describeBothViews, isOneWay } from './sides.js';
+import { describeBothViews } from './sides.js';
 import { sqlText, sqlValue } from './sql.js';
 
 const commandSentences: Record<CommandOperation, (request: Request, format: Formatter) => string> = {
@@ -54,7 +57,11 @@ export function operationMoment(request: Request, context: StepContext, causedMo
     label: () => shortLabel(operation),
     sentences: (format) => {
       if (isCommandOperation(name)) return [commandSentences[name](request, format)];
-      if (isOneWay(operation)) return [format.wording.moments.actions.produceOneWay(session, subjectText(operation))];
+      if (isOneWay(operation) && !operation.arrived)
+        return [
+          format.wording.moments.actions.produceOneWay(session, subjectText(operation)),
+          !hasReachedServer(operation) && describeCause(operation, format),
+        ];
       return [requestSentence(request, format)];
     },
     brief: (format) => {
@@ -79,7 +86,7 @@ export function operationMoment(request: Request, context: StepContext, causedMo
         : [];
       return [
         ...causedMoments.flatMap(({ brief }) => brief(format)),
-        ...[...skippedNotes, ...abortNotes, ...recordNotes(request, format)].map(
+        ...[...skippedNotes, ...abortNotes, ...batchNotes(request, format), ...recordNotes(request, format)].map(
           (text): Line => ({ text, tone: 'quiet' }),
         ),
         ...(gap === null ? [] : [{ text: format.words.awaitsGap(actor, gap), tone: 'warning' } as const]),
@@ -133,9 +140,9 @@ function successBrief(operation: OperationDone, world: WorldState, format: Forma
 /** A failed, waiting or late operation: the cause, then the client's view and the server's state. */
 function failureBrief(operation: OperationDone, name: string, world: WorldState, format: Formatter): Line[] {
   const { words } = format;
-  const { client, arrived, blockedBy, error, resumed, subject } = operation;
+  const { client, arrived, blockedBy, error, subject } = operation;
   const lacksActor = true;
-  const sign = client === 'waiting' ? '…' : '✗';
+  const sign = client === 'waiting' && !operation.attempt ? '…' : '✗';
   if (client === 'waiting' && blockedBy)
     return [{ text: words.waitsFor(name, blockedBy.join(', ')), tone: 'warning', sign, lacksActor }];
   if (client === 'not-sent') {
@@ -143,8 +150,7 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
     const text = isLocalCall(operation.name) ? words.refusedByClient(name, reason) : words.notSent(name, reason);
     return [{ text, tone: 'warning', sign, lacksActor }];
   }
-  let label = name;
-  if (arrived) label = resumed === undefined ? words.endsLate(name) : words.resumes(name);
+  const label = arrived ? describeLaterEvent(operation, name, format) : name;
   if (arrived && isImmediateSuccess({ ...operation, arrived: false }))
     return [
       { text: [label, replyText(operation, world, format)].filter(Boolean).join(' → '), tone: 'plain', lacksActor },
@@ -166,6 +172,12 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
     ...frame.map((text): Line => ({ text, tone: 'frame' })),
     { text: describeBothViews(operation, format), tone: 'alarm' },
   ];
+}
+
+/** Says why an operation appears again. */
+function describeLaterEvent({ attempt, resumed }: OperationDone, name: string, { words }: Formatter): string {
+  if (attempt === 'retry') return words.retried(name);
+  return resumed === undefined ? words.endsLate(name) : words.resumes(name);
 }
 
 /**
@@ -208,6 +220,7 @@ function successSentence(request: Request, format: Formatter): string {
   if (name === 'rollback') return actions.rollback(session);
   if (name === 'join') return actions.join(session);
   if (name === 'leave') return actions.leave(session);
+  if (isFromBatch(operation)) return actions.takeFromBatch(session, reply);
   if (name === 'fetch') return actions.fetch(session, reply);
   if (name === 'effect') {
     const call = actions.effect(session, subject.endsWith(reply) ? subject : `${subject} ${reply}`);
@@ -223,7 +236,7 @@ function successSentence(request: Request, format: Formatter): string {
 function failureSentence(request: Request, format: Formatter): string {
   const { actions } = format.wording.moments;
   const { operation, session } = request;
-  const { client, server, blockedBy, fault, arrived, resumed, sql } = operation;
+  const { client, server, blockedBy, fault, arrived, attempt, sql } = operation;
   const { words } = format;
   const name = fullName(request);
   if (client === 'waiting' && blockedBy) return actions.wait(session, name, blockedBy.join(', '));
@@ -238,9 +251,10 @@ function failureSentence(request: Request, format: Formatter): string {
   if (arrived) {
     const isLateReply = isDelay(fault?.kind) && requestEffect === 'executed';
     const clientGotReply = client === 'ok' || client === 'error';
-    const isReply = clientGotReply && (request.wasExecuted || isLateReply);
-    const describeArrival = resumed === undefined ? words.endsLate : words.resumes;
-    const text = isReply ? actions.getReply(session, name) : `${session}: ${describeArrival(name)}`;
+    const isReply = clientGotReply && !attempt && (request.wasExecuted || isLateReply);
+    const text = isReply
+      ? actions.getReply(session, name)
+      : `${session}: ${describeLaterEvent(operation, name, format)}`;
     const result = isImmediateSuccess({ ...operation, arrived: false })
       ? summarizeReply(request, format)
       : describeCause(operation, format);
@@ -256,8 +270,15 @@ function failureSentence(request: Request, format: Formatter): string {
   return `${actions.send(session, name)}: ${describeCause(operation, format)}`;
 }
 
-/** A sent record's key and value (with `--payloads`), and a note if its partition already contains the same event. */
-function recordNotes({ operation, appended, world }: Request, { words, options }: Formatter): string[] {
+function batchNotes({ operation: { result, client }, world }: Request, format: Formatter): string[] {
+  if (result?.kind !== 'record' || !result.batch || client !== 'ok') return [];
+  return [format.words.pollsBatch(recordList(result.batch, world, format), result.batch.length)];
+}
+
+/** A sent record's key and value (with `--payloads`), and a note if its partition already contains it. */
+function recordNotes({ operation, appended, wasExecuted, world }: Request, { words, options }: Formatter): string[] {
+  if (operation.attempt === 'retry' && operation.client === 'ok' && wasExecuted && !appended)
+    return [words.deduplicatesRetry];
   if (!appended || appended.event !== operation.subject) return [];
   const { record, event } = appended;
   const sameEventRecords = event === null ? [] : world.recordsOf(event);

@@ -1,6 +1,6 @@
 import { type PartitionOffset, partitionKey } from '../../../common/model/record.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
-import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import { polledRecords } from '../../../simulator/trace/fetched-records.js';
 import { isAborted } from '../../../simulator/trace/partition-state.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 
@@ -19,7 +19,7 @@ export class ReadPositions {
       if (event.cause === 'skipped') this.#recordSkippedRange(event, event.process, event);
       this.#positions.set(partitionKey(event.process, event.topic, event.partition), event.offset);
     } else if (event.kind === 'operation') {
-      for (const record of fetchedRecords(event)) {
+      for (const record of polledRecords(event)) {
         this.#recordSkippedRange(event, event.actor, record);
         this.#positions.set(partitionKey(event.actor, record.topic, record.partition), record.offset + 1);
       }

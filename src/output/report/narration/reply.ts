@@ -7,7 +7,7 @@ import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone, OperationResult, RecordRef } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import type { EmptyFetchReason } from '../../../simulator/trace/group-event.js';
-import { emptyFetchReason } from '../../../simulator/trace/step-facts.js';
+import { emptyFetchReason, isOneWay } from '../../../simulator/trace/step-facts.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { sessionLabel } from '../findings/external-handler.js';
 import type { Formatter } from '../formatter.js';
@@ -25,9 +25,15 @@ import { conditionNames, statementKeyword, statementName } from './sql.js';
 type SqlResult = OperationResult & { readonly kind: 'sql' };
 
 /** Whether the client got a successful reply without delay. */
-export function isImmediateSuccess({ client, error, arrived, name, result }: OperationDone): boolean {
+export function isImmediateSuccess(operation: OperationDone): boolean {
+  const { client, error, arrived, name, result } = operation;
   const isRolledBack = name === 'commit' && result?.kind === 'sql' && result.tag === 'ROLLBACK';
-  return client === 'ok' && error === null && !arrived && !isRolledBack;
+  const isUndelivered = isOneWay(operation) && !hasReachedServer(operation);
+  return client === 'ok' && error === null && !arrived && !isRolledBack && !isUndelivered;
+}
+
+export function hasReachedServer({ server }: OperationDone): boolean {
+  return server !== 'nothing' && server !== 'pending';
 }
 
 /** Whether a Kafka transaction has no records or offsets. The client ends such a transaction locally. */
@@ -181,7 +187,8 @@ export function describeCause(operation: OperationDone, { words, wording, langua
   if (fault && isLocalCall(operation.name))
     return effectOnRequest(fault.kind) === 'unsent' ? words.crashesBeforeCall : words.crashesAfterCall;
   const note = fault && faultTexts[fault.kind].note;
-  if (note && !arrived) return note[language];
+  const hitsMissingReply = isOneWay(operation) && hasReachedServer(operation);
+  if (note && !arrived && !hitsMissingReply) return note[language];
   if (client === 'error' && operation.error?.code === 'REQUEST_TIMED_OUT') return words.deliveryTimedOut;
   const failedWithoutExecuting = client === 'error' && server !== 'done';
   if (server === 'refused' || failedWithoutExecuting) {

@@ -5,12 +5,13 @@ import { isCommit, isKafkaOperation, isLocalCall, TRANSACTION_OPERATIONS } from 
 import { parseRowCount } from '../../../common/model/sql.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone, ServerView } from '../../../simulator/trace/event.js';
-import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import { fetchedRecords, isFromBatch } from '../../../simulator/trace/fetched-records.js';
+import { isOneWay } from '../../../simulator/trace/step-facts.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { Formatter } from '../formatter.js';
 import { describeKey } from './inline-code.js';
 import type { Request } from './moment.js';
-import { errorText, isEmptyTransaction, operationKeyword, summarizeReply } from './reply.js';
+import { errorText, hasReachedServer, isEmptyTransaction, operationKeyword, summarizeReply } from './reply.js';
 
 export interface OperationFacts extends Request {
   /** The session's transaction after the operation. It is `lost` if it was rolled back because the session ended. */
@@ -20,21 +21,12 @@ export interface OperationFacts extends Request {
 type Messages = Wording['moments'];
 
 /**
- * Whether this is a fire-and-forget produce (acks=0). The client then reports success and offset -1, even if the broker
- * rejects the record.
- */
-export function isOneWay({ name, client, server, result }: OperationDone): boolean {
-  const hasNoOffset = result?.kind === 'record' && result.record?.offset === -1;
-  return name === 'produce' && client === 'ok' && (server === 'refused' || hasNoOffset);
-}
-
-/**
  * Returns the server's view. For `acks=0` it must be inferred, because the operation does not record whether the broker
  * stored the record.
  */
-export function serverView({ operation, appended, wasExecuted }: Request): ServerView {
-  if (!isOneWay(operation)) return operation.server;
-  return appended || wasExecuted ? 'done' : 'refused';
+export function serverView({ operation, appended }: Request): ServerView {
+  if (!isOneWay(operation) || !hasReachedServer(operation)) return operation.server;
+  return appended ? 'done' : 'refused';
 }
 
 /** Describes the client's and the server's view of a failed operation in one line. */
@@ -43,7 +35,8 @@ export function describeBothViews(operation: OperationDone, format: Formatter): 
   return `${clientSide(operation, format)}; ${serverSide(operation, format)}`;
 }
 
-function clientSide({ actor, client, error, name, server }: OperationDone, { words }: Formatter): string {
+function clientSide({ actor, attempt, client, error, name, server }: OperationDone, { words }: Formatter): string {
+  if (attempt === 'lost') return words.client.knowsNothing;
   const isUnansweredFetch = client === 'no-reply' && name === 'fetch';
   if (client === 'ok' || isUnansweredFetch) return words.client.noError;
   if (server === 'refused' && client === 'error' && error?.exception === 'TimeoutException')
@@ -69,6 +62,8 @@ function serverSide({ name, server, result }: OperationDone, { words }: Formatte
 export function viewsDiffer(operation: OperationDone): boolean {
   const { client, server, fault, error } = operation;
   if (client === 'not-sent' || isLocalCall(operation.name) || isEmptyTransaction(operation)) return false;
+  if (isFromBatch(operation)) return false;
+  if (operation.attempt === 'lost') return true;
   if (client === 'ok') return server !== 'done';
   if (client === 'error') return error?.exception === 'TimeoutException';
   if (client === 'waiting') return server === 'done' || server === 'refused';
@@ -80,6 +75,8 @@ export function describeClientView(facts: OperationFacts, format: Formatter): st
   const words = format.wording.moments;
   const { client } = words;
   if (isOneWay(operation)) return client.sent;
+  if (operation.attempt === 'lost') return client.unknownRecord;
+  if (isFromBatch(operation)) return describeReceivedReply(facts, words, format);
   switch (operation.client) {
     case 'crashed':
     case 'waiting':
@@ -115,7 +112,9 @@ export function describeServerView(facts: OperationFacts, format: Formatter): st
   const { name, server, blockedBy = [] } = facts.operation;
   if (isEmptyTransaction(facts.operation)) return format.wording.kafka.nothingToSend;
   if (facts.transaction === 'lost') return words.server.rolledBack;
-  if (isOneWay(facts.operation)) return serverView(facts) === 'done' ? words.server.stored : words.server.refused;
+  if (isFromBatch(facts.operation)) return words.server.notAsked;
+  if (isOneWay(facts.operation) && hasReachedServer(facts.operation))
+    return serverView(facts) === 'done' ? words.server.stored : words.server.refused;
   switch (server) {
     case 'nothing':
       return words.server.nothing(operationKeyword(facts.operation));
@@ -139,6 +138,7 @@ function isRead({ name, result }: OperationDone): boolean {
 /** Describes a read result. A batch is only counted, because the moment's sentence already lists its records. */
 function readText(facts: OperationFacts, { server }: Messages, format: Formatter): string {
   const { result } = facts.operation;
+  if (result?.kind === 'record' && result.batch) return server.records(result.batch.length);
   return result?.kind === 'records' && result.records.length > 1
     ? server.records(result.records.length)
     : summarizeReply(facts, format);

@@ -1,7 +1,7 @@
 import { scenarioStart } from '../../../common/base/time.js';
 import type { RowChange } from '../../../common/model/sql.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
-import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import { polledRecords } from '../../../simulator/trace/fetched-records.js';
 import type { LogCompacted, ReplicasChanged } from '../../../simulator/trace/log-event.js';
 import type { TransactionChange } from '../../../simulator/trace/session-history.js';
 import type { MarkerAppended, OffsetPending, TransactionChanged } from '../../../simulator/trace/transaction-event.js';
@@ -15,7 +15,7 @@ export function applyEvent(event: TraceEvent, world: WorldState): PictureChange[
   const changes = toPictureChanges(event, world);
   world.apply(event);
   if (event.kind === 'operation') {
-    const fetched = new Map(fetchedRecords(event).map((record) => [`${record.partition} ${record.topic}`, record]));
+    const fetched = new Map(polledRecords(event).map((record) => [`${record.partition} ${record.topic}`, record]));
     for (const { topic, partition } of fetched.values()) {
       const offset = world.position(event.actor, topic, partition);
       changes.push({ kind: 'position', consumer: event.actor, topic, partition, offset });

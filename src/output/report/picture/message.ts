@@ -4,7 +4,8 @@ import { builtInOperations } from '../../../common/model/operations.js';
 import type { LogRecord } from '../../../common/model/record.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
-import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import { fetchedRecords, isFromBatch } from '../../../simulator/trace/fetched-records.js';
+import { isOneWay } from '../../../simulator/trace/step-facts.js';
 import { serverOf } from '../../picture/nodes.js';
 import type { Message } from '../../picture/picture.js';
 import { describeWait } from '../narration/inline-code.js';
@@ -12,7 +13,6 @@ import { operationName } from '../narration/reply.js';
 import {
   describeClientView,
   describeServerView,
-  isOneWay,
   type OperationFacts,
   serverView,
   viewsDiffer,
@@ -27,7 +27,7 @@ export function buildMessage(facts: OperationFacts, database: string): Message {
   const { operation } = facts;
   const record = findRecord(facts);
   const locks = facts.transaction === 'open' && inferLockedRows(facts, database);
-  const { id, arrived, name, sql, fault, client, blockedBy, result } = operation;
+  const { id, arrived, attempt, name, sql, fault, client, blockedBy, result } = operation;
   const request = sql
     ? sqlText(sql)
     : operationName(operation) + (result?.kind === 'offset' ? ` ${result.offset}` : '');
@@ -37,14 +37,17 @@ export function buildMessage(facts: OperationFacts, database: string): Message {
     operation: name,
     to: serverOf(name, database),
     request: formats.en.truncate(request),
-    fault: fault && faultText(fault),
-    client,
+    fault: fault && attempt !== 'retry' ? faultText(fault) : null,
+    // The picture shows each attempt of the client library, while the application waits for the last one.
+    client: attempt === 'lost' ? 'no-reply' : client,
     server: serverView(facts),
     clientKnows: localText((format) => describeClientView(facts, format)),
     serverHas: localText((format) => describeServerView(facts, format)),
     differs: isOneWay(operation) || viewsDiffer(operation),
     ...(blockedBy && { blockedBy }),
     ...(isOneWay(operation) && { oneWay: true }),
+    ...(attempt === 'retry' && { isRetry: true }),
+    ...(isFromBatch(operation) && { isLocal: true }),
     ...(record && { record: { key: record.key, value: shownValue(record.value) } }),
     ...(locks && { locks }),
     ...describeItems(operation),

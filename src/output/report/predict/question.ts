@@ -7,6 +7,7 @@ import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone, RecordRef, StepBegan, TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import type { PartitionState } from '../../../simulator/trace/partition-state.js';
+import { isOneWay } from '../../../simulator/trace/step-facts.js';
 import { eventsOf, groupBySteps, type StepEvents } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 import { QUESTION_KINDS, type QuestionKind } from '../../wording/question-kinds.js';
@@ -161,7 +162,8 @@ function sqlQuestions(
 function faultQuestions(operations: readonly OperationDone[]): QuestionBody[] {
   // A response has no server that could have executed it.
   const faultedOperation = operations.find(({ name, fault }) => name !== 'respond' && isLoss(fault?.kind));
-  if (!faultedOperation?.fault) return [];
+  // A retry, or a send that expects no reply, hides the loss from the application.
+  if (!faultedOperation || faultedOperation.attempt || isOneWay(faultedOperation)) return [];
   const { name: subject, server, client } = faultedOperation;
   let clientBelief: 'done' | 'refused' | 'nothing' = 'nothing';
   if (client === 'ok') clientBelief = 'done';

@@ -3,9 +3,9 @@ import { widthOf } from '../../../common/text/layout.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { summarizeSql } from '../../../simulator/scenario/sql-summary.js';
 import { findFetchInHeading } from '../../../simulator/scenario/steps/world/run.js';
-import type { TraceEvent } from '../../../simulator/trace/event.js';
+import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
-import { emptyFetchReason } from '../../../simulator/trace/step-facts.js';
+import { emptyFetchReason, isOneWay } from '../../../simulator/trace/step-facts.js';
 import { eventsOf, operationsSentByStep, type StepEvents } from '../../../simulator/trace/steps.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
@@ -77,6 +77,16 @@ interface HeadingResult {
 
 const leadingSeparator = /^,? /;
 
+/** What the application gets from the only call of a step. */
+function describeCallResult(sent: OperationDone, step: StepEvents, world: WorldState, format: Formatter): string {
+  const retry = eventsOf(step.events, 'operation').find(({ id, attempt }) => id === sent.id && attempt === 'retry');
+  const operation = retry ? { ...retry, arrived: false } : sent;
+  if (isImmediateSuccess(operation)) return replyText(operation, world, format);
+  if (isOneWay(operation)) return format.words.onlySent;
+  const isRejectedLocally = isLocalCall(operation.name) && operation.client === 'not-sent';
+  return format.words.failed[isRejectedLocally ? 'error' : operation.client];
+}
+
 function buildHeadingResult(step: NarratedStep, world: WorldState, format: Formatter): HeadingResult {
   const { action, actor, subject } = step.began;
   const skipReason = findSkipReason(step);
@@ -94,9 +104,7 @@ function buildHeadingResult(step: NarratedStep, world: WorldState, format: Forma
     );
   } else if (action !== 'run' && operation && otherOperations.length === 0) {
     events.push(operation);
-    const isRejectedLocally = isLocalCall(operation.name) && operation.client === 'not-sent';
-    const clientView = isRejectedLocally ? 'error' : operation.client;
-    parts.push(isImmediateSuccess(operation) ? replyText(operation, world, format) : format.words.failed[clientView]);
+    parts.push(describeCallResult(operation, step, world, format));
   }
   const outcomes = eventsOf(step.events, 'concluded').filter(
     ({ process }) => process === actor && !runsInlineProgram(process, world),

@@ -13,13 +13,14 @@ export interface Legs {
  */
 export function classifyLegs(message: Message, previousMessage: Message | undefined): Legs {
   const { client, server, fault } = message;
+  if (message.isLocal) return { request: null, reply: null };
   const wasSent = isCrash(fault) && effectOnRequest(fault) !== 'unsent' && !isLocalCall(message);
   const crashedBeforeSending = client === 'crashed' && server === 'nothing' && !wasSent;
   if (!previousMessage && (client === 'not-sent' || crashedBeforeSending)) return { request: 'unsent', reply: null };
   let request: Legs['request'] = 'arrives';
   if (server === 'pending') request = 'delayed';
   else if (server === 'nothing') request = 'lost';
-  const isRequestSettled = previousMessage !== undefined && previousMessage.server !== 'pending';
+  const isRequestSettled = previousMessage !== undefined && previousMessage.server !== 'pending' && !message.isRetry;
   return { request: isRequestSettled ? null : request, reply: classifyReply(message) };
 }
 

@@ -36,7 +36,8 @@ export function operationLines(event: OperationDone, step: StepBegan): string[] 
   const appendsValues = event.name === 'produce' && event.client === 'ok' && values !== '';
   const eventId = event.name === 'produce' && event.result?.kind === 'record' ? event.result.record?.event : null;
   const appendsEventId = values === '' && event.client === 'ok' && eventId != null && !headingNamesEvent(step, eventId);
-  const lateNote = event.arrived ? wording.late : '';
+  const laterEventNote = event.attempt === 'retry' ? wording.retried : wording.late;
+  const lateNote = event.arrived ? laterEventNote : '';
   const parts = [
     appendsValues ? '' : values,
     event.resumed === undefined ? lateNote : resumedNote(event),

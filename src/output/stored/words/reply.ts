@@ -38,6 +38,11 @@ const results: Readonly<Record<BuiltInOperation | StatementKind, string>> = {
   poll: 'answered',
   other: 'done',
 };
+/** With acks=0, a send succeeds although the broker does not have the record. */
+const undelivered = {
+  nothing: 'no ack is expected; the server has: nothing',
+  pending: 'no ack is expected; the server has nothing of it yet',
+};
 const rolledBackInstead = 'the answer was ROLLBACK: the transaction had been aborted';
 
 /** Completes "the server has: ..." for an operation that the server has executed. */
@@ -79,6 +84,7 @@ export function replyOf(event: OperationDone): Reply {
           : [error?.code, errorDetail, producerState].filter(Boolean).join('; '),
       ];
     case 'waiting':
+      if (event.attempt === 'lost') return ['no reply', bothSides];
       if (blockedBy) return [`blocked (by ${blockedBy.map(escapeControlChars).join(', ')})`];
       return ['under way', server === 'pending' ? 'the server has nothing of it yet' : bothSides];
   }
@@ -91,6 +97,9 @@ function successReply({ name, result, subject, server }: OperationDone): Reply {
   const label = (record: RecordRef) => recordName(record) + (record.event === null ? '' : ` ${record.event}`);
   if (result?.kind === 'record') {
     if (!result.record) return ['nothing new'];
+    if (result.batch) return [label(result.record), `the first of a batch of ${result.batch.length}`];
+    if (result.isFromBatch) return [label(result.record), 'from the batch'];
+    if (server === 'nothing' || server === 'pending') return ['sent', undelivered[server]];
     return [name === 'produce' ? `acked ${recordName(result.record)}` : label(result.record)];
   }
   if (result?.kind === 'records') {

@@ -19,6 +19,7 @@ export const skipped: Readonly<Record<StepSkipped['why'], (subject: string, hold
     'no-column': (subject, holds) =>
       `not judged: the answer has no column ${subject}${holds ? `; it has ${holds.columns.join(', ') || 'none'}` : ''}`,
     refused: (subject) => `not taken: Kafka refuses it, ${subject}`,
+    'no-retry-left': (subject) => `not taken: "${subject}" allows no further attempt`,
   };
 
 /** For an expression without a value: describes the rows or records that exist, and how to refer to them. */

@@ -40,6 +40,9 @@ export const brokerFacts = {
 /** Messages for the client's and the server's view after a fault. */
 export const sides = {
   endsLate: (operation: string) => `${operation} finally arrives`,
+  retried: (operation: string) => `the Kafka client retries ${operation}`,
+  deduplicatesRetry: 'the broker already has this sequence number, and stores no second copy',
+  pollsBatch: (records: string, count: number) => `the poll returns a batch of ${count} records: ${records}`,
   client: {
     knowsNothing: 'the client knows nothing',
     dead: (actor: string) => `${actor} is dead`,

@@ -20,6 +20,10 @@ export const exploration = {
   /** Each reason is a sentence that says what to do. */
   refused: (count: number, reasons: readonly string[]) =>
     `In ${pluralize(count, 'case')} the search could not continue, so the result there is unknown. ${reasons.join(' ')}`,
+  retries:
+    'For a producer that sets retries, each loss is tried twice: with a retry that succeeds, and with "retries: fail".',
+  batches:
+    'A poll returns all records that have arrived, up to max.poll.records. Not tried: a poll that returns only some of them.',
   innerRaces:
     'Not tried: another session running in the middle of a statement that is not blocked. This can matter here, because a statement runs a function or a trigger, or reads rows and takes a lock without waiting.',
   endless: (count: number) =>

@@ -70,6 +70,7 @@ export const moments = {
     implicitCommit: (name: string) => `Only now does PostgreSQL commit the statement from ${name} (autocommit)`,
     rollback: (name: string) => `${name} sends ROLLBACK`,
     fetch: (name: string, reply: string) => `${name} polls Kafka and gets ${reply}`,
+    takeFromBatch: (name: string, record: string) => `${name} takes the next record of its batch: ${record}`,
     produce: (name: string, event: string, place: string) =>
       `${name} sends ${event || 'a record'}, and Kafka stores it at ${place}`,
     produceOneWay: (name: string, event: string) =>
@@ -117,6 +118,7 @@ export const moments = {
   },
   server: {
     nothing: (operation: string) => `Never received this ${operation}`,
+    notAsked: 'Got no request: an earlier poll returned this record',
     pending: 'The request has not arrived yet',
     blocked: (holders: string) => `Waiting for a lock held by ${holders}`,
     refused: 'Rejected the request',

@@ -49,6 +49,8 @@ export const runReport = {
     'not-sent': 'not sent',
     waiting: 'waits',
   },
+  /** With acks=0, for a record that the broker does not have. */
+  onlySent: 'sent',
   notReplicated: 'no ack, because the record is not replicated',
   rolledBackInstead: 'the reply was ROLLBACK: the transaction had been aborted',
   connectionGone: 'the connection is closed',

@@ -24,6 +24,8 @@ export const skipped: Readonly<
   'no-column': (subject, savedValue) =>
     `not checked: the result has no column ${subject}${savedValue ? `; it has ${savedValue.columns.join(', ') || 'none'}` : ''}`,
   refused: (subject) => `skipped: Kafka returns the error ${subject}`,
+  'no-retry-left': (setting) =>
+    `skipped: the producer has no retry left for this record; raise "${setting}", or use "enqueue" to send it again as a new record`,
 };
 
 /** Describes the saved value, so the author can correct the expression. */

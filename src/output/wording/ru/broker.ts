@@ -33,6 +33,9 @@ export const brokerFacts = {
 
 export const sides = {
   endsLate: (operation) => `${operation} наконец доходит`,
+  retried: (operation) => `клиент Kafka сам повторяет ${operation}`,
+  deduplicatesRetry: 'брокер уже видел этот sequence number и вторую копию не записывает',
+  pollsBatch: (records, count) => `poll возвращает батч (записей: ${count}): ${records}`,
   client: {
     knowsNothing: 'клиент не знает результата',
     dead: (actor) => `${actor} упал`,

@@ -66,6 +66,7 @@ export const moments = {
     implicitCommit: (name) => `Только теперь PostgreSQL коммитит запрос от ${name} (autocommit)`,
     rollback: (name) => `${name} отправляет ROLLBACK`,
     fetch: (name, reply) => `${name} читает из Kafka: ${reply}`,
+    takeFromBatch: (name, record) => `${name} берёт следующую запись из своего батча: ${record}`,
     produce: (name, event, place) => `${name} отправляет ${event || 'запись'} в Kafka: ${place}`,
     produceOneWay: (name, event) => `${name} отправляет ${event || 'запись'} и не ждёт ответа (acks=0)`,
     commitOffset: (name, offset) => `${name} коммитит ${offset}: после перезапуска чтение продолжится отсюда`,
@@ -110,6 +111,7 @@ export const moments = {
   },
   server: {
     nothing: (operation) => (operation === 'produce' ? 'Запись не пришла' : `${operation} не пришёл`),
+    notAsked: 'Запроса не было: эту запись вернул прошлый poll',
     pending: 'Запрос ещё не дошёл',
     blocked: (holders) => `Ждёт блокировку, которую держит ${holders}`,
     refused: 'Запрос отклонён',

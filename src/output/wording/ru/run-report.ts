@@ -56,6 +56,7 @@ export const runReport = {
     'not-sent': 'не отправлено',
     waiting: 'ждёт',
   },
+  onlySent: 'отправлено',
   notReplicated: 'ack не пришёл, потому что запись не дошла до реплики',
   rolledBackInstead: 'в ответ пришёл ROLLBACK, потому что транзакция уже прервана',
   connectionGone: 'соединения уже нет',

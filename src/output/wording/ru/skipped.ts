@@ -20,6 +20,8 @@ export const skipped = {
   'no-column': (subject, savedValue) =>
     `не проверено: в ответе нет столбца ${subject}${savedValue ? `; столбцы: ${savedValue.columns.join(', ') || 'нет'}` : ''}`,
   refused: (subject) => `шаг пропущен: Kafka вернула ошибку ${subject}`,
+  'no-retry-left': (setting) =>
+    `шаг пропущен: у продюсера кончились ретраи для этой записи; увеличьте "${setting}" или отправьте её заново через "enqueue"`,
   'transaction-open': (subject) =>
     `SQL-инварианты сценария нельзя проверить, пока у ${subject} открыта транзакция; сначала завершите её`,
   'no-session': (subject) => `шаг пропущен: у ${subject} нет открытой сессии`,

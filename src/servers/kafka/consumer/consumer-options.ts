@@ -1,4 +1,5 @@
 import type { ResetPolicy } from '../../../common/model/names.js';
+import type { TopicPartition } from '../client/topic-partition.js';
 import type { ConsumerOverrides } from '../config/client-config.js';
 
 export interface ConsumerOptions {
@@ -12,4 +13,6 @@ export interface ConsumerOptions {
   readonly config?: ConsumerOverrides;
   /** Called when the broker accepts a commit. `inBackground` means that the application is not waiting for it. */
   readonly onCommit?: (inBackground: boolean) => void;
+  /** Returns an offset that auto-commit must not pass. The real client has no such limit. */
+  readonly findUnfinished?: (partition: TopicPartition) => number | undefined;
 }

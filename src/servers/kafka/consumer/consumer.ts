@@ -34,9 +34,11 @@ export class Consumer extends RecordReader implements BackgroundClient {
     if (options.discoversPartitions) partitions.discoverEvery(config['metadata.max.age.ms']);
     this.#autoCommit = new AutoCommit(config, {
       positions: () =>
-        partitions.all.flatMap(({ topic, partition, position, isProvisional }) =>
-          position && !isProvisional ? { topic, partition, ...position } : [],
-        ),
+        partitions.all.flatMap(({ topic, partition, position, isProvisional }) => {
+          if (!position || isProvisional) return [];
+          const limit = options.findUnfinished?.({ topic, partition }) ?? position.offset;
+          return { topic, partition, ...(limit < position.offset ? { offset: limit, epoch: -1 } : position) };
+        }),
       committed: ({ topic, partition }) => this.committed(partition, topic),
       send: ({ topic, partition, offset, epoch }, now) => {
         const noMetadata = '';

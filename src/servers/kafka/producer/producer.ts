@@ -56,6 +56,8 @@ export class Producer {
   readonly #inFlight = new Map<string, number[]>();
   /** Empty without a transactional id. */
   readonly #transactionRecords = new TransactionRecords<EnqueuedRecord, Acknowledgement>();
+  /** How often the caller has tried each send; see `countAttempt`. */
+  readonly #attempts = new Map<number, number>();
   #lastSend = 0;
   #firstSendOfTransaction = 0;
   #hasFatalError = false;
@@ -108,6 +110,17 @@ export class Producer {
       'max.in.flight.requests.per.connection',
       `the client sends it when fewer than ${max} records before it wait for their answers`,
     );
+  }
+
+  /**
+   * Call it before each attempt of a send that the caller retries itself.
+   * @throws KafkaRefusal retries
+   */
+  countAttempt({ send }: Pick<EnqueuedRecord, 'send'>): void {
+    const earlierAttempts = this.#attempts.get(send) ?? 0;
+    if (earlierAttempts > this.config.retries)
+      throw new KafkaRefusal('retries', `the client retries a send at most ${this.config.retries} times`);
+    this.#attempts.set(send, earlierAttempts + 1);
   }
 
   /**

@@ -11,6 +11,7 @@ import type { OffsetCommitted } from '../../trace/store-event.js';
 import { topicsOf } from '../../trace/world-event.js';
 import { offsetCommittedEvent } from '../world/broker-events.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
+import { PolledRecords } from './polled-records.js';
 
 type HandledRecord = Omit<LogRecord, 'timestamp'>;
 
@@ -21,7 +22,10 @@ type HandledRecord = Omit<LogRecord, 'timestamp'>;
 export class ConsumerSession {
   /** The partition that a fetch reads first if it has records; null for round robin. */
   firstPartition: number | null = null;
+  readonly polled = new PolledRecords();
   #client: Consumer;
+  /** Whether a `rebalance` step, and not the application, made the last poll. */
+  #isPollForced = false;
   #started = false;
   #frozen = false;
   #hasFailed = false;
@@ -42,6 +46,17 @@ export class ConsumerSession {
     return this.#client;
   }
 
+  /** The scenario's own `max.poll.records`. Without it, a program polls one record at a time. */
+  get batchSize(): number | null {
+    const size = this.spec.config['max.poll.records'];
+    return size === undefined ? null : Number(size);
+  }
+
+  /** The state that can affect later steps but is not in the trace, as plain data. */
+  get fingerprint(): unknown {
+    return [this.client.fingerprint, this.client.autoCommitFingerprint, this.polled.waiting];
+  }
+
   /** Subscribes, or assigns the fixed partitions. Polls only if `poll` is given. */
   subscribe(poll: (now: Instant) => void = () => {}): void {
     const now = this.world.now();
@@ -60,9 +75,18 @@ export class ConsumerSession {
 
   /** @throws KafkaRefusal if the client's poll fails. The consumer then stays inactive until the next fetch. */
   poll(): void {
+    this.polled.reset([]);
+    this.#isPollForced = false;
     this.#hasFailed = true;
     this.client.poll(this.world.now());
     this.#hasFailed = false;
+  }
+
+  /** Makes the client rejoin now, even if the application is busy. Until its next poll, auto-commit leaves out unfinished records. */
+  forceRejoin(): void {
+    this.#isPollForced = true;
+    this.client.changeMetadata();
+    this.client.pollAndWait(this.world.now());
   }
 
   /** Whether the last poll threw. */
@@ -83,6 +107,7 @@ export class ConsumerSession {
     this.recordEvents();
     this.world.recordKafkaEvents();
     this.#client = this.#createClient();
+    this.polled.reset([]);
     this.#started = false;
     this.#frozen = false;
     this.#hasFailed = false;
@@ -104,14 +129,18 @@ export class ConsumerSession {
     this.world.recordKafkaEvents();
   }
 
-  /** Blocks in poll, as a program does between two units of work. */
-  waitInPoll(): void {
-    this.client.waitInPoll();
+  /** A program blocks in poll between two units of work, unless its batch has more records. */
+  finishUnit(): void {
+    this.polled.finishInProgress();
+    if (this.polled.isEmpty) this.client.waitInPoll();
   }
 
   /** @throws KafkaRefusal if the partition is not assigned or the offset is negative. */
   seek(partition: number, offset: number, topic: string | null = null): void {
+    const hadBatch = this.polled.next !== undefined;
     this.client.seek(partition, offset, topic ?? this.group.topic);
+    this.polled.dropWaiting({ topic: topic ?? this.group.topic, partition });
+    if (hadBatch && this.polled.isEmpty) this.client.waitInPoll();
     this.recordEvents();
   }
 
@@ -144,6 +173,7 @@ export class ConsumerSession {
     error: Pick<RecordConcluded, 'errorFrom' | 'reason'> = { errorFrom: null, reason: null },
   ): void {
     const { topic, partition, offset } = record;
+    this.polled.finish(record);
     this.world.recorder.emit({
       kind: 'concluded',
       process: this.owner,
@@ -169,7 +199,13 @@ export class ConsumerSession {
       reset,
       config,
       onCommit,
+      findUnfinished: (partition) => this.#findUnfinished(partition),
     });
+  }
+
+  #findUnfinished({ topic, partition }: TopicPartition): number | undefined {
+    if (!this.#isPollForced) return undefined;
+    return this.polled.unfinished.find((record) => record.topic === topic && record.partition === partition)?.offset;
   }
 
   /**
@@ -197,6 +233,8 @@ export class ConsumerSession {
 
   #emit(events: readonly (ConsumerEvent | OffsetCommitted)[]): void {
     for (const event of events) {
+      if (event.kind === 'partitions-revoked')
+        for (const partition of event.partitions) this.polled.dropWaiting({ topic: event.topic, partition });
       const traced = event.kind === 'offset-committed' ? event : this.#toTraceEvent(event);
       if (traced) this.world.recorder.emit(traced);
     }

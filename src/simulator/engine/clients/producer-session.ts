@@ -35,6 +35,16 @@ export class ProducerSession {
     return this.#client;
   }
 
+  /** With acks=0, the producer expects no reply (rule P3). */
+  get isOneWay(): boolean {
+    return this.config.acks === '0';
+  }
+
+  /** The producer retries a lost request or reply only if the scenario sets `retries` itself (rule P4). */
+  get retriesLosses(): boolean {
+    return Number(this.config.retries) > 0 && !this.isOneWay;
+  }
+
   get keylessPositions(): readonly string[] {
     return this.#client?.keylessPositions ?? [];
   }

@@ -11,9 +11,9 @@ import { kafkaClient, silentKafkaClient } from './client-library.js';
 import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.js';
 import { type ClientLibrary, type ServerCall, type ServerResult, successResult } from './server-call.js';
 
-/** Programs fetch one record at a time. */
+/** Programs get one record at a time. They poll again when their batch is used up. */
 export function fetchOne(consumer: ConsumerSession): ServerCall {
-  return new FetchCall(consumer, 1, { topic: null, partition: null }, 'one');
+  return new FetchCall(consumer, consumer.batchSize ?? 1, { topic: null, partition: null }, 'one');
 }
 
 /** Programs commit one offset at a time, synchronously. */
@@ -26,12 +26,17 @@ export class FetchCall extends KafkaCall {
   readonly name = 'fetch';
   override readonly client: ClientLibrary = {
     ...kafkaClient,
+    sendsNothing: () => this.consumer.polled.next !== undefined,
     receive: (fetched: readonly RecordRef[]) => {
-      const { client } = this.consumer;
-      const gapStart = fetched[0] && client.gapStart(fetched[0].partition, fetched[0].topic);
-      const records = fetched.flatMap(({ topic, partition }) => client.read(partition, topic) ?? []);
-      if (records.length > 0 && records.length < this.maxRecords) client.skipUnreadable();
-      return this.shape === 'many' ? records : this.#toConsumedRecord(records[0], gapStart);
+      const { client, polled } = this.consumer;
+      if (this.shape === 'many') {
+        const records = this.#read(fetched, ({ topic, partition }) => client.read(partition, topic));
+        polled.reset(records);
+        return records;
+      }
+      const readForProgram = (record: RecordRef) => this.#readForProgram(record);
+      if (!polled.next) polled.reset([], this.#read(fetched, readForProgram));
+      return polled.takeNext();
     },
     afterReply: () => this.consumer.recordEvents(),
     // A fetch without a reply is an empty poll. The next poll retries.
@@ -49,8 +54,9 @@ export class FetchCall extends KafkaCall {
   }
 
   execute(): ServerResult {
-    const { client, firstPartition } = this.consumer;
+    const { client, firstPartition, polled } = this.consumer;
     const { world, maxRecords } = this;
+    if (polled.next) return successResult({ kind: 'record', record: this.#toRef(polled.next), isFromBatch: true });
     const now = world.now();
     this.consumer.poll();
     const ready = this.consumer.selectPartitions(this.selection, client.readyPartitions(now));
@@ -64,7 +70,7 @@ export class FetchCall extends KafkaCall {
     const records: RecordRef[] = [];
     for (const { topic, partition } of partitions) {
       for (const record of client.peek(partition, maxRecords - records.length, topic))
-        records.push({ topic, partition, offset: record.offset, event: world.recorder.eventIdOf(record) });
+        records.push(this.#toRef(record));
     }
     return this.#resultFor(records);
   }
@@ -94,14 +100,29 @@ export class FetchCall extends KafkaCall {
     // Stored traces call the reason for an empty fetch `obstacle`.
     const explanation = emptyReason ? { obstacle: emptyReason } : {};
     if (this.shape === 'many') return successResult({ kind: 'records', records, ...explanation }, records);
-    return successResult({ kind: 'record', record: records[0] ?? null, ...explanation }, records);
+    const batch = records.length > 1 && { batch: records };
+    return successResult({ kind: 'record', record: records[0] ?? null, ...batch, ...explanation }, records);
   }
 
-  #toConsumedRecord(record: LogRecord | undefined, gapStart: number | undefined): ConsumedRecord | null {
+  #toRef(record: Omit<LogRecord, 'timestamp'>): RecordRef {
+    const { topic, partition, offset } = record;
+    return { topic, partition, offset, event: this.world.recorder.eventIdOf(record) };
+  }
+
+  /** Moves the positions past the fetched records. */
+  #read<Read>(fetched: readonly RecordRef[], readOne: (record: RecordRef) => Read | null): Read[] {
+    const records = fetched.map(readOne).filter((record) => record !== null);
+    if (records.length > 0 && records.length < this.maxRecords) this.consumer.client.skipUnreadable();
+    return records;
+  }
+
+  #readForProgram({ topic, partition }: RecordRef): ConsumedRecord | null {
+    const { client } = this.consumer;
+    const gapStart = client.gapStart(partition, topic);
+    const record = client.read(partition, topic);
     if (!record) return null;
-    const { topic, partition, offset, key, value, headers } = record;
-    const logStart = this.consumer.client.logStart(partition, topic);
-    return { topic, partition, offset, key, value, headers, logStart, gapStart };
+    const { offset, key, value, headers } = record;
+    return { topic, partition, offset, key, value, headers, logStart: client.logStart(partition, topic), gapStart };
   }
 }
 
@@ -119,6 +140,7 @@ export class CommitOffsetCall extends KafkaCall {
     const { topic, partition, offset } = this.partitionOffset;
     if (this.options.async) this.#sent = consumer.client.commitAsync(partition, offset, metadata, topic);
     else this.#sent = consumer.client.prepareCommit(partition, offset, metadata, topic);
+    consumer.polled.finishBelow(this.partitionOffset);
   });
 
   constructor(
@@ -200,13 +222,13 @@ export class JoinCall extends KafkaCall {
   async refuse(code: string): Promise<ServerResult> {
     const exception = pollException('join', code);
     this.consumer.subscribe();
-    if (exception === null) this.consumer.waitInPoll();
+    if (exception === null) this.consumer.client.waitInPoll();
     return injectedFailure(code, exception);
   }
 
   override async loseConnection(): Promise<void> {
     this.consumer.subscribe();
-    if (!this.world.broker.outages.isDown) this.consumer.waitInPoll();
+    if (!this.world.broker.outages.isDown) this.consumer.client.waitInPoll();
   }
 }
 

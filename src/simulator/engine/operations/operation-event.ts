@@ -13,10 +13,11 @@ export interface SentOperation {
   readonly sender: Sender;
   readonly call: ServerCall;
   readonly fault: Fault | null;
+  readonly attempt?: OperationDone['attempt'];
 }
 
 export function operationEvent(
-  { id, sender, call, fault }: SentOperation,
+  { id, sender, call, fault, attempt }: SentOperation,
   timing: ResultTiming,
   client: ClientView,
   result: ServerResult | null,
@@ -31,6 +32,7 @@ export function operationEvent(
     kind: 'operation',
     id,
     arrived: timing !== 'at-once',
+    ...(attempt && { attempt }),
     ...(result?.blocked && { blockedBy: result.blocked.by }),
     ...(timing === 'after-waiting' && { resumed: session }),
     actor: sender.name,
@@ -74,6 +76,7 @@ function clientException(error: Error | undefined): string | null | undefined {
 
 function toServerView(result: ServerResult | null, client: ClientView): ServerView {
   if (!result) return client === 'waiting' ? 'pending' : 'nothing';
+  if (result.isPending) return 'pending';
   if (result.blocked) return 'blocked';
   if (result.isLocal || result.failure?.sent === false) return 'nothing';
   return result.failure ? 'refused' : 'done';

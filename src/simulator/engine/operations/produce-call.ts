@@ -45,6 +45,15 @@ export class ProduceCall extends KafkaCall {
     return this.producer.transactionState;
   }
 
+  /** An `ack` step is a single attempt. */
+  get retriesLosses(): boolean {
+    return this.producer.retriesLosses && !this.#staysQueued;
+  }
+
+  get assumeSuccess() {
+    return this.producer.isOneWay ? () => this.#resultWithoutAck() : undefined;
+  }
+
   execute(): ServerResult {
     const { refusal, appended, offset } = this.#send(this.#record());
     if (refusal) {
@@ -84,7 +93,7 @@ export class ProduceCall extends KafkaCall {
   async refuse(code: string): Promise<ServerResult> {
     const { client } = this.producer;
     client.handleSendError(this.#record(), code);
-    if (client.config.acks === '0') return injectedFailure(code, null, this.#resultWithoutAck());
+    if (this.producer.isOneWay) return injectedFailure(code, null, this.#resultWithoutAck());
     return injectedFailure(code, this.#exceptionFor(code));
   }
 
@@ -104,7 +113,7 @@ export class ProduceCall extends KafkaCall {
   }
 
   override async loseConnection(): Promise<void> {
-    if (!this.#staysQueued) this.producer.client.abandonRecord(this.#record());
+    if (!this.#staysQueued || this.producer.isOneWay) this.producer.client.abandonRecord(this.#record());
     else if (!this.isServerDown()) this.producer.client.markSent(this.#record());
   }
 

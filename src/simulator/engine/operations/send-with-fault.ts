@@ -1,4 +1,4 @@
-import { effectOnRequest, type Fault, isCrash } from '../../../common/model/fault.js';
+import { effectOnRequest, type Fault, isCrash, isDelay, isLoss, outlastsRetries } from '../../../common/model/fault.js';
 import type { ClientView } from '../../trace/event.js';
 import type { ModuleWork } from '../../trace/module-work.js';
 import { eventsOf } from '../../trace/steps.js';
@@ -69,6 +69,8 @@ export async function sendWithFault(
     if (isCrash(fault?.kind)) return crashSender(operation, null, errorOf(call.client.noReply()));
     return receiveNothing(operation, 'at-once', null);
   }
+  if (fault && call.assumeSuccess && (isLoss(fault.kind) || isDelay(fault.kind)))
+    return sendOneWay(operation, fault, call.assumeSuccess());
   switch (fault?.kind) {
     case 'crash-before':
       return crashSender(operation, null);
@@ -80,6 +82,9 @@ export async function sendWithFault(
     case 'lost-request':
     case 'lost-reply': {
       const result = requestEffect === 'executed' ? await call.apply() : null;
+      // A retry would meet the same rejection, or the same lagging follower.
+      const mayRetry = call.retriesLosses && !outlastsRetries(fault) && !result?.failure && !result?.unanswered;
+      if (mayRetry) return retry(operation, result);
       traceWhenReleased(operation, 'no-reply', result);
       if (fault.connection !== 'kept' || result?.blocked) await call.loseConnection(fault.noticed);
       return receiveNothing(operation, 'at-once', result);
@@ -103,6 +108,31 @@ export async function sendWithFault(
       return result.blocked ? waitForLock(operation, 'at-once', result) : receiveReply(operation, 'at-once', result);
     }
   }
+}
+
+/** The client library sends the request again at once. The fault is over, so one retry is enough. */
+async function retry(operation: PendingOperation, firstResult: ServerResult | null): Promise<ClientResult> {
+  const lostRequest: ServerResult = { failure: null, summary: null, isLocal: true };
+  recordOperation({ ...operation, attempt: 'lost' }, 'at-once', 'waiting', firstResult ?? lostRequest);
+  return receiveReply({ ...operation, attempt: 'retry' }, 'late', await operation.call.apply());
+}
+
+/** A client that expects no reply cannot lose one, and does not learn what happens to its request. */
+async function sendOneWay(operation: PendingOperation, fault: Fault, assumed: ServerResult): Promise<ClientResult> {
+  const { world, sender, call } = operation;
+  if (effectOnRequest(fault.kind) === 'executed') return receiveReply(operation, 'at-once', await call.apply());
+  const lose = async (): Promise<ServerResult> => {
+    await call.loseConnection(undefined);
+    return { ...assumed, isLocal: true };
+  };
+  if (!('until' in fault)) return receiveReply(operation, 'at-once', await lose());
+  const arrive = async () => {
+    const result = call.isServerDown() ? await lose() : await call.apply();
+    const failure = result.failure && { ...result.failure, exception: null };
+    recordOperation(operation, 'late', 'ok', { ...assumed, ...result, failure });
+  };
+  world.inFlight.add(sender.name, fault.until, world.now(), arrive, assumed.reply);
+  return receiveReply(operation, 'at-once', { ...assumed, isPending: true });
 }
 
 /** A blocked statement may still finish before the server ends its session. Only the trace shows its result. */

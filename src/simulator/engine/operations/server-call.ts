@@ -28,8 +28,10 @@ export interface ServerResult {
   readonly inTransaction?: boolean;
   /** The server executed the request but sends no reply. */
   readonly unanswered?: boolean;
-  /** Set if the client completed the call without contacting the server. */
+  /** Set if the client completed the call without reaching the server. */
   readonly isLocal?: true;
+  /** Set if the client completed the call while its request is still in flight. */
+  readonly isPending?: true;
   /** Set if the request waits for a lock and has no result yet. */
   readonly blocked?: LockWait;
   /** What the server sends back, for `ClientLibrary.receive`. */
@@ -86,6 +88,10 @@ export interface ServerCall {
   readonly producerState?: ProducerState | undefined;
   /** The topic of a send that an entry's own Kafka client retries. */
   readonly retriedTopic?: string;
+  /** Whether the simulated client library sends the request again after it or its reply is lost. */
+  readonly retriesLosses?: boolean;
+  /** Present if the client expects no reply, as with acks=0. Returns what the application gets in any case. */
+  readonly assumeSuccess?: (() => ServerResult) | undefined;
   readonly client: ClientLibrary;
   isServerDown(): boolean;
   /** The server executes the request. */

@@ -16,7 +16,7 @@ export interface ModuleChoice {
   readonly isQueued?: boolean;
   /** Marks an entry's fetch of a single record, as if the later ones had not arrived yet. */
   readonly isPartial?: true;
-  /** The faults that the service's own Kafka client retries, and that may therefore also last until it gives up. */
+  /** The faults that the Kafka client retries, and that may therefore also last until it gives up. */
   readonly retriedFaults?: readonly FaultKind[];
   /** Marks a statement that has outlasted a timer, and may outlast more. */
   readonly isSlow?: true;

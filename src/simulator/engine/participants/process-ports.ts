@@ -12,7 +12,6 @@ import {
   KafkaError,
   type Ports,
   type ProducerClient,
-  type Request,
   type SqlClient,
 } from '../../programs/ports.js';
 import type { ProducerSession } from '../clients/producer-session.js';
@@ -25,6 +24,7 @@ import { ConfirmCall, ReadChangesCall } from '../operations/slot-calls.js';
 import { SqlCall, type SqlRequest, transactionRequest } from '../operations/sql-call.js';
 import type { SlotStream, Slots } from '../world/slots.js';
 import type { Incarnation, ParticipantWorld } from './participant.js';
+import type { RequestQueue } from './request-queue.js';
 
 export interface ProcessWorld extends ParticipantWorld {
   advance(milliseconds: number): Promise<void>;
@@ -37,8 +37,7 @@ export interface ProcessWorld extends ParticipantWorld {
 /** The state behind a program's ports. A Kafka client that the program does not need is null. */
 export interface Clients extends Incarnation {
   readonly producer: ProducerSession | null;
-  /** An incoming request that the program has not taken yet. */
-  request: Request | null;
+  readonly requests: RequestQueue;
   readonly stream: SlotStream;
   /** The ids generated in the current unit of work. */
   ids: readonly string[];
@@ -72,13 +71,7 @@ export function createPorts(owner: PortOwner, clients: Clients, send: Send): Omi
         await send(new EffectCall(world, name, effect, event, key));
       },
     },
-    requests: {
-      next: () => {
-        const { request } = clients;
-        clients.request = null;
-        return request;
-      },
-    },
+    requests: { next: () => clients.requests.take() },
     clock: createClock(world),
     newId: () => {
       const id = world.newId();

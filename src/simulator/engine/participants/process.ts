@@ -26,6 +26,7 @@ import { NotificationWait } from './notification-wait.js';
 import { type Incarnation, Participant } from './participant.js';
 import { type Pause, PauseCounter } from './pause.js';
 import { type Clients, createPorts, type ProcessWorld } from './process-ports.js';
+import { RequestQueue } from './request-queue.js';
 import { type CallSignal, type ProgramSignal, UnitOfWork } from './unit-of-work.js';
 
 interface ProcessIncarnation extends Clients {
@@ -45,8 +46,10 @@ interface ProcessIncarnation extends Clients {
   onResumed: ((end: UnitRunResult) => Promise<void>) | null;
 }
 
-export interface VolatileState extends Pick<ProcessIncarnation, 'memory' | 'stream' | 'request' | 'ids' | 'producer'> {
+export interface VolatileState extends Pick<ProcessIncarnation, 'memory' | 'stream' | 'ids' | 'producer'> {
   readonly connection: Connection | null;
+  /** The next request that the program has not taken yet. */
+  readonly request: Request | null;
 }
 
 /** Why `runUnit` returned. */
@@ -88,7 +91,7 @@ export class Process extends Participant<ProcessIncarnation> {
           ? new ProgramHost(world, spec, spec.externalHandler, database, this.group?.deadLetter)
           : null,
       producer: needsProducer ? new ProducerSession(world, spec.name, spec.producer) : null,
-      request: null,
+      requests: new RequestQueue(),
       stream: { slot: null, position: 0 },
       ids: [],
       unit: null,
@@ -191,8 +194,8 @@ export class Process extends Participant<ProcessIncarnation> {
   /** The program's memory and the state of its clients, for inspection; null if the process is dead. */
   get volatileState(): VolatileState | null {
     if (!this.incarnation) return null;
-    const { memory, connections, stream, request, ids, producer } = this.incarnation;
-    return { memory, connection: connections.latest(), stream, request, ids, producer };
+    const { memory, connections, stream, requests, ids, producer } = this.incarnation;
+    return { memory, connection: connections.latest(), stream, request: requests.waiting[0] ?? null, ids, producer };
   }
 
   /** Lets a poller continue if it stopped at its limit of busy passes. */
@@ -200,9 +203,20 @@ export class Process extends Participant<ProcessIncarnation> {
     if (this.incarnation) this.program.variant.keepPolling?.(this.incarnation.memory);
   }
 
-  /** Hands the process an incoming request. Null keeps the pending one. */
+  /** Hands the process an incoming request, which waits behind the earlier ones. Null adds none. */
   submitRequest(request: Request | null): void {
-    if (request) this.requireIncarnation().request = request;
+    if (request) this.requireIncarnation().requests.waiting.push(request);
+  }
+
+  /** Whether the program is in the middle of a unit of work. */
+  get isInUnit(): boolean {
+    return Boolean(this.incarnation?.unit);
+  }
+
+  /** The request in progress, and then those that wait for it. */
+  get unfinishedRequests(): readonly Request[] {
+    const { current, waiting = [] } = this.incarnation?.requests ?? {};
+    return current && this.isInUnit ? [current, ...waiting] : waiting;
   }
 
   /** Runs the program until its unit of work ends, it dies, it has to wait, or it reaches the operation `until`. */
@@ -227,7 +241,7 @@ export class Process extends Participant<ProcessIncarnation> {
         this.world.driverSessions.throwRefusal();
         incarnation.unit = null;
         incarnation.ids = [];
-        incarnation.consumer?.waitInPoll();
+        incarnation.consumer?.finishUnit();
         return signal.end;
       }
       const driverCall = signal.call instanceof DriverCall ? signal.call : null;

@@ -78,6 +78,7 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
     const { producer } = context.incarnation;
     for (const enqueued of evaluateQueued(name, each, context.scope)) {
       producer.client.checkInFlight(enqueued);
+      producer.client.countAttempt(enqueued);
       const event = context.scope.eventIdOf(enqueued.record);
       const call = new ProduceCall(context.world, producer, event, () => enqueued, { staysQueued: true });
       yield produceRequest(call, context);
@@ -91,8 +92,9 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
 
   *fetch({ max, topic, partition }, { incarnation, remember }) {
     const consumer = requireConsumer(incarnation);
+    const limit = Math.min(max ?? consumer.client.config['max.poll.records'], consumer.batchSize ?? Infinity);
     yield {
-      call: new FetchCall(consumer, max ?? consumer.client.config['max.poll.records'], { topic, partition }, 'many'),
+      call: new FetchCall(consumer, limit, { topic, partition }, 'many'),
       onReply(records: LogRecord[]) {
         incarnation.lastFetched = records.at(-1) ?? incarnation.lastFetched;
         remember({ kind: 'records', records });

@@ -7,15 +7,17 @@ interface Message {
   /** The time of arrival; null if it arrives at a labeled step or at the end of the run. */
   readonly instant: Instant | null;
   readonly arrive: () => Promise<void>;
+  /** Present if the sender does not wait for the message, so that its own state does not imply the content. */
+  readonly content: unknown;
 }
 
 /** Delayed requests, late replies and connection losses that the server has yet to notice, in order of sending. */
 export class InFlightMessages {
   #messages: Message[] = [];
 
-  add(sender: string, arrival: Arrival, now: Instant, arrive: () => Promise<void>): void {
+  add(sender: string, arrival: Arrival, now: Instant, arrive: () => Promise<void>, content?: unknown): void {
     const instant = arrival.at === 'after' ? now + arrival.milliseconds : null;
-    this.#messages.push({ sender, arrival, instant, arrive });
+    this.#messages.push({ sender, arrival, instant, arrive, content });
   }
 
   get size(): number {
@@ -39,6 +41,11 @@ export class InFlightMessages {
   /** The sender of each message, oldest first. */
   get senders(): readonly string[] {
     return this.#messages.map(({ sender }) => sender);
+  }
+
+  /** What the senders do not know of the messages, as plain data. */
+  get fingerprint(): unknown {
+    return this.#messages.flatMap(({ content }) => content ?? []);
   }
 
   /** Delivers the oldest message of `sender`. */

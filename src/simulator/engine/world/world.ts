@@ -171,10 +171,7 @@ export class World extends Servers {
       ({ group: { name }, owner, frozen, hasFailed }) =>
         name === group && !excluded.includes(owner) && !frozen && !hasFailed,
     );
-    for (const consumer of members) {
-      consumer.client.changeMetadata();
-      consumer.client.pollAndWait(this.now());
-    }
+    for (const consumer of members) consumer.forceRejoin();
     this.recordKafkaEvents();
   }
 

@@ -96,13 +96,14 @@ export class ScheduleRecorder {
       const delayed = this.#inFlight.get(actor)?.shift();
       if (delayed) this.#arrivals.push(delayed);
     } else if (uncommittedWrite) this.#addCommit(actor, uncommittedWrite);
-    else if (operation) this.#addOperation(actor, { operation, codeLine }, fault);
+    else if (operation) this.#addOperation(actor, { operation, codeLine }, fault, move.form);
     const { firstPartition } = move;
     if (firstPartition !== undefined) Object.assign(present(this.#steps.at(-1), 'step'), { firstPartition });
+    const isFaultHidden = run.hidesFault(move);
     const { stepFaults: faults } = await run.take(move);
     if (action === 'step' && run.uncommittedStep(actor)) this.#addBegin(actor);
     if (move.site && fault !== SHUTDOWN) {
-      const interruption = isDelay(move.fault) ? {} : { interrupted: true };
+      const interruption = isDelay(move.fault) || isFaultHidden ? {} : { interrupted: true };
       Object.assign(present(this.#steps.at(-1), 'step'), { faults }, interruption);
       if (isDelay(move.fault)) this.#inFlight.set(actor, [{ faults, index: 0, kind: move.fault }]);
     }
@@ -242,7 +243,7 @@ export class ScheduleRecorder {
     } else this.#add({ step, part: 'commit', ...(!concludes && { interrupted: true }) });
   }
 
-  #addOperation(process: string, site: OperationSite, kind: FaultKind | null): void {
+  #addOperation(process: string, site: OperationSite, kind: FaultKind | null, form: Move['form']): void {
     const { operation } = site;
     const { unit, request } = this.run.statusOf(process);
     const last = this.#steps.at(-1);
@@ -260,9 +261,9 @@ export class ScheduleRecorder {
     if (sender.isAutocommitWrite(sender.nextCall)) turn.autocommitWrites++;
     if (kind === null) return;
     const occurrence = countAtSite({ operation }, turn.operations);
-    const fault = { operation, occurrence, fault: createFault(kind, operation) };
+    const fault = { operation, occurrence, fault: createFault(kind, operation, form) };
     turn.faults.push(fault);
-    if (isDelay(kind)) this.#inFlight.set(process, [{ faults: turn.faults, index: turn.faults.length - 1, kind }]);
+    if (isDelay(kind)) this.#addDelay(process, turn.faults, kind);
   }
 
   #nextOperation({ process, unit }: Turn): OperationSite | null | undefined {

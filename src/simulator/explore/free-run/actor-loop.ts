@@ -1,5 +1,5 @@
 import { present } from '../../../common/base/assert.js';
-import { type FaultKind, isDelay } from '../../../common/model/fault.js';
+import { type FaultKind, isCrash, isDelay, isLoss, LOSS_KINDS } from '../../../common/model/fault.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import { FaultPlan } from '../../engine/operations/fault-plan.js';
 import type { Actor } from '../../engine/participants/actor.js';
@@ -86,7 +86,7 @@ export class ActorLoop {
     return [position, round, sent, replies, clients, this.#mustRestart, this.isIdle, this.#lastBatch];
   }
 
-  get nextMove(): Pick<LocalState, 'next' | 'sends' | 'fetchPositions' | 'fetchesAnyPartition'> {
+  get nextMove(): Pick<LocalState, 'next' | 'sends' | 'retriedFaults' | 'fetchPositions' | 'fetchesAnyPartition'> {
     const scripted = this.nextStep;
     if (this.uncommittedWrite)
       return { next: this.actor.waiting ? null : IMPLICIT_COMMIT, fetchPositions: null, fetchesAnyPartition: true };
@@ -100,19 +100,32 @@ export class ActorLoop {
       ...(operation && isActorStep(step)
         ? { sends: { step: index, operation, count: this.actor.countRequests(step) } }
         : {}),
+      ...(this.#retriesLosses && { retriedFaults: LOSS_KINDS }),
       fetchPositions: this.#awaitedPositions(scripted),
       fetchesAnyPartition: step.action === 'fetch' && step.partition === null,
     };
   }
 
+  get #retriesLosses(): boolean {
+    return this.nextStep?.step.action === 'produce' && this.actor.producer?.retriesLosses === true;
+  }
+
+  /** Whether the producer hides this fault of the next step from the actor, which then finishes the step as usual. */
+  hidesFault({ site, fault, form }: Move): boolean {
+    if (site?.operation !== 'produce') return false;
+    return this.actor.producer?.isOneWay ? !isCrash(fault) : this.#retriesLosses && isLoss(fault) && !form;
+  }
+
   /** Takes the next step. Returns the faults that fire in it; see {@link StepFault.fired}. */
-  async step({ site, occurrence = 1, firstPartition }: Move, kind: FaultKind | null): Promise<ScheduledFault[]> {
+  async step(move: Move, kind: FaultKind | null): Promise<ScheduledFault[]> {
+    const { site, occurrence = 1, firstPartition, form } = move;
+    const isFaultHidden = this.hidesFault(move);
     const { actor, executor } = this;
     const scripted = present(this.nextStep, `step of ${actor.name}`);
     const step = { ...scripted.step, firstPartition: firstPartition ?? null };
     const fault =
       kind && site
-        ? new StepFault({ operation: site.operation, occurrence, fault: createFault(kind, site.operation) })
+        ? new StepFault({ operation: site.operation, occurrence, fault: createFault(kind, site.operation, form) })
         : null;
     this.#round.queue = this.#round.queue.slice(1);
     this.#round.emptyNames = this.#round.emptyNames.filter((name) => name !== step.as);
@@ -122,7 +135,7 @@ export class ActorLoop {
     }
     if (!fault && isRacingWrite(step, actor, executor.world)) await this.#writeWithoutCommit(step);
     else if (!fault || !isActorStep(step)) await executor.execute(step, new FaultPlan([]));
-    else if (isDelay(kind)) await executor.execute(step, fault);
+    else if (isDelay(kind) || isFaultHidden) await executor.execute(step, fault);
     else {
       executor.setFirstPartition(actor.name, null);
       await actor.runStep({ ...step, concludes: null }, fault, () => {

@@ -1,5 +1,5 @@
 import { present } from '../../../common/base/assert.js';
-import { type FaultKind, REBALANCE, SHUTDOWN } from '../../../common/model/fault.js';
+import { type FaultKind, LOSS_KINDS, REBALANCE, SHUTDOWN } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 import { isEntryConsumer } from '../../../common/model/program-module.js';
 import { sessionName } from '../../../common/model/session-name.js';
@@ -163,6 +163,7 @@ export class FreeRun {
         slotBacklogs,
         this.clock.sharedFingerprint,
         this.losses.fingerprint,
+        inFlight.fingerprint,
       ],
       clock: dependsOnTime ? world.clock : null,
       logEnds: collectLogEnds(world),
@@ -184,7 +185,7 @@ export class FreeRun {
     else if (isIdle) changedBy = 'wake-up';
     else if (waiting || this.moduleLoops.get(name)?.awaitsServer) changedBy = 'unblocking';
     else if (changedBy === 'nothing' && this.#processLoops.get(name)?.awaitsNotifications) changedBy = 'unblocking';
-    const clientFingerprint = consumer && [consumer.client.fingerprint, consumer.client.autoCommitFingerprint];
+    const clientFingerprint = consumer?.fingerprint ?? null;
     const commonFingerprint = [state.fingerprintOf(name), clock.fingerprintOf(name), clientFingerprint];
     const hasTimer = clock.time.timedClients.includes(name);
     const errors = this.errors?.errorsOf(name) ?? [];
@@ -199,7 +200,8 @@ export class FreeRun {
     const isStandby = this.#standbys.has(name);
     const group = isStandby ? undefined : this.#sharingReaders.get(name);
     const next = isStandby ? null : (choices?.[0]?.action ?? nextActionOf(loop.process));
-    const mayFetch = next === 'fetch' || choices?.at(-1)?.action === 'fetch';
+    const hasBatch = consumer?.polled.next !== undefined;
+    const mayFetch = !hasBatch && (next === 'fetch' || choices?.at(-1)?.action === 'fetch');
     return {
       fingerprint: [loop.fingerprint, commonFingerprint],
       next,
@@ -210,6 +212,8 @@ export class FreeRun {
       ...(clock.pause?.mayStraggle(name) && { mayStraggle: true }),
       occurrence: choices ? 1 : this.#replies.count(name, loop.process.unit, next) + 1,
       codeLine: loop.process.codeLine,
+      ...(!choices && loop.process.nextCall?.retriesLosses && { retriedFaults: LOSS_KINDS }),
+      ...(hasBatch && { hasBatch }),
       closesGracefully,
       fetchPositions: mayFetch ? consumerPositions(state, name) : null,
       fetchesAnyPartition: true,
@@ -334,6 +338,11 @@ export class FreeRun {
   nextStep(actor: string): number | null {
     const step = actor === clockName ? this.clock.next : this.#actorLoops.get(actor)?.nextStep;
     return step?.index ?? null;
+  }
+
+  /** See `ActorLoop.hidesFault`. */
+  hidesFault(move: Move): boolean {
+    return this.#actorLoops.get(move.actor)?.hidesFault(move) ?? false;
   }
 
   /** The step of an actor's autocommit write that has not committed yet. */

@@ -1,4 +1,4 @@
-import { type Fault, type FaultKind, isDelay, isError, type SearchFault } from '../../../common/model/fault.js';
+import { type Fault, type FaultKind, isDelay, isError, isLoss, type SearchFault } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 
 /**
@@ -41,7 +41,7 @@ export interface Move {
   /** The fault injected into the operation, if any. */
   readonly fault: SearchFault | null;
   /**
-   * The second form of a fault of an entry: it outlasts the client's retries, or it is an ordinary rebalance. A `lasting`
+   * The second form of a fault: it outlasts the client's retries, or it is an ordinary rebalance of an entry. A `lasting`
    * tick extends a slow statement, which is no further fault.
    */
   readonly form?: 'lasting' | 'ordinary';
@@ -84,17 +84,18 @@ const errorCodes: Readonly<Partial<Record<Operation, string>>> = {
 const statementErrorCode = '53200';
 
 /** The concrete fault that a free run injects. A delay lasts until an `arrival` move or the end of the run. */
-export function createFault(kind: FaultKind, operation: Operation): Fault {
-  if (isError(kind)) return { kind, code: errorCodes[operation] ?? statementErrorCode };
+export function createFault(kind: FaultKind, operation: Operation, form?: Move['form']): Fault {
+  const retries = form === 'lasting' && ({ retries: 'fail' } as const);
+  if (isError(kind)) return { kind, code: errorCodes[operation] ?? statementErrorCode, ...retries };
   if (isDelay(kind)) return { kind, until: { at: 'end' } };
-  return { kind };
+  return isLoss(kind) ? { kind, ...retries } : { kind };
 }
 
 export function moveText(move: Move): string {
   const { actor, action: name, choice, fault, form, firstPartition, site, occurrence = 1, absent } = move;
   if (absent) return `${absent} ${name}`;
   const action = choice ? `${name}#${choice}` : name;
-  if (site) return `${actor} ${action} ${fault} at ${site.operation} ${occurrence}`;
+  if (site) return `${actor} ${action} ${form ? `${form} ${fault}` : fault} at ${site.operation} ${occurrence}`;
   if (firstPartition !== undefined) return `${actor} ${action} partition ${firstPartition}`;
   if (form) return `${actor} ${action} ${form} ${fault}`;
   return fault === null ? `${actor} ${action}` : `${actor} ${action} ${fault}`;

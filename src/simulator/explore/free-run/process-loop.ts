@@ -111,10 +111,11 @@ export class ProcessLoop {
   }
 
   /** Sends the next operation, with the fault if one is given. */
-  async sendNextOperation(kind: FaultKind | null, _move?: Move): Promise<void> {
+  async sendNextOperation(kind: FaultKind | null, move?: Move): Promise<void> {
     const { process } = this;
     const { name } = present(process.nextCall, `operation of ${process.name}`);
-    const faults = kind === null ? [] : [{ line: 0, operation: name, fault: createFault(kind, name), occurrence: 1 }];
+    const fault = kind && createFault(kind, name, move?.form);
+    const faults = fault ? [{ line: 0, operation: name, fault, occurrence: 1 }] : [];
     const firstEventIndex = process.world.recorder.events.length;
     this.#hadFault ||= kind !== null;
     const pause = this.sharesDatabase ? 'next-or-implicit-commit' : 'next';

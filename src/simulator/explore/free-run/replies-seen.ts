@@ -1,6 +1,7 @@
 import { canonicalJson } from '../../../common/base/canonical.js';
 import type { ClientView, TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
+import { isOneWay } from '../../trace/step-facts.js';
 import type { WorldState } from '../../trace/world-state.js';
 
 interface SeenReply {
@@ -31,6 +32,8 @@ export class RepliesSeen {
   record(event: TraceEvent, world: WorldState): void {
     if (event.kind === 'process') this.#histories.delete(event.name);
     if (event.kind !== 'operation') return;
+    // The sender does not learn that such a request has arrived.
+    if (event.arrived && isOneWay(event)) return;
     const { actor, unit, name, client, server, result, error } = event;
     const history = this.#histories.get(actor) ?? { unit, replies: [], hasPolled: false, partition: null };
     this.#histories.set(actor, history);

@@ -1,4 +1,5 @@
 import type { Instant } from '../../../common/base/time.js';
+import type { FaultKind } from '../../../common/model/fault.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import { parseRowCount } from '../../../common/model/sql.js';
 import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint.js';
@@ -54,6 +55,10 @@ export interface LocalState {
   readonly isWaiting?: boolean;
   /** Present if `next` is a step that faults can hit. */
   readonly sends?: StepFaultPoint;
+  /** The faults of `next` that the Kafka client retries, and that may therefore also last until it gives up. */
+  readonly retriedFaults?: readonly FaultKind[];
+  /** Set if the next fetch takes a record from the program's batch. It sends nothing that a fault could hit. */
+  readonly hasBatch?: true;
   /** Whether a graceful shutdown differs from a crash. It is implied by `fingerprint`. */
   readonly closesGracefully?: boolean;
   /** The 1-based occurrence of `next` within the unit of work. It is implied by `fingerprint`, so it adds no states. */

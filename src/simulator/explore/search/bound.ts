@@ -36,7 +36,7 @@ export function withFaults(
   move: Move,
   used: FaultsUsed,
   { faults, maxFaults, crashes }: FaultBound,
-  { sends: site, closesGracefully }: Partial<LocalState> = {},
+  { sends: site, closesGracefully, hasBatch }: Partial<LocalState> = {},
 ): Move[] {
   const operation = site?.operation ?? allOperations.find((name) => name === move.action);
   if (!operation || used.faults >= maxFaults) return [move];
@@ -45,6 +45,7 @@ export function withFaults(
     // It needs no enabled operation; see `EnabledMoves`.
     if (kind === REBALANCE) return false;
     if (kind === SHUTDOWN) return closesGracefully;
+    if (hasBatch && operation === 'fetch') return false;
     if (isCrash(kind) && !mayCrash) return false;
     return whyImpossible(operation, createFault(kind, operation)) === null;
   });

@@ -84,10 +84,10 @@ function listPartialFetches(move: Move, { fetchPositions }: LocalState, { logEnd
   return [...partitions].map((firstPartition) => (positions.length > 1 ? { ...move, firstPartition } : move));
 }
 
-function listLastingFaults(moves: readonly Move[], retriedFaults: readonly SearchFault[]): Move[] {
-  return moves.flatMap((move) =>
-    move.fault && retriedFaults.includes(move.fault) ? { ...move, form: 'lasting' } : [],
-  );
+function withLastingFaults(moves: readonly Move[], retriedFaults?: readonly SearchFault[]): readonly Move[] {
+  if (!retriedFaults) return moves;
+  const retried = moves.filter(({ fault }) => fault && retriedFaults.includes(fault));
+  return [...moves, ...retried.map((move): Move => ({ ...move, form: 'lasting' }))];
 }
 
 /**
@@ -158,8 +158,9 @@ export class EnabledMoves {
   ): Move[] {
     const moves = locals.flatMap(({ state }, index) => {
       const actor = participants[index]?.name ?? '';
-      if (!state.choices) return this.#movesOf(actor, state, shared, faultsUsed);
-      return state.choices.flatMap(({ action, codeLine = null, isQueued, isPartial, retriedFaults = [] }, choice) => {
+      if (!state.choices)
+        return withLastingFaults(this.#movesOf(actor, state, shared, faultsUsed), state.retriedFaults);
+      return state.choices.flatMap(({ action, codeLine = null, isQueued, isPartial, retriedFaults }, choice) => {
         if (isQueued) return [];
         if (isPartial) return listPartialFetches({ actor, action, fault: null, choice }, state, shared);
         const fetchPositions = action === 'fetch' ? state.fetchPositions : null;
@@ -167,9 +168,7 @@ export class EnabledMoves {
         const closesGracefully = choice === 0 && state.closesGracefully === true;
         const chosen = { ...state, next: action, codeLine, fetchPositions, closesGracefully };
         const plainMoves = this.#movesOf(actor, chosen, shared, faultsUsed);
-        return [...plainMoves, ...listLastingFaults(plainMoves, retriedFaults)].map((move) =>
-          choice > 0 ? { ...move, choice } : move,
-        );
+        return withLastingFaults(plainMoves, retriedFaults).map((move) => (choice > 0 ? { ...move, choice } : move));
       });
     });
     for (const actor of new Set(shared.senders)) moves.push(...this.#movesWithFaults(actor, 'arrival', faultsUsed));
@@ -224,8 +223,8 @@ export class EnabledMoves {
     faultsUsed: FaultsUsed,
     state: Partial<LocalState> = {},
   ): readonly Move[] {
-    const { occurrence = 1, sends: site, codeLine, closesGracefully } = state;
-    const key = `${actor} ${action} ${occurrence} ${codeLine} ${site?.step} ${site?.count} ${closesGracefully} ${faultsUsed.faults} ${faultsUsed.crashes}`;
+    const { occurrence = 1, sends: site, codeLine, closesGracefully, hasBatch } = state;
+    const key = `${actor} ${action} ${occurrence} ${codeLine} ${site?.step} ${site?.count} ${closesGracefully} ${hasBatch} ${faultsUsed.faults} ${faultsUsed.crashes}`;
     const cached = this.#moveLists.get(key);
     if (cached) return cached;
     const move = {

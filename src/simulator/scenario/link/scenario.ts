@@ -135,11 +135,11 @@ export class Linker {
     const invariants = this.#linkInvariants([...(parsed.invariants ?? []), ...(branch.invariants ?? [])]);
     const waitsForWork = invariants.customInvariants.some(({ when }) => when === 'eventually');
     const recoveryMilliseconds = parsed.recovery?.value ?? (waitsForWork ? limits.recovery.milliseconds : null);
-    // Partitions added in one branch must not carry over to the next.
-    symbols.forgetAddedPartitions();
     const parsedSteps = [...(parsed.steps ?? []), ...(branch.steps ?? [])];
     const steps = new StepLinker(symbols).link(parsedSteps);
     const linkedEnd = end ? linkState(end, symbols) : emptyStateExpectation;
+    // Nothing of this branch may carry over to the next.
+    symbols.forgetAddedPartitions();
     symbols.databases = sharedDatabases;
     symbols.processes = sharedProcesses;
     symbols.actors = sharedActors;
