@@ -6,6 +6,9 @@ export const differs: Readonly<Record<string, string>> = {
   'late-commit':
     'The fault "delay" holds back one request, so that a scenario can show a commit of an older generation. The Java ' +
     'client has one connection to its coordinator, and its JoinGroup waits behind the commit.',
+  'retries-fail-plain':
+    'Without idempotence, the broker appends the record once for each retry whose reply is lost. A fault with ' +
+    '"retries: fail" stands for the whole call, so the simulated broker appends it once.',
   'transaction-record-outside':
     'The Java client puts a record into its buffer before it finds that no transaction is open, and sends it with ' +
     'the next one that writes to the partition. The simulated producer drops the record whose send has failed.',
