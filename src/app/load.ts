@@ -1,4 +1,4 @@
-import { type Diagnostic, isWarning } from '../common/model/diagnostic.js';
+import { type Diagnostic, isEffectWarning, isWarning } from '../common/model/diagnostic.js';
 import type { Language, LocalText } from '../common/model/text.js';
 import { quoteArgument } from '../common/text/shell.js';
 import { normalizeSource } from '../common/yaml/normalize-source.js';
@@ -19,6 +19,8 @@ export interface LoadedScenario {
   readonly lang: Language;
   /** The formatted warnings; empty if there are none. */
   readonly warnings: string;
+  /** Those of them that the library returns, and users therefore store. */
+  readonly storedWarnings?: string;
 }
 
 /** Only `validate` and the editor show it. It would tell a student which bug wins, and change stored results. */
@@ -39,7 +41,7 @@ export function parseFile(
 }
 
 export interface WarningOptions {
-  readonly ignoredWarning?: Diagnostic['code'] | undefined;
+  readonly ignoredWarnings?: readonly Diagnostic['code'][];
   /** The value of `--postgres`. */
   readonly postgres?: string | undefined;
 }
@@ -52,16 +54,19 @@ export function loadFile(
   file: ScenarioFile,
   lang: Language,
   layout?: DiagnosticLayout,
-  { ignoredWarning, postgres }: WarningOptions = {},
+  { ignoredWarnings = [], postgres }: WarningOptions = {},
 ): LoadedScenario {
   const isOnUsersServer = postgres?.includes('://') ?? false;
   const parsed = parseFile(file, undefined, isOnUsersServer);
   const render = (diagnostics: readonly Diagnostic[]) =>
     renderDiagnostics(file.name, normalizeSource(file.text), diagnostics, lang, layout);
   if (parsed.kind === 'scenario') {
-    const shownWarnings = parsed.warnings.filter(({ code }) => code !== ignoredWarning && code !== authorsWarning);
-    const warnings = shownWarnings.length > 0 ? `${render(shownWarnings)}\n` : '';
-    return { scenario: parsed.scenario, file, lang, warnings };
+    const shownWarnings = parsed.warnings.filter(
+      ({ code }) => !ignoredWarnings.includes(code) && code !== authorsWarning,
+    );
+    const renderWarnings = (warnings: readonly Diagnostic[]) => (warnings.length > 0 ? `${render(warnings)}\n` : '');
+    const storedWarnings = renderWarnings(shownWarnings.filter(({ code }) => !isEffectWarning(code)));
+    return { scenario: parsed.scenario, file, lang, warnings: renderWarnings(shownWarnings), storedWarnings };
   }
   const kind = file.attached ? 'scenario' : detectFileKind(file.text);
   if (kind === 'service') throw new UsageError(cliMessages().isServiceFile(file.name));

@@ -1,6 +1,7 @@
 import { hintText, notesText } from '../output/report/errors/failures.js';
 import { includedEntry, includedStatement } from '../output/report/errors/included-location.js';
 import { rebalancingNotes } from '../output/report/findings/rebalancing.js';
+import { describeRunWarning, listRunWarnings } from '../output/report/findings/run-warnings.js';
 import { wordings } from '../output/wording/wordings.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
 import type { Run } from '../simulator/engine/run.js';
@@ -38,7 +39,10 @@ export async function runSupportedBranches(
   options: BranchRunOptions = {},
 ): Promise<BranchResults> {
   try {
-    return { runs: await runLoadedScenario(loaded, server, { forReport: true, ...options }), refusal: null };
+    return {
+      runs: await runLoadedScenario(loaded, server, { forReport: true, explainsSettings: true, ...options }),
+      refusal: null,
+    };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const runs = error.cause instanceof BranchesRefused ? error.cause.runs : [];
@@ -66,4 +70,12 @@ export function renderNotes(loaded: LoadedScenario, runs: readonly Run[]): strin
   const hints = runs.flatMap((run) => run.hints ?? []);
   const lines = hints.map((hint) => `${loaded.file.name}:${hint.line}: ${hintText(hint, wordings[loaded.lang])}\n`);
   return renderErrorNotes(loaded, runs) + [...new Set(lines)].join('');
+}
+
+/** The warnings of the runs, for a report that does not show them at their steps. */
+export function renderRunWarnings({ file, lang }: LoadedScenario, runs: readonly Run[]): string {
+  const lines = listRunWarnings(runs).map(
+    (warning) => `${file.name}:${warning.line} ${describeRunWarning(warning, lang)}\n`,
+  );
+  return lines.join('');
 }

@@ -19,7 +19,11 @@ export async function report(
   const { scenario, file, lang } = loaded;
   checkVariant(scenario, variant ?? undefined);
   const { server, description } = await context.engine();
-  const runs = await runLoadedScenario(loaded, server, { variant: variant ?? undefined, forReport: true });
+  const runs = await runLoadedScenario(loaded, server, {
+    variant: variant ?? undefined,
+    forReport: true,
+    explainsSettings: true,
+  });
   return renderText(
     { scenario, runs, options: { target: file.target, variant, lang, server: description } },
     {

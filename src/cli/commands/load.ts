@@ -20,9 +20,9 @@ export async function loadAndWarn(
   lang: Language,
   { program, postgres }: ProgramFlags & Pick<WarningOptions, 'postgres'> = {},
   // This warning is based on the operations of the built-in programs, so it does not apply to an external handler.
-  ignoredWarning: Diagnostic['code'] | undefined = program ? 'fault-never-fires' : undefined,
+  ignoredWarnings: readonly Diagnostic['code'][] = program ? ['fault-never-fires'] : [],
 ): Promise<LoadedScenario> {
-  const loaded = await loadQuietly(file, lang, { ignoredWarning, postgres });
+  const loaded = await loadQuietly(file, lang, { ignoredWarnings, postgres });
   writeStderr(loaded.warnings);
   return loaded;
 }

@@ -42,6 +42,8 @@ export const limits = {
   drainRounds: 100,
   /** A process that runs until idle gives up after this many unknown outcomes for one record, with no success in between. */
   attemptsPerRecord: 10,
+  /** A failed branch runs again for each of this many settings, unless its trace has more events. */
+  unusedSettings: { settings: 20, events: 20_000 },
   /** Virtual time that consumer groups get at the end of a run to finish rebalancing. */
   settlingMilliseconds: 3_600_000,
   recovery: {

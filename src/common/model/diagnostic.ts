@@ -217,6 +217,9 @@ export interface WarningArgs {
   readonly 'transaction-order': { readonly actor: string; readonly action: string; readonly why: TransactionPhase };
   readonly 'records-never-race': { readonly process: string };
   readonly 'never-compacted': { readonly topic: string };
+  /** This code and the next are also those of a run's warnings. `why` is the whole message. */
+  readonly 'no-effect': { readonly why: LocalText };
+  readonly simplified: { readonly why: LocalText };
   readonly 'no-steps': NoArgs;
   /** Nothing is checked: there are no invariants or expectations. */
   readonly 'nothing-judged': NoArgs;
@@ -305,6 +308,8 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'transaction-order': true,
   'records-never-race': true,
   'never-compacted': true,
+  'no-effect': true,
+  simplified: true,
   'no-steps': true,
   'nothing-judged': true,
 };
@@ -320,6 +325,11 @@ export const SERVICE_CODES: readonly DiagnosticCode[] = [
   'array-as-record',
   'bytes-as-json',
 ];
+
+/** Whether it says that a part of the scenario does not act as on the real thing. No stored result has such a warning. */
+export function isEffectWarning(code: DiagnosticCode): boolean {
+  return code === 'no-effect' || code === 'simplified';
+}
 
 export function isWarning(code: DiagnosticCode): boolean {
   return Object.hasOwn(warnings, code);

@@ -70,7 +70,7 @@ export async function checkAndExplore(source: ScenarioSource, options: ExploreOp
   return withPrograms(source, options, true, async (loaded) => {
     const found = await search(loaded, options);
     const uncaught = withReplays(found.uncaught ?? [], (token) => toReplayCall(token, options));
-    const result = toResult({ ...found, uncaught }, loaded.warnings);
+    const result = toResult({ ...found, uncaught }, loaded.storedWarnings ?? '');
     const crashes = [...uncaught, ...listFailures(found.exploration).flatMap((failed) => failed.uncaught)];
     if (crashes.length === 0) return result;
     const failure = toModuleFailure(crashes.map(({ error }) => error));

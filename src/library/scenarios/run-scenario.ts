@@ -82,7 +82,7 @@ function warnOfUnknownOption(name: string, knownNames: readonly string[]): void 
 
 async function run(loaded: LoadedScenario, options: ScenarioOptions): Promise<CompletedRun> {
   const { variant } = options;
-  const { scenario, warnings } = loaded;
+  const { scenario, storedWarnings = '' } = loaded;
   checkVariant(scenario, variant);
   const variantCase = variant === undefined ? null : findVariantCase(scenario, variant);
   const suiteCase = variantCase ?? createCase(scenario, null);
@@ -98,7 +98,8 @@ async function run(loaded: LoadedScenario, options: ScenarioOptions): Promise<Co
   if (uncaught.length > 0)
     throw new ModuleStopped(failureMessage(loaded, runs, variant ?? null), toModuleFailure(uncaught));
   const crashes = listCrashWarnings(scenario.processes).map((crash) => `${describeCrashWarning(crash, 'en')}\n`);
-  const notes = warnings + renderStoredNotes(loaded, runs) + evidenceNotes(runs, loaded.file.name) + crashes.join('');
+  const notes =
+    storedWarnings + renderStoredNotes(loaded, runs) + evidenceNotes(runs, loaded.file.name) + crashes.join('');
   return {
     result: toScenarioResult(suiteCase, runs, variant ?? null, escapeMultiline(notes)),
     explainFailure: () => failureMessage(loaded, runs, variant ?? null),

@@ -31,6 +31,12 @@ const lossSentence = (field: string) =>
 const compactedTopic = (extraConfig: string) =>
   `topics:\n  tickets:\n    partitions: 1\n    config: {cleanup.policy: compact${extraConfig}}\nsteps:\n  - advance: 1h\n  - run: history`;
 
+const slowConsumer = (extraKey: string) =>
+  `actors:\n  C1:\n    group: history\n${extraKey}    consumer: {max.poll.interval.ms: 10s}\nsteps:\n  - run: history\n  - C1: fetch`;
+
+const replicatedTable = (persistence: string) =>
+  `databases:\n  history: {schema: history}\n  shop: {schema: CREATE ${persistence}TABLE carts (id int)}\n  copy: {replica-of: shop}\nsteps:\n  - run: history`;
+
 export const diagnosticExamples: Readonly<Record<DiagnosticCode, Example>> = {
   'yaml-syntax': {
     wrong: 'teaches: Remember: an offset is no proof',
@@ -304,6 +310,8 @@ steps:
   },
   'records-never-race': { wrong: racingChallenge, right: `survives: all\n${racingChallenge}` },
   'never-compacted': { wrong: compactedTopic(''), right: compactedTopic(', segment.ms: 1m') },
+  'no-effect': { wrong: slowConsumer(''), right: slowConsumer('    subscribe: true\n') },
+  simplified: { wrong: replicatedTable('UNLOGGED '), right: replicatedTable('') },
   'no-steps': { wrong: 'steps: []', right: 'steps:\n  - run: history' },
   'nothing-judged': {
     wrong: 'invariants: []\nsteps:\n  - run: history',

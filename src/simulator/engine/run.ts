@@ -21,6 +21,8 @@ import { type ErrorNote, type Hint, Recorder, type Statement } from './recorder.
 import { SessionLog } from './session-log.js';
 import { queryAfterEachStep } from './step-answers.js';
 import { StepRunner } from './step-runner.js';
+import type { RunWarning, UnusedSetting } from './warnings/run-warning.js';
+import { WarningCollector } from './warnings/warning-collector.js';
 import { resolveSchema } from './world/databases.js';
 import { World } from './world/world.js';
 
@@ -57,6 +59,12 @@ export interface Run {
   readonly verdict: RunVerdict;
   readonly notes: readonly ErrorNote[];
   readonly hints?: readonly Hint[];
+  /** Recorded only with `withWarnings`, like the next one. */
+  readonly warnings?: readonly RunWarning[];
+  /** The `effectKey` of each step that had an effect. */
+  readonly effectiveSteps?: ReadonlySet<string>;
+  /** The author's settings that made no difference in a failed run. Recorded only with `explainsSettings`. */
+  readonly unusedSettings?: readonly UnusedSetting[];
   /** The errors that crashed a module, if any. They fail the run. */
   readonly uncaughtErrors?: readonly UncaughtError[];
   readonly loggedErrors?: readonly LoggedError[];
@@ -88,6 +96,8 @@ export interface RunOptions {
    * custom invariant was violated. Defaults to `withPicture`.
    */
   readonly forReport?: boolean;
+  /** Looks for steps that do not act as on the real thing. */
+  readonly withWarnings?: boolean;
   readonly onStatement?: (statement: Statement) => void;
   /** Called for each event, with the state after it. */
   readonly onEvent?: (event: TraceEvent, world: WorldState) => void;
@@ -112,6 +122,7 @@ export async function runBranch(
     onStatement,
     withPicture = false,
     forReport = withPicture,
+    withWarnings = false,
   }: RunOptions = {},
 ): Promise<Run> {
   const branch = branchInVariant(declaredBranch, variant);
@@ -130,12 +141,14 @@ export async function runBranch(
     hasVariantSteps: branch !== declaredBranch,
     comparesByType: Boolean(scenario.challenge),
   });
-  const runner = new StepRunner(world, checker);
+  const collector = withWarnings ? new WarningCollector(world) : undefined;
+  const runner = new StepRunner(world, checker, collector);
   const completion = await runToCompletion(scenario, branch, world, runner, chooseSteps(world), onLastStepEnded)
     .finally(() => world.close())
     .catch(completeFailure);
   const isComplete = completion !== 'stopped';
   if (isComplete) {
+    collector?.afterRun();
     recorder.emit(world.describeEnd());
     checker.checkState(completion === 'complete' ? branch.end : { ...branch.end, violates: null });
   }
@@ -174,6 +187,7 @@ export async function runBranch(
     ...(recorder.loggedErrors.length > 0 && { loggedErrors: recorder.loggedErrors }),
     notes: recorder.notes,
     hints: recorder.hints,
+    ...(collector && { warnings: collector.warnings, effectiveSteps: collector.effectiveSteps }),
     ...(runner.stopSite && { stopSite: runner.stopSite }),
     ...(sessions && { sessions: sessions.history }),
     ...(forReport && {

@@ -19,6 +19,7 @@ import { NoValue } from './participants/memory.js';
 import { recover } from './recovery.js';
 import { isActorStep } from './steps/actor-steps.js';
 import { StepExecutor } from './steps/step-executor.js';
+import type { WarningCollector } from './warnings/warning-collector.js';
 import type { World } from './world/world.js';
 
 /** The PostgreSQL engine does not support something that a step needs. */
@@ -63,6 +64,7 @@ export class StepRunner {
   constructor(
     readonly world: World,
     readonly checker: ExpectationChecker,
+    readonly warningCollector?: WarningCollector,
   ) {
     this.#executor = new StepExecutor(world, checker);
   }
@@ -86,9 +88,11 @@ export class StepRunner {
     await this.#runGuarded(step.line, async () => {
       await world.inFlight.deliverAtStep(step.label);
       if (step.label !== null && 'actor' in step) await world.resumeIfUnblocked(step.actor);
+      this.warningCollector?.beforeStep(step, this.#stepNumber);
       await this.#executor.execute(step, plan);
       await world.lockWaits.resumeSenders();
     });
+    this.warningCollector?.afterStep();
     checkWaits(this.checker, step, recorder.events.slice(firstEvent));
     this.#openSteps.push({ number: this.#stepNumber, step, plan, firstEvent });
     await this.#checkFinishedSteps((open) => !this.#isWaiting(open.step));

@@ -125,6 +125,11 @@ export interface ConsumerSpec {
   readonly partitions: readonly number[] | null;
   /** Whether the scenario lists `partitions`. Not enumerable, because it makes no difference between two instances. */
   readonly listsPartitions?: boolean;
+  /**
+   * Whether it reads all partitions without joining its group, although the scenario does not say so. Not enumerable
+   * either.
+   */
+  readonly isImplicit?: boolean;
   /** Set if the consumer also assigns itself partitions that are added to the topic later. */
   readonly discoversPartitions?: true;
   readonly config: ConfigValues;

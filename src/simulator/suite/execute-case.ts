@@ -41,7 +41,8 @@ export async function executeCase(
   options: CaseOptions,
 ): Promise<ExecutedCase> {
   const { render, snapshotFile, policy, repeat } = options;
-  const runCase = () => runAllBranches(suiteCase.scenario, server, { variant: suiteCase.variant ?? undefined });
+  const runCase = () =>
+    runAllBranches(suiteCase.scenario, server, { variant: suiteCase.variant ?? undefined, explainsSettings: true });
   const runs = await runCase();
   const text = await render(suiteCase, runs);
   let mismatch: RepeatMismatch | null = null;

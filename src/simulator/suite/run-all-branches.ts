@@ -3,8 +3,12 @@ import type { Run, RunOptions } from '../engine/run.js';
 import { StepRefused } from '../engine/step-runner.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 import { runBranchWithReference } from './run-branch.js';
+import { StepEffects } from './step-effects.js';
+import { findUnusedSettings } from './unused-settings.js';
 
 export interface BranchRunOptions extends RunOptions {
+  /** Finds the settings that made no difference in each branch that fails. */
+  readonly explainsSettings?: boolean;
   readonly onBranchStart?: (branch: BranchSpec) => void;
   readonly onBranchEnd?: (run: Run) => void;
   readonly onBranchRefused?: (branch: BranchSpec, refused: StepRefused) => void;
@@ -35,14 +39,23 @@ export async function runAllBranches(
 ): Promise<readonly Run[]> {
   const runs: Run[] = [];
   const refusals = new Map<string, StepRefused>();
+  const effects = new StepEffects(scenario, server, options.variant);
   for (const branch of scenario.branches) {
     options.onBranchStart?.(branch);
-    const run = await runBranchWithReference(scenario, branch, server, options).catch((error: unknown) => {
-      if (!(error instanceof StepRefused)) throw error;
-      refusals.set(`${error.step} ${error.line} ${error.message}`, error);
-      options.onBranchRefused?.(branch, error);
-    });
-    if (!run) continue;
+    const result = await runBranchWithReference(scenario, branch, server, { ...options, withWarnings: true }).catch(
+      (error: unknown) => {
+        if (!(error instanceof StepRefused)) throw error;
+        refusals.set(`${error.step} ${error.line} ${error.message}`, error);
+        options.onBranchRefused?.(branch, error);
+      },
+    );
+    if (!result) continue;
+    const isExplained = options.explainsSettings && result.verdict === 'not-as-announced';
+    const run = {
+      ...result,
+      warnings: await effects.confirm(branch, result),
+      unusedSettings: isExplained ? await findUnusedSettings(scenario, result, server, options.variant) : [],
+    };
     runs.push(run);
     options.onBranchEnd?.(run);
   }

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { cliMessages, currentLanguage } from '../../../app/cli-messages.js';
 import { currentCourseSite, toPlaygroundScenario } from '../../../app/course-site.js';
 import { UsageError } from '../../../app/errors.js';
-import { renderNotes } from '../../../app/run-branches.js';
+import { renderNotes, renderRunWarnings } from '../../../app/run-branches.js';
 import { declaredVariants, runVariants } from '../../../app/run-variants.js';
 import { readTraceFile } from '../../../app/trace-file.js';
 import { checkVariant } from '../../../app/variants.js';
@@ -34,7 +34,9 @@ export async function open(target: string | undefined, flags: OpenFlags): Promis
     for (const variant of flags.variant ?? []) checkVariant(loaded.scenario, variant);
     const reports = await runVariants(loaded, await engine, flags.variant ?? declaredVariants(loaded.scenario));
     for (const { runs, refusal } of reports)
-      writeStderr(renderNotes(loaded, runs) + (refusal ? `${refusal.message}\n` : ''));
+      writeStderr(
+        renderRunWarnings(loaded, runs) + renderNotes(loaded, runs) + (refusal ? `${refusal.message}\n` : ''),
+      );
     const scenario = toPlaygroundScenario(loaded, reports, !flags.variant);
     return serve(scenarioSite(scenario, lang, playgroundAssets()), flags);
   });

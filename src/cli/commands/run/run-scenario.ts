@@ -2,7 +2,7 @@ import { cliMessages } from '../../../app/cli-messages.js';
 import { abortReasonText } from '../../../app/error-texts.js';
 import { UsageError } from '../../../app/errors.js';
 import type { LoadedScenario } from '../../../app/load.js';
-import { type BranchResults, renderNotes, runSupportedBranches } from '../../../app/run-branches.js';
+import { type BranchResults, renderNotes, renderRunWarnings, runSupportedBranches } from '../../../app/run-branches.js';
 import { runVariants } from '../../../app/run-variants.js';
 import { checkVariant } from '../../../app/variants.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
@@ -101,6 +101,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
       output.write(await withoutSignalHandlers(() => renderFormat(format, reports, textOptions.branch)));
     }
     await output.finish();
+    if (format !== 'text' && flags.replay === undefined) writeStderr(renderRunWarnings(loaded, runs));
     writeStderr(renderNotes(loaded, runs));
     if (refusal) throw refusal;
     if (wasReadToEnd) openLessonProgress(file.target, flags)?.markRead();

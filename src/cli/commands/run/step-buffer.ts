@@ -4,7 +4,7 @@ import type { RunReport } from '../../../output/report/run-report/run-report.js'
 import { findListings } from '../../../simulator/engine/listings/find-listings.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { Scenario, Step } from '../../../simulator/scenario/scenario.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 
@@ -62,17 +62,22 @@ export class StepBuffer {
 }
 
 /**
- * Whether the end of a run can affect how its steps are printed, through a verdict, a listing, or a topic whose replicas
- * are never used.
+ * Whether the end of a run can affect how its steps are printed, through a verdict, a warning, a listing, or a topic
+ * whose replicas are never used.
  */
 function needsLookahead(scenario: Scenario): boolean {
   return (
     listExternalHandlers(scenario).size > 0 ||
     scenario.branches.some((branch) => findListings(scenario, branch, undefined).size > 0) ||
     scenario.topics.some(({ replicas }) => replicas !== undefined) ||
+    scenario.branches.some(({ steps }) => steps.some(mayWarn)) ||
     scenario.branches.some(
       ({ invariants, dataInvariants, customInvariants }) =>
         invariants.length + dataInvariants.length + customInvariants.length > 0,
     )
   );
+}
+
+function mayWarn({ action, faults }: Step): boolean {
+  return faults.length > 0 || (action !== 'sql' && action !== 'check' && action !== 'say');
 }

@@ -18,9 +18,9 @@ export async function scenarioContents(
   wantedBranch: string | undefined,
   words: ServeWording,
 ): Promise<{ readonly scenario: Scenario; readonly contents: KafkaContents; readonly sentences: readonly string[] }> {
-  // This warning says that the scenario checks nothing, but `serve` uses only its setup.
-  const ignoredWarning = 'nothing-judged';
-  const { scenario } = await loadAndWarn(readScenario(target), currentLanguage(), {}, ignoredWarning);
+  // These warnings are about a run of the scenario, but `serve` uses only its setup.
+  const ignoredWarnings = ['nothing-judged', 'no-effect'] as const;
+  const { scenario } = await loadAndWarn(readScenario(target), currentLanguage(), {}, ignoredWarnings);
   const branch = chooseBranch(scenario, wantedBranch);
   const status = new StatusLine();
   const { contents, executedSteps } = await withoutSignalHandlers(() =>

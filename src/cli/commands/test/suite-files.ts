@@ -4,7 +4,7 @@ import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
 import { limits } from '../../../common/base/limits.js';
-import { type Diagnostic, isWarning } from '../../../common/model/diagnostic.js';
+import { type Diagnostic, isEffectWarning, isWarning } from '../../../common/model/diagnostic.js';
 import type { Language } from '../../../common/model/text.js';
 import { blankUnsafe, escapeControlChars } from '../../../common/text/visible.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
@@ -29,6 +29,8 @@ export interface SuiteFile {
   readonly target: string;
   readonly lineIndex: LineIndex;
   readonly warnings: readonly Finding[];
+  /** Those of them that say that a part of the scenario does not act as on the real thing. */
+  readonly effectWarnings: readonly Finding[];
   /** Another file with the same id, as a path for messages. */
   findDuplicate(): string | null;
 }
@@ -138,7 +140,9 @@ function loadSuiteFile(target: string, variant: string | undefined, ids: Scenari
     const duplicate = ids.findDuplicate(scenario.id, path);
     return duplicate === undefined ? null : toDisplayPath(duplicate);
   };
-  const source = { file, path, target, lineIndex, warnings: loaded.warnings.map(toFinding), findDuplicate };
+  const warnings = loaded.warnings.map(toFinding);
+  const effectWarnings = loaded.warnings.filter(({ code }) => isEffectWarning(code)).map(toFinding);
+  const source = { file, path, target, lineIndex, warnings, effectWarnings, findDuplicate };
   const inputs = [...new Set([...scenarioInputPaths({ file: scenarioFile, scenario }), ...referencedPaths])];
   return {
     inputs,

@@ -130,7 +130,7 @@ async function runEntry(entry: SuiteEntry, flags: TestFlags, context: CaseContex
     const result = toCaseResult(
       { suiteCase, file, snapshot: snapshotFile.name, updateCommand, runCommand, frame, fullDiff: flags.fullDiff },
       execution,
-      wordings[lang],
+      lang,
     );
     if (suiteCase.scenario.challenge && !flags.program) {
       const { withChallengeProblems } = await import('./challenge-case.js');
@@ -151,11 +151,15 @@ async function runEntry(entry: SuiteEntry, flags: TestFlags, context: CaseContex
   }
 }
 
-/** A warning of `validate` often explains why a case did not pass. */
+/** A warning of `validate` often explains why a case did not pass. A passing case may still tell an untrue story. */
 function withFileWarnings(result: CaseResult, entry: SuiteEntry): CaseResult {
-  if (entry.kind === 'invalid' || result.status === 'passed') return result;
-  if (result.findings.every(({ code }) => code === 'snapshot')) return result;
-  return { ...result, findings: [...result.findings, ...entry.source.warnings] };
+  if (entry.kind === 'invalid') return result;
+  const { warnings, effectWarnings } = entry.source;
+  const needsExplanation =
+    result.status !== 'passed' && result.findings.some(({ code }) => code !== 'snapshot' && code !== 'warning');
+  const isFirstCase = entry.suiteCase.variant === null;
+  if (!needsExplanation && !isFirstCase) return result;
+  return { ...result, findings: [...result.findings, ...(needsExplanation ? warnings : effectWarnings)] };
 }
 
 /** Adds the `run` command that shows the timeline of an external handler's failure. */

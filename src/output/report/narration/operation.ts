@@ -9,6 +9,7 @@ import {
   TRANSACTION_OPERATIONS,
 } from '../../../common/model/names.js';
 import { statementFrame } from '../../../common/text/statement-frame.js';
+import { handlesAnyError } from '../../../simulator/programs/inline/programs.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
 import { isFromBatch } from '../../../simulator/trace/fetched-records.js';
@@ -86,9 +87,13 @@ export function operationMoment(request: Request, context: StepContext, causedMo
         : [];
       return [
         ...causedMoments.flatMap(({ brief }) => brief(format)),
-        ...[...skippedNotes, ...abortNotes, ...batchNotes(request, format), ...recordNotes(request, format)].map(
-          (text): Line => ({ text, tone: 'quiet' }),
-        ),
+        ...[
+          ...skippedNotes,
+          ...abortNotes,
+          ...ignoredErrorNotes(operation, context, format),
+          ...batchNotes(request, format),
+          ...recordNotes(request, format),
+        ].map((text): Line => ({ text, tone: 'quiet' })),
         ...(gap === null ? [] : [{ text: format.words.awaitsGap(actor, gap), tone: 'warning' } as const]),
       ];
     },
@@ -268,6 +273,17 @@ function failureSentence(request: Request, format: Formatter): string {
   if (fault && !('connection' in fault) && matchesFaultSentence)
     return faultTexts[fault.kind].sentence(session, name)[format.language];
   return `${actions.send(session, name)}: ${describeCause(operation, format)}`;
+}
+
+/** The author of an `on any error` section may expect it to run. */
+function ignoredErrorNotes(
+  { actor, name, client }: OperationDone,
+  { scenario }: StepContext,
+  format: Formatter,
+): string[] {
+  if (name !== 'commit-offset' || (client !== 'error' && client !== 'no-reply')) return [];
+  const process = scenario.processes.find((spec) => spec.name === actor);
+  return process && handlesAnyError(process) ? [format.wording.moments.environment.ignoresFailedCommit] : [];
 }
 
 function batchNotes({ operation: { result, client }, world }: Request, format: Formatter): string[] {

@@ -33,6 +33,7 @@ export interface Lookahead {
   /** The steps that a lesson may show as one. */
   readonly routines?: readonly Routine[];
   readonly code?: CodeTrace | undefined;
+  readonly warnings?: Run['warnings'];
   /** Set to ask questions even where the author's remarks are hidden. */
   readonly isQuiz?: true;
   /** The first step that is shown. It also reports the violations from earlier steps. */
@@ -50,6 +51,7 @@ export function buildLookahead(run: Run): Lookahead {
   return {
     violations,
     code: run.code,
+    warnings: run.warnings,
     routines: run.verdict === 'as-announced' ? findRoutines(run.trace, violatingSteps) : [],
     questions: eventsOf(run.trace, 'step-began').flatMap(({ ask, step }) => (ask ? step : [])),
     unusedTopics: findUnusedTopics(run),

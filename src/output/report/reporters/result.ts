@@ -1,6 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
+import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import { overallVerdict } from '../../../simulator/engine/run.js';
+import { overallVerdict, type Run } from '../../../simulator/engine/run.js';
 import type { SearchResult } from '../../../simulator/grade/search-result.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { CaseStatus } from '../../../simulator/suite/case-status.js';
@@ -12,10 +13,11 @@ import type { RunFinding } from '../../stored/problems/run-findings.js';
 import { scenarioLine } from '../../stored/snapshot/snapshot.js';
 import { storedWords } from '../../stored/words/en.js';
 import type { VerifyWording } from '../../wording/en/verify.js';
-import type { Wording } from '../../wording/wordings.js';
+import { type Wording, wordings } from '../../wording/wordings.js';
 import { hintText } from '../errors/failures.js';
 import { type LinkedFinding, linkedFindings } from '../findings/causes.js';
 import { comparisonNotes } from '../findings/external-handler.js';
+import { describeRunWarning, describeUnusedSettings, listRunWarnings } from '../findings/run-warnings.js';
 import { snapshotDiff } from '../snapshot-diff/snapshot-diff.js';
 
 /** The result of one case, or of a file that could not be loaded. */
@@ -100,7 +102,8 @@ export interface CaseSource {
   readonly frame: (line: number) => readonly string[];
 }
 
-export function toCaseResult(source: CaseSource, executed: ExecutedCase, wording: Wording): CaseResult {
+export function toCaseResult(source: CaseSource, executed: ExecutedCase, language: Language): CaseResult {
+  const wording = wordings[language];
   const { suiteCase, file, frame } = source;
   const { runs, snapshot, mismatch } = executed;
   const findings: Omit<Finding, 'frame'>[] = linkedFindings(runs, file, wording);
@@ -117,6 +120,7 @@ export function toCaseResult(source: CaseSource, executed: ExecutedCase, wording
   const runHints = executed.acceptedFailures?.length ? [] : runs.flatMap((run) => run.hints ?? []);
   for (const text of new Set(runHints.map((runHint) => hintText(runHint, wording))))
     findings.push({ code: 'note', line: null, text });
+  findings.push(...describeIneffectiveParts(runs, language));
   const hint = violatesHint(suiteCase, executed, wording);
   return {
     ...(hint && { hint }),
@@ -126,6 +130,26 @@ export function toCaseResult(source: CaseSource, executed: ExecutedCase, wording
     snapshot: snapshot.kind === 'ignored' ? null : snapshot.kind,
     findings: findings.map((finding) => ({ ...finding, frame: finding.line === null ? [] : frame(finding.line) })),
   };
+}
+
+/** The warnings of the runs, and the settings that made no difference in those that failed. */
+function describeIneffectiveParts(runs: readonly Run[], language: Language): Omit<Finding, 'frame'>[] {
+  const inBranch = (branch: string | null, text: string) =>
+    branch === null ? text : wordings[language].atEnd.inBranch(escapeControlChars(branch), text);
+  const warnings = listRunWarnings(runs).map(
+    (warning) =>
+      ({
+        code: 'warning',
+        line: warning.line,
+        text: inBranch(warning.branch, describeRunWarning(warning, language)),
+      }) as const,
+  );
+  const unusedSettings = runs.flatMap((run) =>
+    describeUnusedSettings(run, language).map(
+      (text) => ({ code: 'note', line: null, text: inBranch(run.branch.name, text) }) as const,
+    ),
+  );
+  return [...warnings, ...unusedSettings];
 }
 
 function invalidSqlWarnings({ acceptedFailures = [] }: ExecutedCase, wording: Wording): Omit<Finding, 'frame'>[] {

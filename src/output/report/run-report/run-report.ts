@@ -33,6 +33,7 @@ import { suggestionsFor } from './suggestions.js';
 import { findUsedDatabases, namesOfOtherBranches } from './tables.js';
 import { TermHints } from './term-hints.js';
 import { invariantLines, reasonLines, violationLines } from './verdicts.js';
+import { WarningLines } from './warning-lines.js';
 
 /** A step's text, split at the points where the output may pause. Any part may be empty. */
 export type StepText = readonly [sharedSteps: string, question: string, step: string];
@@ -54,6 +55,7 @@ export class RunReport {
   #initialKafka: string[] = [];
   readonly #sharedSteps = new SharedSteps();
   readonly #listings = new NewListings();
+  readonly #warnings: WarningLines;
   readonly #routines: RoutineLines | null;
   /** The databases that the current branch uses; null in a scenario without branches. */
   #databases: ReadonlySet<string> | null = null;
@@ -67,6 +69,7 @@ export class RunReport {
     this.format = new Formatter(options.lang, textOptions);
     this.#narrator = new Narrator(scenario, options.variant);
     this.#termHints = textOptions.offersTerms ? new TermHints(scenario, this.format) : null;
+    this.#warnings = new WarningLines(this.format);
     this.#routines = collapsesRoutines(scenario, options) ? new RoutineLines(this.format) : null;
   }
 
@@ -165,7 +168,8 @@ export class RunReport {
     if (foldedCount === null) return emptyStep;
     const routine = this.#routines?.find(step.began.step, this.#lookahead);
     const routineLines = routine && this.#routines?.add(routine, step, stateLines, world);
-    const lines = routineLines ?? [...heading, ...body, ...stateLines, ...answer];
+    const warnings = routineLines ? [] : this.#warnings.atStep(step.began.step, this.#lookahead?.warnings);
+    const lines = routineLines ?? [...heading, ...body, ...stateLines, ...warnings, ...answer];
     // A question opens its step's paragraph, so the step needs no empty line of its own.
     const text = ask ? block(lines).slice('\n'.length) : block(lines);
     const sharedStepsNote = foldedCount > 0 ? format.prose(words.sharedSteps(foldedCount)).map(paint.quiet) : [];
@@ -230,7 +234,8 @@ export class RunReport {
     );
     const summary = this.#noteTerms(this.#section(words.whatYouSaw, conclusion));
     const advice = suggestionLines.length === 0 ? [] : [paint.heading(words.tryNext), ...suggestionLines];
-    const text = summary + block([...advice, ...(this.#termHints?.hintLines() ?? [])]);
+    const text =
+      summary + block([...advice, ...(this.#termHints?.hintLines() ?? [])]) + block(this.#warnings.atEnd(runs));
     if (isExpected) return text;
     const { variant } = options;
     const lacksExpectations = variant !== null && !this.#hasExternalHandler && !hasExpectationsFor(scenario, variant);

@@ -105,6 +105,8 @@ export const warnings: { readonly [C in keyof WarningArgs]: (args: WarningArgs[C
     `the instances of ${process} read one partition, so different records never race, and a lost update can win; add "survives: all" to the scenario, or "races" to that list`,
   'never-compacted': ({ topic }) =>
     `${topic} is never compacted here: the cleaner leaves the active segment alone, and that stays active for 7 days; add "segment.ms: 1m", and send a record after that time`,
+  'no-effect': ({ why }) => why.en,
+  simplified: ({ why }) => why.en,
   'no-steps': () => 'nothing happens in this scenario; give it "steps"',
   'nothing-judged': () =>
     'nothing is judged here, so that every run is inconclusive; add "invariants", "end" or an "expect"',

@@ -297,6 +297,14 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means: 'The topic is compacted, but all its records stay in the active segment.',
     why: 'The cleaner works only on closed segments. The broker closes one when a record arrives after segment.ms, which is 7 days by default.',
   },
+  'no-effect': {
+    means: 'A setting, a key or a step does nothing where it stands.',
+    why: 'A reader would believe that it took effect. Add what it needs, or remove it. If a step is meant to change nothing, give it an "expect". A consumer is a member of its group only with "subscribe: true"; write "subscribe: false" if it should read without joining.',
+  },
+  simplified: {
+    means: 'The simulation does something else here than Kafka, its Java client or PostgreSQL would.',
+    why: 'A simplification overrides something that the scenario says, so the story may be untrue. The message says what the real system does, and how to write that.',
+  },
   'no-steps': {
     means: 'The scenario has no steps in any branch.',
     why: 'The checks would see only the initial state.',

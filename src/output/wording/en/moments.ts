@@ -150,6 +150,7 @@ export const moments = {
     idle: 'Final check: after one more restart, no work is left',
     retries: (name: string, event: string) => `${name} stops at the error, and will read ${event} again`,
     skipsRemainingCode: (name: string) => `${name} gets an error and skips the rest of its code`,
+    ignoresFailedCommit: 'the code continues: a failed offset commit does not run "on any error"',
     returnsError: (error: string) => `The handler returns ${error}`,
     violated: (name: string) => `Invariant ${name} is violated`,
   },

@@ -143,6 +143,7 @@ export const moments = {
     idle: 'Последняя проверка: после ещё одного перезапуска работы не осталось',
     retries: (name, event) => `${name} прерывает обработку из-за ошибки и прочитает ${event} снова`,
     skipsRemainingCode: (name) => `${name} получает ошибку и пропускает оставшиеся строки кода`,
+    ignoresFailedCommit: 'код продолжает работу: неудачный коммит offset не запускает "on any error"',
     returnsError: (error) => `Обработчик возвращает ${error}`,
     violated: (name) => `Инвариант ${name} нарушен`,
   },

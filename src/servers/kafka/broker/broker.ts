@@ -284,6 +284,14 @@ export class Broker implements Endpoint {
     return this.#state.coordinator.groups().map((group) => group.view());
   }
 
+  /** When the first rebalance of an empty group ends if no further member joins; null at any other time (rule G2). */
+  initialRebalanceEnd(groupId: string): Instant | null {
+    const group = this.#state.coordinator.group(groupId);
+    const { deadline = 0, waited = 0, remaining = null } = group?.joinPhase ?? {};
+    if (remaining === null) return null;
+    return group?.newMemberAdded ? deadline + Math.min(waited, remaining) : deadline;
+  }
+
   /** The broker's state as plain data, for comparing schedules. */
   fingerprint(scope: FingerprintScope): unknown {
     return fingerprintBroker(this.#state, scope);

@@ -16,11 +16,23 @@ export class Outages {
   /** While this is set, the broker neither applies nor answers new requests. */
   isDown = false;
   readonly #refusals = new Map<string, InjectedErrorOf<'produce'>>();
+  /** The keys of the refusals that have rejected a batch. */
+  readonly #usedRefusals = new Set<string>();
 
   constructor(readonly eventIdOf: EventIdReader) {}
 
   refuse(target: OutageTarget, error: InjectedErrorOf<'produce'>): void {
     this.#refusals.set(keyOf(target), error);
+    this.#usedRefusals.delete(keyOf(target));
+  }
+
+  refusalOf(target: OutageTarget): InjectedErrorOf<'produce'> | null {
+    return this.#refusals.get(keyOf(target)) ?? null;
+  }
+
+  /** Whether the latest refusal of exactly this target has rejected a batch. */
+  hasRejected(target: OutageTarget): boolean {
+    return this.#usedRefusals.has(keyOf(target));
   }
 
   accept(target: OutageTarget): void {
@@ -30,12 +42,11 @@ export class Outages {
   /** The error for a batch; null if the broker accepts it. One rejected event fails its whole batch. */
   findInjectedError(topic: string, partition: number, batch: RecordBatch): InjectedErrorOf<'produce'> | null {
     if (this.#refusals.size === 0) return null;
-    for (const record of batch.records) {
-      const event = this.eventIdOf(toLogRecord(topic, partition, batch, record));
-      const error = this.#refusals.get(keyOf({ event, topic: null }));
-      if (error) return error;
-    }
-    return this.#refusals.get(keyOf({ event: null, topic })) ?? null;
+    const events = batch.records.map((record) => this.eventIdOf(toLogRecord(topic, partition, batch, record)));
+    const targets = [...events.map((event) => ({ event, topic: null })), { event: null, topic }];
+    const matching = targets.filter((target) => this.refusalOf(target) !== null);
+    for (const target of matching) this.#usedRefusals.add(keyOf(target));
+    return matching[0] ? this.refusalOf(matching[0]) : null;
   }
 
   fingerprint(): unknown {

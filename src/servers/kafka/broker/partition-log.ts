@@ -190,6 +190,10 @@ export class PartitionLog {
     this.#log.pauseReplication();
   }
 
+  get isReplicationPaused(): boolean {
+    return this.#log.followerEnd !== null;
+  }
+
   /** The follower catches up at once. */
   resumeReplication(): void {
     this.holdHighWatermark(null);

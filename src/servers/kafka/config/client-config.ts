@@ -7,35 +7,81 @@ import { configure, type Overrides, type ResolvedConfig, type Settings, type Set
 
 const maxInt32 = 2 ** 31 - 1;
 const maxIdempotentInFlight = 5;
+/** The Java client's default `delivery.timeout.ms`, which is not simulated. */
+export const deliveryTimeoutMilliseconds = 120_000;
 
 const consumerTable = {
   /** Makes the member static: it keeps its partitions across a restart (rule G7). */
-  'group.instance.id': { type: 'text', default: null },
+  'group.instance.id': { type: 'text', default: null, needs: ['membership'], trigger: 'restart-in-session' },
   /** Null means the Java client's default, `consumer-<group>-1`. */
-  'client.id': { type: 'text', default: null },
-  'session.timeout.ms': { type: 'duration-ms', default: 45_000, min: 1, max: maxInt32 },
-  'heartbeat.interval.ms': { type: 'duration-ms', default: 3_000, min: 1, max: maxInt32 },
+  'client.id': { type: 'text', default: null, needs: ['membership'] },
+  'session.timeout.ms': {
+    type: 'duration-ms',
+    default: 45_000,
+    min: 1,
+    max: maxInt32,
+    needs: ['membership'],
+    trigger: 'silent-member',
+  },
+  'heartbeat.interval.ms': {
+    type: 'duration-ms',
+    default: 3_000,
+    min: 1,
+    max: maxInt32,
+    needs: ['membership'],
+    trigger: 'rebalance',
+  },
   /** The longest time between two polls, and the rebalance timeout of the member (rules G3, G5). */
-  'max.poll.interval.ms': { type: 'duration-ms', default: 300_000, min: 1, max: maxInt32 },
-  'max.poll.records': { type: 'int', default: 500, min: 1, max: maxInt32 },
-  'enable.auto.commit': { type: 'bool', default: true },
-  'auto.commit.interval.ms': { type: 'duration-ms', default: 5_000, min: 0, max: maxInt32 },
+  'max.poll.interval.ms': {
+    type: 'duration-ms',
+    default: 300_000,
+    min: 1,
+    max: maxInt32,
+    needs: ['membership'],
+    trigger: 'slow-handler',
+  },
+  'max.poll.records': { type: 'int', default: 500, min: 1, max: maxInt32, trigger: 'backlog' },
+  'enable.auto.commit': { type: 'bool', default: true, trigger: 'auto-commit' },
+  'auto.commit.interval.ms': {
+    type: 'duration-ms',
+    default: 5_000,
+    min: 0,
+    max: maxInt32,
+    needs: ['auto-commit'],
+    trigger: 'auto-commit',
+  },
   /** How long the client caches a topic's partition count (rule L11). */
-  'metadata.max.age.ms': { type: 'duration-ms', default: 300_000, min: 0, max: maxInt32 },
+  'metadata.max.age.ms': {
+    type: 'duration-ms',
+    default: 300_000,
+    min: 0,
+    max: maxInt32,
+    needs: ['partition-discovery'],
+    trigger: 'added-partitions',
+  },
   /** The assignors that the member offers, in order of preference (rule G16). */
   'partition.assignment.strategy': {
     type: 'enum',
     default: 'range,cooperative-sticky',
     values: ASSIGNOR_NAMES,
     isList: true,
+    needs: ['membership'],
+    trigger: 'several-members',
   },
   'group.protocol': {
     type: 'enum',
     default: 'classic',
     values: ['classic'],
     notSimulated: { consumer: 'classic-protocol' },
+    needs: ['membership'],
   },
-  'isolation.level': { type: 'enum', default: 'read_uncommitted', values: ['read_uncommitted', 'read_committed'] },
+  'isolation.level': {
+    type: 'enum',
+    default: 'read_uncommitted',
+    values: ['read_uncommitted', 'read_committed'],
+    contrast: 'read_committed',
+    trigger: 'unfinished-transaction',
+  },
 } as const satisfies SettingTable;
 
 /** Mirrors Kafka's `ConsumerConfig`. */
@@ -77,20 +123,69 @@ export function configureConsumer(overrides: ConsumerOverrides): ConsumerConfig 
 }
 
 const producerTable = {
-  acks: { type: 'enum', default: 'all', values: ['0', '1', 'all', '-1'] },
-  'enable.idempotence': { type: 'bool', default: true },
-  'max.in.flight.requests.per.connection': { type: 'int', default: 5, min: 1, max: maxInt32 },
+  acks: {
+    type: 'enum',
+    default: 'all',
+    values: ['0', '1', 'all', '-1'],
+    needs: ['sends'],
+    contrast: '1',
+    trigger: 'lagging-follower',
+  },
+  'enable.idempotence': { type: 'bool', default: true, needs: ['sends'], trigger: 'retried-send' },
+  'max.in.flight.requests.per.connection': {
+    type: 'int',
+    default: 5,
+    min: 1,
+    max: maxInt32,
+    needs: ['sends', 'ack-steps'],
+    trigger: 'overtaking-ack',
+  },
   /** Records without a key switch partitions after this many bytes (rule P1). */
-  'batch.size': { type: 'int', default: limits.producerBatchBytes, min: 0, max: maxInt32 },
+  'batch.size': {
+    type: 'int',
+    default: limits.producerBatchBytes,
+    min: 0,
+    max: maxInt32,
+    needs: ['sends', 'keyless-records'],
+    trigger: 'keyless-records',
+  },
   /** How long the client caches a topic's partition count (rules L11, P2). */
-  'metadata.max.age.ms': { type: 'duration-ms', default: 300_000, min: 0, max: maxInt32 },
-  retries: { type: 'int', default: maxInt32, min: 0, max: maxInt32 },
+  'metadata.max.age.ms': {
+    type: 'duration-ms',
+    default: 300_000,
+    min: 0,
+    max: maxInt32,
+    needs: ['sends'],
+    trigger: 'added-partitions',
+  },
+  retries: {
+    type: 'int',
+    default: maxInt32,
+    min: 0,
+    max: maxInt32,
+    needs: ['sends', 'replies'],
+    offValue: 0,
+    trigger: 'lost-send',
+  },
   /** Selects the client library whose partitioner is simulated (rule P2). */
-  'partitioner.class': { type: 'enum', default: 'murmur2', values: PARTITIONERS },
+  'partitioner.class': {
+    type: 'enum',
+    default: 'murmur2',
+    values: PARTITIONERS,
+    needs: ['sends', 'partition-choice'],
+    trigger: 'other-partition',
+  },
   /** Makes the producer transactional, and fences an earlier producer with the same id (rules X1, X4). */
-  'transactional.id': { type: 'text', default: null },
+  'transactional.id': { type: 'text', default: null, needs: ['sends'] },
   /** The coordinator aborts a transaction that stays open for longer (rule X5). */
-  'transaction.timeout.ms': { type: 'duration-ms', default: 60_000, min: 1, max: maxInt32 },
+  'transaction.timeout.ms': {
+    type: 'duration-ms',
+    default: 60_000,
+    min: 1,
+    max: maxInt32,
+    needs: ['transactional-id'],
+    trigger: 'open-transaction',
+  },
 } as const satisfies SettingTable;
 
 /** Mirrors Kafka's `ProducerConfig`. */

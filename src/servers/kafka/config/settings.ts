@@ -1,8 +1,21 @@
-import type { NotSimulatedReason } from '../../../common/model/kafka-setting.js';
+import type { NotSimulatedReason, SettingNeed, SettingTrigger } from '../../../common/model/kafka-setting.js';
 import { KafkaRefusal } from '../errors.js';
 
+export type Setting = SettingValues & SettingEffect;
+
+/** When a setting takes effect in a scenario. */
+interface SettingEffect {
+  /** The first one that is missing gets a warning. */
+  readonly needs?: readonly SettingNeed[];
+  /** A value that asks for nothing, and is therefore true even without the needs. */
+  readonly offValue?: number;
+  readonly trigger?: SettingTrigger;
+  /** Shows whether the default made a difference, if the scenario sets it explicitly. */
+  readonly contrast?: string;
+}
+
 /** The type, default and allowed values of a setting. Durations are whole milliseconds, as in Kafka. */
-export type Setting =
+type SettingValues =
   | {
       readonly type: 'duration-ms' | 'int' | 'ratio';
       readonly default: number;

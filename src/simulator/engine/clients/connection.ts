@@ -183,6 +183,11 @@ export class Connection {
     return backend.uncommitted;
   }
 
+  /** Undefined if the session has none. */
+  get statementTimeout(): number | undefined {
+    return this.#timeouts.statementTimeout;
+  }
+
   /** Call with true when a request is delayed, and with false when it has arrived. */
   async setInFlight(isInFlight: boolean): Promise<void> {
     if (this.#backend) this.#backend.requestsInFlight += isInFlight ? 1 : -1;

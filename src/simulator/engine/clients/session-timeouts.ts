@@ -141,6 +141,11 @@ export class SessionTimeouts {
     return executed;
   }
 
+  /** Undefined if the session has none. */
+  get statementTimeout(): number | undefined {
+    return this.#limits.statement_timeout;
+  }
+
   statementEnded(now: Instant): void {
     this.#lastActivity = now;
   }

@@ -127,6 +127,11 @@ export abstract class Participant<State extends Incarnation> {
     return [...this.databases.keys()].some((session) => this.#incarnation?.connections.latest(session));
   }
 
+  /** The `statement_timeout` that applies in a session now, if any. */
+  statementTimeout(session: string): number | undefined {
+    return this.#incarnation?.connections.latest(session)?.statementTimeout;
+  }
+
   /** Makes the server end a session. Returns false if the session is not open. */
   async killSession(session: string): Promise<boolean> {
     const connection = this.#incarnation?.connections.latest(session);

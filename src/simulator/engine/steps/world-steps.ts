@@ -125,7 +125,7 @@ export function runWorldStep<W extends WorldStep>(
   return worldSteps[stepType](step, context);
 }
 
-const nodeStates = { stall: 'stalled', 'catch-up': 'running', stop: 'stopped', start: 'running' } as const;
+export const nodeStates = { stall: 'stalled', 'catch-up': 'running', stop: 'stopped', start: 'running' } as const;
 
 /** Returns the topic's new replication state, or null if the change does not concern replication. */
 function changeBroker(world: World, change: BrokerChange): BrokerChanged['replication'] | null {

@@ -141,20 +141,30 @@ function parseCached(text: string, role: CodeRole): Code {
   return present(parsedCode.get(text), 'code');
 }
 
-/** The instructions of a process with inline code. Empty for another program, or if the code is invalid. */
-export function listProcessInstructions({
-  program,
-  programOptions: { code },
-}: {
+interface ProcessProgram {
   readonly program: string;
   readonly programOptions: OptionValues;
-}): Instruction[] {
+}
+
+/** Null for a program without inline code, or if the code is invalid. */
+function parseProcessCode({ program, programOptions: { code } }: ProcessProgram): Code | null {
   try {
-    return code === undefined ? [] : listInstructions(parseCached(code, program as CodeRole));
+    return code === undefined ? null : parseCached(code, program as CodeRole);
   } catch (error) {
-    if (error instanceof CodeProblem) return [];
+    if (error instanceof CodeProblem) return null;
     throw error;
   }
+}
+
+/** The instructions of a process with inline code. Empty for another program, or if the code is invalid. */
+export function listProcessInstructions(process: ProcessProgram): Instruction[] {
+  const code = parseProcessCode(process);
+  return code ? listInstructions(code) : [];
+}
+
+/** Whether the process has inline code with an `on any error` section. */
+export function handlesAnyError(process: ProcessProgram): boolean {
+  return parseProcessCode(process)?.errorSections.some(({ error }) => error === 'any error') ?? false;
 }
 
 const codeOption: Program['programOptions'][number] = {

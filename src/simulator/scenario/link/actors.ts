@@ -113,7 +113,11 @@ export function linkConsumer(
     ...(discoverPartitions?.value && { discoversPartitions: true }),
     config: isSubscriber ? linkSubscriberConfig(name, consumer, symbols) : linkConfig('consumer', consumer, reader),
   };
-  return Object.defineProperty(spec, 'listsPartitions', { value: partitions !== undefined });
+  const isImplicit = !subscribe && !partitions && !discoverPartitions;
+  return Object.defineProperties(spec, {
+    listsPartitions: { value: partitions !== undefined },
+    isImplicit: { value: isImplicit },
+  });
 }
 
 /** Links a subscriber's settings, and reports a session timeout that the broker would reject. */

@@ -27,6 +27,12 @@ const settingsByOwner = {
 
 export type ConfigOwner = keyof typeof settingsByOwner;
 
+/** Returns undefined unless the setting is simulated. */
+export function findSetting(owner: ConfigOwner, name: string): Setting | undefined {
+  const { simulated }: Settings = settingsByOwner[owner];
+  return Object.hasOwn(simulated, name) ? simulated[name] : undefined;
+}
+
 /** Parses and validates Kafka settings. A duration may have a unit, as in `10s`; a bare number is in Kafka's unit. */
 export function linkConfig(
   owner: ConfigOwner,
@@ -36,7 +42,7 @@ export function linkConfig(
   const settings: Settings = settingsByOwner[owner];
   const values: Record<string, string | number | boolean> = {};
   for (const { name, value } of entries ?? []) {
-    const setting = Object.hasOwn(settings.simulated, name.value) ? settings.simulated[name.value] : undefined;
+    const setting = findSetting(owner, name.value);
     const parsed = setting ? parseSetting(name.value, setting, value.value) : value.value;
     const problem = reclassifyByPrefix(validateSetting(settings, name.value, parsed), name.value);
     if (!problem) values[name.value] = parsed;

@@ -7,6 +7,7 @@ import { constantPayload } from '../grammar/values.js';
 import { findByName } from '../link/symbol-table.js';
 import { type BranchSpec, type Scenario, type Step, withBranchCode } from '../scenario.js';
 import { branchInVariant } from '../variants.js';
+import { warnOfIneffectiveKeys } from './ineffective-keys.js';
 import { warnOfIdleCleaner, warnOfTransactionOrder } from './kafka-warnings.js';
 import { warnOfKeylessOutbox } from './keyless-outbox.js';
 import { warnOfPendingColumns } from './pending-columns.js';
@@ -33,6 +34,12 @@ export function addWarnings(
   for (const [index, steps] of branches.entries()) addStepWarnings(steps, setupOf(index).processes, reader);
   for (const [index, steps] of branches.entries()) warnOfTransactionOrder(steps, setupOf(index), reader);
   warnOfIdleCleaner(scenario, parsed, reader);
+  const branchUses = branches.map((steps, index) => ({
+    name: scenario.branches[index % scenario.branches.length]?.name ?? null,
+    setup: setupOf(index),
+    steps: steps.map(({ step }) => step),
+  }));
+  warnOfIneffectiveKeys(branchUses, parsed, reader);
   const initial = initialSends(scenario.topics, parsed, reader);
   for (const steps of branches) {
     const sends = [...initial, ...collectSends(steps, scenario.topics)];

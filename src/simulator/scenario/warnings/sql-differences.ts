@@ -10,6 +10,7 @@ import type { ParsedScenario } from '../grammar/scenario.js';
 import { locateInFiles } from '../link/schema-source.js';
 import type { Scenario } from '../scenario.js';
 import type { SchemaSource } from '../setup.js';
+import { findReplicaDifference } from './replica-differences.js';
 
 /** Quick filters, which spare most scenarios the lexer. */
 const mayUseRoles = /policy|current_user|session_user|current_role|search_path/i;
@@ -37,6 +38,7 @@ export function warnOfSqlDifferences(
     return [{ source, span, schemas: new SchemaMap(name, source.sql, registry, keepsNames) }];
   });
   warnOfIgnoredRole(customSchemas, scenario, reader);
+  warnOfReplicaDifferences(customSchemas, scenario, reader);
   for (const schema of customSchemas) {
     const exposure = mayShowNames.test(schema.source.sql) ? findExposureInDefinition(schema.schemas) : null;
     if (!exposure) continue;
@@ -74,6 +76,23 @@ function warnOfIgnoredRole(customSchemas: readonly CustomSchema[], { processes }
     const { span, ...place } = locate(schema, effect, reader);
     reader.report('ignored-role', span, { what: effect.kind, name: effect.name, ...place });
     return;
+  }
+}
+
+function warnOfReplicaDifferences(
+  customSchemas: readonly CustomSchema[],
+  { databases }: Scenario,
+  reader: Reader,
+): void {
+  const primaries = databases.flatMap(({ replica }) => replica?.of ?? []);
+  if (primaries.length === 0) return;
+  for (const schema of customSchemas.filter(({ schemas }) => primaries.includes(schemas.database))) {
+    const difference = findReplicaDifference(schema.source.sql);
+    if (difference) reader.report('simplified', locate(schema, difference, reader).span, { why: difference.why });
+  }
+  for (const text of reader.sqlTexts) {
+    const difference = findReplicaDifference(text.value);
+    if (difference) reader.report('simplified', reader.spanWithin(text, difference), { why: difference.why });
   }
 }
 

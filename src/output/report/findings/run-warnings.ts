@@ -1,0 +1,55 @@
+import type { Language } from '../../../common/model/text.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { RunWarning } from '../../../simulator/engine/warnings/run-warning.js';
+import { settingTriggers } from '../../wording/setting-triggers.js';
+
+const texts = {
+  en: {
+    warning: 'warning',
+    unused: (setting: string, owner: string | null, trigger: string) =>
+      `${setting} of ${owner ?? 'the broker'} made no difference; it matters ${trigger}`,
+  },
+  ru: {
+    warning: 'предупреждение',
+    unused: (setting: string, owner: string | null, trigger: string) =>
+      `настройка ${setting} у ${owner ?? 'брокера'} ни на что не повлияла; она важна, ${trigger}`,
+  },
+};
+
+/** A warning of one branch, or of several that share its step. */
+export interface BranchWarning extends RunWarning {
+  /** Null if every branch has the warning. */
+  readonly branch: string | null;
+}
+
+/** Identifies a warning across the branches. */
+export function warningKey({ line, text }: RunWarning): string {
+  return `${line} ${text.en}`;
+}
+
+/** Each warning once, with the first branch that has it. */
+export function listRunWarnings(runs: readonly Run[]): BranchWarning[] {
+  const occurrences = new Map<string, BranchWarning[]>();
+  for (const { branch, warnings = [] } of runs)
+    for (const warning of warnings) {
+      const earlier = occurrences.get(warningKey(warning));
+      if (earlier) earlier.push({ ...warning, branch: branch.name });
+      else occurrences.set(warningKey(warning), [{ ...warning, branch: branch.name }]);
+    }
+  return [...occurrences.values()].flatMap(({ 0: first, length }) =>
+    first ? { ...first, branch: length === runs.length ? null : first.branch } : [],
+  );
+}
+
+/** It has the same form as a warning of `validate`. */
+export function describeRunWarning({ code, text }: RunWarning, language: Language): string {
+  return escapeControlChars(`${texts[language].warning} ${code}: ${text[language]}`);
+}
+
+/** One sentence for each setting that made no difference in a failed run. */
+export function describeUnusedSettings({ unusedSettings = [] }: Run, language: Language): string[] {
+  return unusedSettings.map(({ name, owner, trigger }) =>
+    escapeControlChars(texts[language].unused(name, owner, settingTriggers[trigger][language])),
+  );
+}

@@ -1,0 +1,84 @@
+import type { LocalText } from '../../../common/model/text.js';
+
+function changesNothing(en: string, ru: string): LocalText {
+  return { en: `this step changes nothing: ${en}`, ru: `шаг ничего не меняет: ${ru}` };
+}
+
+/** Why a step or its fault had no effect. */
+export const ineffectiveTexts = {
+  noRequest: (process: string) =>
+    changesNothing(
+      `${process} only handles requests; add "request"`,
+      `${process} только обрабатывает запросы; добавьте "request"`,
+    ),
+  noSlot: (process: string) =>
+    changesNothing(
+      `${process} polls its table and has no replication slot; set "strategy: cdc"`,
+      `${process} опрашивает таблицу, и слота репликации у него нет; задайте "strategy: cdc"`,
+    ),
+  nothingToDelete: (start: number) =>
+    changesNothing(
+      `the log has no record before that offset; it starts at ${start}`,
+      `в логе нет записей до этого offset; он начинается с ${start}`,
+    ),
+  postgres: {
+    up: changesNothing('PostgreSQL is already up', 'PostgreSQL уже работает'),
+    down: changesNothing('PostgreSQL is already down', 'PostgreSQL уже остановлен'),
+    starting: changesNothing('PostgreSQL is already starting', 'PostgreSQL уже запускается'),
+  },
+  cluster: {
+    up: changesNothing(
+      'it undoes only "broker: down", which is not in effect',
+      'он отменяет только "broker: down", а тот сейчас не действует',
+    ),
+    down: changesNothing('the broker is already down', 'брокер уже недоступен'),
+  },
+  node: {
+    running: (id: number) =>
+      changesNothing(`broker ${id} is neither stopped nor stalled`, `брокер ${id} не остановлен и не отстаёт`),
+    stalled: (id: number) => changesNothing(`broker ${id} is already stalled`, `брокер ${id} уже не получает записи`),
+    stopped: (id: number) => changesNothing(`broker ${id} is already stopped`, `брокер ${id} уже остановлен`),
+  },
+  'replication-paused': (topic: string) =>
+    changesNothing(`the replication of ${topic} is already paused`, `репликация ${topic} уже остановлена`),
+  'replication-resumed': (topic: string) =>
+    changesNothing(`the replication of ${topic} is not paused`, `репликация ${topic} не остановлена`),
+  alreadyRejected: (target: string) =>
+    changesNothing(`the broker already rejects ${target}`, `брокер уже отклоняет ${target}`),
+  notRejected: (target: string) =>
+    changesNothing(
+      `"accept" cancels a "refuse" of the same event or topic, and ${target} has none`,
+      `"accept" отменяет "refuse" того же события или топика, а для ${target} его нет`,
+    ),
+  neverRejected: (target: string) =>
+    changesNothing(
+      `no record of ${target} reaches the broker while it rejects them; check the name and the order of the steps`,
+      `пока действует "refuse", до брокера не доходит ни одна запись ${target}; проверьте имя и порядок шагов`,
+    ),
+  noMembers: (group: string) =>
+    changesNothing(
+      `group ${group} has no members; a consumer joins its group only with "subscribe: true"`,
+      `в группе ${group} нет участников; консьюмер входит в группу только с "subscribe: true"`,
+    ),
+  nobodyRejoins: (group: string) =>
+    changesNothing(
+      `a rebalance starts when a member rejoins, and each member of ${group} is dead, frozen or in "without"; add another member`,
+      `ребаланс начинает участник, который заново входит в группу, а все участники ${group} упали, заморожены или указаны в "without"; добавьте ещё одного`,
+    ),
+  interruptsNoEntry: (name: string): LocalText => ({
+    en: `"interrupt" has no effect on ${name}, because it applies only to an entry; use "without" or "freeze"`,
+    ru: `"interrupt" не действует на ${name}: он работает только для сервиса из --entry; используйте "without" или "freeze"`,
+  }),
+  noReply: (fault: string): LocalText => ({
+    en: `${fault} has no effect: with "acks: 0", the broker sends no reply; use lost-request or delay`,
+    ru: `${fault} ни на что не влияет: с "acks: 0" брокер не отвечает; используйте lost-request или delay`,
+  }),
+  forming: (process: string, group: string, duration: string): LocalText => ({
+    en: `${process} reads nothing, because group ${group} is still forming for ${duration} (group.initial.rebalance.delay.ms); put "advance: ${duration}" before this step`,
+    ru: `${process} ничего не читает: группа ${group} будет собираться ещё ${duration} (group.initial.rebalance.delay.ms); добавьте перед этим шагом "advance: ${duration}"`,
+  }),
+  rebalancing: (process: string, group: string): LocalText => ({
+    en: `${process} is idle only because group ${group} is rebalancing; put an "advance" before this step, until the other members rejoin or their sessions expire`,
+    ru: `${process} простаивает лишь потому, что в группе ${group} идёт ребаланс; добавьте перед этим шагом "advance", пока остальные участники не вернутся или их сессии не истекут`,
+  }),
+};

@@ -1,0 +1,90 @@
+import { partitionKey } from '../../../common/model/record.js';
+import type { LocalText } from '../../../common/model/text.js';
+import type { TraceEvent } from '../../trace/event.js';
+import { polledRecords } from '../../trace/fetched-records.js';
+import { topicsOf } from '../../trace/world-event.js';
+import type { World } from '../world/world.js';
+import { findNextStep, isEntry, isRunning, listParticipants, type WatchedStep, type Watcher } from './run-warning.js';
+
+function isNoMember(name: string, group: string, en: string, ru: string): LocalText {
+  return {
+    en: `${name} is not a member of group ${group}, so ${en}; add "subscribe: true", or "subscribe: false" if you mean that`,
+    ru: `${name} не входит в группу ${group}, поэтому ${ru}; добавьте "subscribe: true" или, если так и задумано, "subscribe: false"`,
+  };
+}
+
+const texts = {
+  sharesPartition: (name: string, group: string, other: string) =>
+    isNoMember(
+      name,
+      group,
+      `it reads the same partition as ${other}, and no timeout evicts it`,
+      `читает ту же партицию, что и ${other}, и по таймауту его не исключат`,
+    ),
+  missesPartitions: (name: string, group: string) =>
+    isNoMember(name, group, 'it never reads the added partitions', 'новые партиции он читать не будет'),
+  losesOffsets: (name: string, group: string) =>
+    isNoMember(
+      name,
+      group,
+      'the committed offsets expire although it is running',
+      'закоммиченные offset истекают, хотя он работает',
+    ),
+};
+
+/** Finds the results that a member would not have, for consumers that are no members only because a key is missing. */
+export class NonMembers implements Watcher {
+  /** The consumers that have read a partition since they started, by group and partition. */
+  readonly #readers = new Map<string, Set<string>>();
+  readonly #warnedGroups = new Set<string>();
+
+  afterStep(watched: WatchedStep, events: readonly TraceEvent[]): void {
+    const { world } = watched;
+    for (const event of events) {
+      if (event.kind === 'process') this.#forget(event.name);
+      else if (event.kind === 'operation' && event.name === 'leave') this.#forget(event.actor);
+      else if (event.kind === 'operation') this.#checkReaders(watched, event.actor, event);
+      else if (event.kind === 'partitions-added') warnOfAddedPartitions(watched, event.topic);
+      else if (event.kind === 'offset-expired') {
+        const process = [...world.processes.values()].find(
+          ({ name, group }) => group?.name === event.group && isImplicit(world, name) && isRunning(world, name),
+        );
+        if (process) watched.warn(texts.losesOffsets(process.name, event.group));
+      }
+    }
+  }
+
+  #forget(name: string): void {
+    for (const readers of this.#readers.values()) readers.delete(name);
+  }
+
+  #checkReaders({ world, warn }: WatchedStep, name: string, fetch: TraceEvent): void {
+    const group = world.participant(name).group?.name;
+    if (group === undefined || this.#warnedGroups.has(group)) return;
+    for (const { topic, partition } of polledRecords(fetch)) {
+      const key = partitionKey(group, topic, partition);
+      const readers = this.#readers.get(key) ?? new Set();
+      this.#readers.set(key, readers.add(name));
+      const nonMember = readers.size > 1 ? [name, ...readers].find((reader) => isImplicit(world, reader)) : undefined;
+      if (nonMember === undefined) continue;
+      warn(texts.sharesPartition(nonMember, group, [...readers].find((reader) => reader !== nonMember) ?? ''));
+      this.#warnedGroups.add(group);
+      return;
+    }
+  }
+}
+
+function warnOfAddedPartitions(watched: WatchedStep, topic: string): void {
+  const { world } = watched;
+  const drains = world.options.branch.invariants.includes('drained');
+  for (const { name } of listParticipants(world)) {
+    const { group } = world.participant(name);
+    if (!group || !topicsOf(group).includes(topic) || !isImplicit(world, name)) continue;
+    if ((drains && world.processes.has(name)) || findNextStep(watched, name))
+      watched.warn(texts.missesPartitions(name, group.name));
+  }
+}
+
+function isImplicit(world: World, name: string): boolean {
+  return world.participant(name).consumer?.spec.isImplicit === true && !isEntry(world, name);
+}

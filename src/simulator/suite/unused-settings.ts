@@ -1,0 +1,95 @@
+// Finds the settings that made no difference in a run, by running its branch again without each of them.
+
+import { limits } from '../../common/base/limits.js';
+import { declaredName } from '../../common/model/instance-name.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { Run } from '../engine/run.js';
+import type { UnusedSetting } from '../engine/warnings/run-warning.js';
+import { type ConfigOwner, findSetting } from '../scenario/link/config.js';
+import { type Scenario, withBranchCode } from '../scenario/scenario.js';
+import type { ActorSpec, ConfigValues, ProcessSpec } from '../scenario/setup.js';
+import type { TraceEvent } from '../trace/event.js';
+import { canRerun, rerun } from './rerun.js';
+
+/** The settings of the broker, of a topic, or of one client of a participant and its other instances. */
+interface ConfigPlace {
+  readonly kind: ConfigOwner;
+  readonly owner: string | null;
+  readonly config: ConfigValues;
+}
+
+export async function findUnusedSettings(
+  scenario: Scenario,
+  run: Run,
+  server: DatabaseServer,
+  variant: string | undefined,
+): Promise<UnusedSetting[]> {
+  const isTooCostly =
+    run.trace.length > limits.unusedSettings.events || run.trace.some(({ kind }) => kind === 'run-stopped');
+  if (isTooCostly || !canRerun(scenario)) return [];
+  const setup = withBranchCode(scenario, run.branch);
+  const { processes, actors, byVariant, ...branch } = run.branch;
+  const candidates = listConfigPlaces(setup, run).flatMap((place) =>
+    Object.keys(place.config).flatMap((name) => {
+      const trigger = findSetting(place.kind, name)?.trigger;
+      const config = withoutSetting(place, name);
+      return trigger && config ? { setting: { owner: place.owner, name, trigger }, changed: { ...place, config } } : [];
+    }),
+  );
+  const story = describeStory(run.trace);
+  const unused: UnusedSetting[] = [];
+  for (const { setting, changed } of candidates.slice(0, limits.unusedSettings.settings)) {
+    const other = await rerun(withConfig(setup, changed), branch, server, { variant });
+    if (other && describeStory(other.trace) === story) unused.push(setting);
+  }
+  return unused;
+}
+
+/** Omits the participants that take no part in the run, such as those of another branch. */
+function listConfigPlaces({ broker, topics, processes, actors }: Scenario, { branch }: Run): ConfigPlace[] {
+  const takesPart = ({ name }: ProcessSpec | ActorSpec) =>
+    branch.steps.some((step) => 'actor' in step && step.actor === name);
+  const byOwner = new Map([...processes, ...actors].filter(takesPart).map((spec) => [declaredName(spec), spec]));
+  return [
+    ...[...byOwner].flatMap(([owner, { consumer, producer }]): ConfigPlace[] => [
+      { kind: 'consumer', owner, config: consumer?.config ?? {} },
+      { kind: 'producer', owner, config: producer },
+    ]),
+    ...topics.map(({ name, config }): ConfigPlace => ({ kind: 'topic', owner: name, config })),
+    { kind: 'broker', owner: null, config: broker },
+  ];
+}
+
+/** Removing a default value would prove nothing, so it is replaced. Returns null if there is nothing to compare with. */
+function withoutSetting({ kind, config }: ConfigPlace, name: string): ConfigValues | null {
+  const { [name]: value, ...others } = config;
+  if (typeof value === 'boolean') return { ...others, [name]: !value };
+  const setting = findSetting(kind, name);
+  if (value !== setting?.default) return others;
+  return setting?.contrast === undefined ? null : { ...others, [name]: setting.contrast };
+}
+
+function withConfig(setup: Scenario, { kind, owner, config }: ConfigPlace): Scenario {
+  if (kind === 'broker') return { ...setup, broker: config };
+  if (kind === 'topic')
+    return { ...setup, topics: setup.topics.map((topic) => (topic.name === owner ? { ...topic, config } : topic)) };
+  const change = <Spec extends ProcessSpec | ActorSpec>(spec: Spec): Spec => {
+    if (declaredName(spec) !== owner) return spec;
+    return kind === 'producer'
+      ? { ...spec, producer: config }
+      : { ...spec, consumer: spec.consumer && { ...spec.consumer, config } };
+  };
+  return { ...setup, processes: setup.processes.map(change), actors: setup.actors.map(change) };
+}
+
+/** What happened and when. The setup repeats the settings, and a timer that does nothing only stops the clock. */
+function describeStory(trace: readonly TraceEvent[]): string {
+  const lines: string[] = [];
+  let clock = 0;
+  for (const event of trace) {
+    if (event.kind === 'clock-advanced') clock = event.clock;
+    else if (event.kind !== 'world-began' && event.kind !== 'expectation')
+      lines.push(`${clock} ${JSON.stringify(event)}`);
+  }
+  return lines.join('\n');
+}
