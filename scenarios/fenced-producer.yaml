@@ -32,8 +32,8 @@ events:
 groups:
   billing: { topic: orders, reset: earliest }
 actors:
-  old: { database: billing, group: billing, producer: { transactional.id: billing-1 } }
-  new: { database: billing, group: billing, producer: { transactional.id: billing-1 } }
+  old: { database: billing, group: billing, subscribe: false, producer: { transactional.id: billing-1 } }
+  new: { database: billing, group: billing, subscribe: false, producer: { transactional.id: billing-1 } }
 invariants:
   - one-row-per-event
   - once-per-fact: { output: receipts, fact: order, topic: orders }

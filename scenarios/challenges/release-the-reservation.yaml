@@ -109,6 +109,7 @@ processes:
     program: handler
     database: warehouse
     group: warehouse
+    subscribe: false
     code: |
       BEGIN
       SELECT 1 WHERE :type = 'placed'

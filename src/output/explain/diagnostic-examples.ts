@@ -35,7 +35,7 @@ const slowConsumer = (extraKey: string) =>
   `actors:\n  C1:\n    group: history\n${extraKey}    consumer: {max.poll.interval.ms: 10s}\nsteps:\n  - run: history\n  - C1: fetch`;
 
 const replicatedTable = (persistence: string) =>
-  `databases:\n  history: {schema: history}\n  shop: {schema: CREATE ${persistence}TABLE carts (id int)}\n  copy: {replica-of: shop}\nsteps:\n  - run: history`;
+  `databases:\n  history: {schema: history}\n  shop: {schema: CREATE ${persistence}TABLE carts (id int)}\n  copy: {replica-of: shop, lag: 1s}\nsteps:\n  - run: history`;
 
 export const diagnosticExamples: Readonly<Record<DiagnosticCode, Example>> = {
   'yaml-syntax': {
@@ -194,9 +194,9 @@ steps:
   },
   'conflicting-settings': {
     wrong:
-      'actors:\n  R1: {database: history, producer: {enable.idempotence: true, acks: 1}}\nsteps:\n  - R1: SELECT 1',
+      'actors:\n  R1: {producer: {enable.idempotence: true, acks: 1}}\nsteps:\n  - R1: {produce: {topic: tickets}}',
     right:
-      'actors:\n  R1: {database: history, producer: {enable.idempotence: false, acks: 1}}\nsteps:\n  - R1: SELECT 1',
+      'actors:\n  R1: {producer: {enable.idempotence: false, acks: 1}}\nsteps:\n  - R1: {produce: {topic: tickets}}',
   },
   'knobs-conflict': {
     wrong:

@@ -66,7 +66,8 @@ describe('time', () => {
       if (isRunning) setImmediate(check);
     };
     check();
-    await probe(readClocks);
+    // A fast run yields to the event loop only a few times.
+    for (let run = 0; run < 50 && checks <= 5; run++) await probe(readClocks);
     isRunning = false;
     expect({ changes, hasChecked: checks > 5, after: readGlobals() }).toEqual({
       changes: 0,

@@ -2,7 +2,7 @@ import type { LocalText } from '../../../common/model/text.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { isRunning, isWorking, type WatchedStep, type Watcher } from './run-warning.js';
 
-function notGraceful(en: string, ru: string): LocalText {
+function notGraceful({ en, ru }: LocalText): LocalText {
   return {
     en: `${en}, use "crash", or give this step an "expect" if you mean that`,
     ru: `${ru}, используйте "crash" или, если так и задумано, добавьте к шагу "expect"`,
@@ -11,15 +11,15 @@ function notGraceful(en: string, ru: string): LocalText {
 
 const texts = {
   unit: (name: string) =>
-    notGraceful(
-      `"restart" abandons what ${name} is working on, although a graceful shutdown usually finishes it. Let it run first`,
-      `"restart" бросает то, над чем работает ${name}, хотя штатная остановка обычно даёт закончить. Сначала дайте ему доработать`,
-    ),
+    notGraceful({
+      en: `"restart" abandons what ${name} is working on, although a graceful shutdown usually finishes it. Let it run first`,
+      ru: `"restart" бросает то, над чем работает ${name}, хотя штатная остановка обычно даёт закончить. Сначала дайте ему доработать`,
+    }),
   buffer: (name: string) =>
-    notGraceful(
-      `"restart" drops the records in the buffer of ${name}, which a real producer sends when it closes. Send them first`,
-      `"restart" теряет записи в буфере ${name}, а настоящий продюсер отправляет их при закрытии. Сначала отправьте их`,
-    ),
+    notGraceful({
+      en: `"restart" drops the records in the buffer of ${name}, which a real producer sends when it closes. Send them first`,
+      ru: `"restart" теряет записи в буфере ${name}, а настоящий продюсер отправляет их при закрытии. Сначала отправьте их`,
+    }),
   queuedRequest: (name: string): LocalText => ({
     en: `${name} handles one request at a time, so this one waits for a later "run" step; to run both at once, give it "instances: 2"`,
     ru: `${name} обрабатывает запросы по одному, поэтому этот ждёт следующего шага "run"; чтобы запросы шли одновременно, задайте "instances: 2"`,

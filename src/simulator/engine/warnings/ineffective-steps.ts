@@ -61,7 +61,7 @@ export class IneffectiveSteps implements Watcher {
   afterStep(watched: WatchedStep, events: readonly TraceEvent[]): void {
     const { step, world } = watched;
     this.#dropUsedRefusals(world);
-    const whyNone = this.#whyNone ?? findMissingReply(step, events) ?? findUnformedGroup(step, events, world);
+    const whyNone = this.#whyNone ?? findMissingReply(step, events) ?? findUnformedGroup(watched, events);
     if (!whyNone && step.action === 'broker' && step.change.kind === 'refuse')
       this.#unusedRefusals.push({ watched, change: step.change });
     else if (this.#whyNone !== undefined || step.faults.length > 0) watched.reportEffect(whyNone);
@@ -136,8 +136,9 @@ function findMissingReply({ faults }: Step, events: readonly TraceEvent[]): Loca
 }
 
 /** A member that has no partitions yet is idle, although its group has work. */
-function findUnformedGroup(step: Step, events: readonly TraceEvent[], world: World): LocalText | null {
-  if (step.action !== 'run') return null;
+function findUnformedGroup(watched: WatchedStep, events: readonly TraceEvent[]): LocalText | null {
+  const { step, world } = watched;
+  if (step.action !== 'run' || (step.until === null && isFollowedByAdvance(watched))) return null;
   const lastOperation = eventsOf(events, 'operation').findLast(({ actor }) => actor === step.actor);
   const { group } = world.participant(step.actor);
   if (!group || !lastOperation || emptyFetchReason(lastOperation)?.kind !== 'rebalance') return null;
@@ -149,4 +150,11 @@ function findUnformedGroup(step: Step, events: readonly TraceEvent[], world: Wor
   const formedAt = world.broker.initialRebalanceEnd(group.name);
   if (formedAt !== null) return texts.forming(step.actor, group.name, formatDuration(formedAt - world.now()));
   return step.until === 'idle' ? texts.rebalancing(step.actor, group.name) : null;
+}
+
+/** Authors often write one `run` for each member to show that it joins, and then let the group form. */
+function isFollowedByAdvance({ laterSteps }: WatchedStep): boolean {
+  for (const { action } of laterSteps())
+    if (action !== 'run' && action !== 'join' && action !== 'say') return action === 'advance';
+  return false;
 }

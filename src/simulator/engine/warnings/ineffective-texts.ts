@@ -1,70 +1,75 @@
 import type { LocalText } from '../../../common/model/text.js';
 
-function changesNothing(en: string, ru: string): LocalText {
+function changesNothing({ en, ru }: LocalText): LocalText {
   return { en: `this step changes nothing: ${en}`, ru: `шаг ничего не меняет: ${ru}` };
 }
 
 /** Why a step or its fault had no effect. */
 export const ineffectiveTexts = {
   noRequest: (process: string) =>
-    changesNothing(
-      `${process} only handles requests; add "request"`,
-      `${process} только обрабатывает запросы; добавьте "request"`,
-    ),
+    changesNothing({
+      en: `${process} only handles requests; add "request"`,
+      ru: `${process} только обрабатывает запросы; добавьте "request"`,
+    }),
   noSlot: (process: string) =>
-    changesNothing(
-      `${process} polls its table and has no replication slot; set "strategy: cdc"`,
-      `${process} опрашивает таблицу, и слота репликации у него нет; задайте "strategy: cdc"`,
-    ),
+    changesNothing({
+      en: `${process} polls its table and has no replication slot; set "strategy: cdc"`,
+      ru: `${process} опрашивает таблицу, и слота репликации у него нет; задайте "strategy: cdc"`,
+    }),
   nothingToDelete: (start: number) =>
-    changesNothing(
-      `the log has no record before that offset; it starts at ${start}`,
-      `в логе нет записей до этого offset; он начинается с ${start}`,
-    ),
+    changesNothing({
+      en: `the log has no record before that offset; it starts at ${start}`,
+      ru: `в логе нет записей до этого offset; он начинается с ${start}`,
+    }),
   postgres: {
-    up: changesNothing('PostgreSQL is already up', 'PostgreSQL уже работает'),
-    down: changesNothing('PostgreSQL is already down', 'PostgreSQL уже остановлен'),
-    starting: changesNothing('PostgreSQL is already starting', 'PostgreSQL уже запускается'),
+    up: changesNothing({ en: 'PostgreSQL is already up', ru: 'PostgreSQL уже работает' }),
+    down: changesNothing({ en: 'PostgreSQL is already down', ru: 'PostgreSQL уже остановлен' }),
+    starting: changesNothing({ en: 'PostgreSQL is already starting', ru: 'PostgreSQL уже запускается' }),
   },
   cluster: {
-    up: changesNothing(
-      'it undoes only "broker: down", which is not in effect',
-      'он отменяет только "broker: down", а тот сейчас не действует',
-    ),
-    down: changesNothing('the broker is already down', 'брокер уже недоступен'),
+    up: changesNothing({
+      en: 'it undoes only "broker: down", which is not in effect',
+      ru: 'он отменяет только "broker: down", а тот сейчас не действует',
+    }),
+    down: changesNothing({ en: 'the broker is already down', ru: 'брокер уже недоступен' }),
   },
   node: {
     running: (id: number) =>
-      changesNothing(`broker ${id} is neither stopped nor stalled`, `брокер ${id} не остановлен и не отстаёт`),
-    stalled: (id: number) => changesNothing(`broker ${id} is already stalled`, `брокер ${id} уже не получает записи`),
-    stopped: (id: number) => changesNothing(`broker ${id} is already stopped`, `брокер ${id} уже остановлен`),
+      changesNothing({
+        en: `broker ${id} is neither stopped nor stalled`,
+        ru: `брокер ${id} не остановлен и не отстаёт`,
+      }),
+    stalled: (id: number) =>
+      changesNothing({ en: `broker ${id} is already stalled`, ru: `брокер ${id} уже не получает записи` }),
+    stopped: (id: number) =>
+      changesNothing({ en: `broker ${id} is already stopped`, ru: `брокер ${id} уже остановлен` }),
   },
   'replication-paused': (topic: string) =>
-    changesNothing(`the replication of ${topic} is already paused`, `репликация ${topic} уже остановлена`),
+    changesNothing({ en: `the replication of ${topic} is already paused`, ru: `репликация ${topic} уже остановлена` }),
   'replication-resumed': (topic: string) =>
-    changesNothing(`the replication of ${topic} is not paused`, `репликация ${topic} не остановлена`),
+    changesNothing({ en: `the replication of ${topic} is not paused`, ru: `репликация ${topic} не остановлена` }),
   alreadyRejected: (target: string) =>
-    changesNothing(`the broker already rejects ${target}`, `брокер уже отклоняет ${target}`),
+    changesNothing({ en: `the broker already rejects ${target}`, ru: `брокер уже отклоняет ${target}` }),
   notRejected: (target: string) =>
-    changesNothing(
-      `"accept" cancels a "refuse" of the same event or topic, and ${target} has none`,
-      `"accept" отменяет "refuse" того же события или топика, а для ${target} его нет`,
-    ),
+    changesNothing({
+      en: `"accept" cancels a "refuse" of the same event or topic, and ${target} has none`,
+      ru: `"accept" отменяет "refuse" того же события или топика, а для ${target} его нет`,
+    }),
   neverRejected: (target: string) =>
-    changesNothing(
-      `no record of ${target} reaches the broker while it rejects them; check the name and the order of the steps`,
-      `пока действует "refuse", до брокера не доходит ни одна запись ${target}; проверьте имя и порядок шагов`,
-    ),
+    changesNothing({
+      en: `no record of ${target} reaches the broker while it rejects them; check the name and the order of the steps`,
+      ru: `пока действует "refuse", до брокера не доходит ни одна запись ${target}; проверьте имя и порядок шагов`,
+    }),
   noMembers: (group: string) =>
-    changesNothing(
-      `group ${group} has no members; a consumer joins its group only with "subscribe: true"`,
-      `в группе ${group} нет участников; консьюмер входит в группу только с "subscribe: true"`,
-    ),
+    changesNothing({
+      en: `group ${group} has no members; a consumer joins its group only with "subscribe: true"`,
+      ru: `в группе ${group} нет участников; консьюмер входит в группу только с "subscribe: true"`,
+    }),
   nobodyRejoins: (group: string) =>
-    changesNothing(
-      `a rebalance starts when a member rejoins, and each member of ${group} is dead, frozen or in "without"; add another member`,
-      `ребаланс начинает участник, который заново входит в группу, а все участники ${group} упали, заморожены или указаны в "without"; добавьте ещё одного`,
-    ),
+    changesNothing({
+      en: `a rebalance starts when a member rejoins, and each member of ${group} is dead, frozen or in "without"; add another member`,
+      ru: `ребаланс начинает участник, который заново входит в группу, а все участники ${group} упали, заморожены или указаны в "without"; добавьте ещё одного`,
+    }),
   interruptsNoEntry: (name: string): LocalText => ({
     en: `"interrupt" has no effect on ${name}, because it applies only to an entry; use "without" or "freeze"`,
     ru: `"interrupt" не действует на ${name}: он работает только для сервиса из --entry; используйте "without" или "freeze"`,

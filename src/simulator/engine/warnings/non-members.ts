@@ -6,7 +6,7 @@ import { topicsOf } from '../../trace/world-event.js';
 import type { World } from '../world/world.js';
 import { findNextStep, isEntry, isRunning, listParticipants, type WatchedStep, type Watcher } from './run-warning.js';
 
-function isNoMember(name: string, group: string, en: string, ru: string): LocalText {
+function isNoMember(name: string, group: string, { en, ru }: LocalText): LocalText {
   return {
     en: `${name} is not a member of group ${group}, so ${en}; add "subscribe: true", or "subscribe: false" if you mean that`,
     ru: `${name} не входит в группу ${group}, поэтому ${ru}; добавьте "subscribe: true" или, если так и задумано, "subscribe: false"`,
@@ -15,21 +15,17 @@ function isNoMember(name: string, group: string, en: string, ru: string): LocalT
 
 const texts = {
   sharesPartition: (name: string, group: string, other: string) =>
-    isNoMember(
-      name,
-      group,
-      `it reads the same partition as ${other}, and no timeout evicts it`,
-      `читает ту же партицию, что и ${other}, и по таймауту его не исключат`,
-    ),
+    isNoMember(name, group, {
+      en: `it reads the same partition as ${other}, and no timeout evicts it`,
+      ru: `читает ту же партицию, что и ${other}, и по таймауту его не исключат`,
+    }),
   missesPartitions: (name: string, group: string) =>
-    isNoMember(name, group, 'it never reads the added partitions', 'новые партиции он читать не будет'),
+    isNoMember(name, group, { en: 'it never reads the added partitions', ru: 'новые партиции он читать не будет' }),
   losesOffsets: (name: string, group: string) =>
-    isNoMember(
-      name,
-      group,
-      'the committed offsets expire although it is running',
-      'закоммиченные offset истекают, хотя он работает',
-    ),
+    isNoMember(name, group, {
+      en: 'the committed offsets expire although it is running',
+      ru: 'закоммиченные offset истекают, хотя он работает',
+    }),
 };
 
 /** Finds the results that a member would not have, for consumers that are no members only because a key is missing. */

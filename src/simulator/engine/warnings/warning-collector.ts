@@ -1,4 +1,5 @@
 import type { Step } from '../../scenario/scenario.js';
+import { toStepSubject } from '../../scenario/steps/registry.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { World } from '../world/world.js';
 import { AbandonedWork } from './abandoned-work.js';
@@ -44,7 +45,8 @@ export class WarningCollector {
     const { world } = this;
     const { line, action, expect } = step;
     const { steps } = world.options.branch;
-    const effectKey = `${line} ${action}`;
+    // A line may have several steps, as after `do`.
+    const effectKey = JSON.stringify([line, action, 'actor' in step && step.actor, toStepSubject(step)]);
     const watched: WatchedStep = {
       step,
       world,

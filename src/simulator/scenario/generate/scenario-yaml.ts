@@ -2,6 +2,7 @@ import { Document, isMap, isScalar, isSeq, type Node, type Pair, Scalar, visit, 
 import { present } from '../../../common/base/assert.js';
 import { formatDuration } from '../../../common/base/time.js';
 import { declaredName, listDeclared } from '../../../common/model/instance-name.js';
+import type { SettingNeed } from '../../../common/model/kafka-setting.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { keepNumberText } from '../../../common/yaml/number-text.js';
@@ -19,6 +20,7 @@ import { topicsOf } from '../../trace/world-event.js';
 import type { ClientSetting } from '../client-behaviors.js';
 import { invalidStatementCodes, listDeclaredErrors } from '../declared-errors.js';
 import { invariantNameOf } from '../expand/shared-setup.js';
+import { findSetting } from '../link/config.js';
 import type { Scenario } from '../scenario.js';
 import type { ProcessSpec, SchemaFile } from '../setup.js';
 import type { Derivation, PartitionSplit } from './derivation.js';
@@ -270,6 +272,10 @@ function setProcesses(
     const partitions = base.split?.process === process ? base.split.partitions : base.partitions;
     if (consumer && partitions) assignPartitions(entries, partitions, document);
     else if (readsSpreadTopic(consumer?.group, base)) for (const entry of entries) entry.delete('partitions');
+    // The added instances read the same partitions on purpose.
+    if (consumer && extraInstances.length > 0)
+      for (const entry of entries)
+        if (!entry.has('subscribe') && !entry.has('partitions')) entry.set('subscribe', false);
     return instanceOf ? joinInstances(instanceOf, instances) : instances;
   });
 }
@@ -299,12 +305,23 @@ function writeVariant(node: YAMLMap, spec: ProcessSpec, variant: string | null, 
 /** Lets a process work while no time passes: it assigns its partitions instead of subscribing, and never sleeps. */
 function removeWaits(node: YAMLMap, spec: ProcessSpec, variant: string | null): void {
   const program = programOf(spec);
-  node.delete('subscribe');
+  if (node.has('subscribe')) removeMembership(node, spec);
   const { programOptions } = resolveRunningVariant(spec, variant);
   for (const { name, range } of program.programOptions) {
     const isActiveDuration = range.kind === 'duration' && name in programOptions;
     if (isActiveDuration && !program.conflict?.(programOptions, [name])) node.set(name, new Scalar('0ms'));
   }
+}
+
+/** Also removes the settings that need it, so that a saved scenario gets no warning about them. */
+function removeMembership(node: YAMLMap, { consumer }: ProcessSpec): void {
+  node.set('subscribe', false);
+  if (consumer?.partitions !== null) return;
+  const settings = asMap(node.get('consumer'));
+  const needsMembership = (need: SettingNeed) => need === 'membership' || need === 'partition-discovery';
+  for (const name of settings.items.map(({ key }) => String(key)))
+    if (findSetting('consumer', name)?.needs?.some(needsMembership)) settings.delete(name);
+  if (settings.items.length === 0) node.delete('consumer');
 }
 
 /** Puts each table or group on one line. */

@@ -31,7 +31,10 @@ export function stepNode(
     if (step.label !== undefined) node.set('label', document.createNode(step.label));
     return node;
   }
-  if ('restart' in step) return document.createNode({ restart: step.restart, ...label });
+  if ('restart' in step) {
+    // An empty `expect` says that the shutdown interrupts the process on purpose.
+    return document.createNode({ restart: step.restart, ...(step.isShutdown && { expect: {} }), ...label });
+  }
   if ('yaml' in step) {
     const node = present(parseYaml(step.yaml).document?.contents, 'step') as Node;
     if (step.faults && isMap(node)) setFaults(node, step.faults, document);

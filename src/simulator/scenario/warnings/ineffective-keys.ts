@@ -68,7 +68,9 @@ function listSettingUses(branch: BranchUse, parsed: ParsedScenario, reader: Read
   const topicUses = (parsed.topics ?? []).flatMap(({ name, value }) =>
     check('topic', value.config, { setup, steps, config: findByName(setup.topics, name.value)?.config ?? {} }),
   );
-  const clientUses = [...setup.processes, ...setup.actors].flatMap((participant) =>
+  // An actor without steps has its own warning.
+  const actors = setup.actors.filter(({ name }) => steps.some((step) => 'actor' in step && step.actor === name));
+  const clientUses = [...setup.processes, ...actors].flatMap((participant) =>
     (['consumer', 'producer'] as const).flatMap((client) => {
       const config = client === 'producer' ? participant.producer : (participant.consumer?.config ?? {});
       if (Object.keys(config).length === 0) return [];

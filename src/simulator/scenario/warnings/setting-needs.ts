@@ -59,7 +59,8 @@ export const settingNeeds: Readonly<Record<SettingNeed, Need>> = {
       en: 'this producer sends no record; add a send, or remove the setting',
       ru: 'этот продюсер ничего не отправляет; добавьте отправку или уберите настройку',
     },
-    isMet: (place) => findTargets(place).length > 0 || hasStep(place, 'init-transactions'),
+    isMet: (place) =>
+      findTargets(place).length > 0 || hasStep(place, 'init-transactions') || hasStep(place, 'begin-transaction'),
   },
   'ack-steps': {
     text: {

@@ -246,6 +246,14 @@ const rows: Row[] = [
     diagnosticExamples['unknown-command'].wrong,
     '14:7 unknown-command: in line 2 of the code: the line with "efect" is neither a command nor an SQL statement; did you mean "effect NAME", "effect NAME key :name"?',
   ],
+  [
+    diagnosticExamples['no-effect'].wrong,
+    '15:16 no-effect: max.poll.interval.ms has no effect here: only a member of a group uses it, and this consumer is not one; add "subscribe: true"',
+  ],
+  [
+    diagnosticExamples.simplified.wrong,
+    '6:25 simplified: a real replica cannot read an unlogged table, but here its rows are replicated; remove UNLOGGED',
+  ],
   ['steps: []', '1:5 no-steps: nothing happens in this scenario; give it "steps"'],
   [
     'invariants: []\nsteps:\n  - run: history',

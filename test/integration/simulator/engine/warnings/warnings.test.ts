@@ -1,0 +1,185 @@
+import { describe, expect, test } from 'vitest';
+import { runStory } from './stories.js';
+
+const setup = `id: story
+databases:
+  shop: { schema: CREATE TABLE payments (event_id text) }
+  outbox: { schema: tickets, rows: { outbox: [{ event_id: e1, ticket_id: t1, payload: '{}' }] } }
+topics:
+  t: { partitions: 1, records: [{ value: { event_id: r1 } }, { value: { event_id: r2 } }] }
+groups:
+  g: { topic: t, reset: earliest }
+`;
+const handler = (keys = '') =>
+  `processes:\n  h: { program: handler, database: shop, group: g, ${keys} code: "INSERT INTO payments VALUES (:event_id)\\ncommit offset" }`;
+const relay = (keys = '') => `processes:\n  relay: { program: relay, database: outbox, topic: t, ${keys} }`;
+const actors = (keys: string, otherKeys = keys) => `actors:\n  A: { ${keys} }\n  B: { ${otherKeys} }`;
+const send = (id: string, fault = '') =>
+  `{ A: { produce: { topic: t, value: { event_id: ${id} } } }${fault && `, fault: ${fault}`} }`;
+const consumers = actors('group: g');
+const members = actors('group: g, subscribe: true');
+const refuse = '{ broker: { refuse: { event: e1, error: MESSAGE_TOO_LARGE } } }';
+
+/** The participants, the steps, and a part of each warning. */
+type Row = readonly [name: string, participants: string, steps: string, ...warnings: string[]];
+
+const rows: readonly Row[] = [
+  ['one consumer takes over from a crashed one', consumers, '{ A: fetch }, { crash: A }, { B: fetch }'],
+  ['one takes over from a frozen one', consumers, '{ A: fetch }, { freeze: A }, { B: fetch }', 'B is not a member'],
+  ['two list their partitions', actors('group: g, partitions: [0]'), '{ A: fetch }, { B: fetch }'],
+  [
+    'only one lists them',
+    actors('group: g', 'group: g, partitions: [0]'),
+    '{ A: fetch }, { B: fetch }',
+    'A is not a member',
+  ],
+  ['a rebalance of idle members', members, '{ A: join }, { B: join }, { advance: 6s }, { rebalance: g }'],
+  [
+    'a rebalance before the next poll',
+    members,
+    '{ A: join }, { advance: 3s }, { A: fetch }, { rebalance: { group: g, without: [B] } }, { A: fetch }',
+  ],
+  [
+    'a rebalance before a commit',
+    members,
+    '{ A: join }, { advance: 3s }, { A: fetch }, { rebalance: { group: g, without: [B] } }, { A: { commit-offset: { partition: 0, offset: 2 } } }',
+    'A rejoins in the middle',
+  ],
+  [
+    'a rebalance in a batch',
+    handler('subscribe: true, consumer: { max.poll.records: 2 },'),
+    '{ advance: 3s }, { run: h }, { rebalance: g }',
+    'h rejoins in the middle',
+  ],
+  ['a run that only shows the join', handler('subscribe: true,'), '{ run: h }, { advance: 3s }, { run: h }'],
+  [
+    'a run before the group has formed',
+    handler('subscribe: true,'),
+    '{ advance: 1s }, { run: h }',
+    'still forming for 2s',
+  ],
+  [
+    'two instances form for longer',
+    handler('subscribe: true, instances: 2,'),
+    '{ run: h-1, until: idle }',
+    'still forming for 6s',
+  ],
+  [
+    'idle until a dead member expires',
+    handler('subscribe: true,'),
+    '{ advance: 3s }, { crash: h }, { restart: h }, { run: h, until: idle }',
+    'idle only because group g is rebalancing',
+  ],
+  ['a restart between records', handler('consumer: { max.poll.records: 2 },'), '{ run: h }, { restart: h }'],
+  ['a restart of a frozen process', handler(), '{ run: h, until: sql }, { freeze: h }, { restart: h }'],
+  ['the default interval of a relay', relay(), '{ advance: 1h }, { check: { ledger: [] } }'],
+  [
+    'a relay runs before anybody looks',
+    relay('interval: 1s'),
+    '{ advance: 1h }, { run: relay }, { check: { ledger: [] } }',
+  ],
+  ['a relay has nothing to do', relay('interval: 1s'), '{ run: relay }, { advance: 1h }, { check: { ledger: [] } }'],
+  [
+    'a member has read everything',
+    handler('subscribe: true, consumer: { max.poll.interval.ms: 10s },'),
+    '{ advance: 3s }, { run: h, until: idle }, { advance: 1m }',
+  ],
+  ['a loss with default settings', relay(), '{ run: relay, fault: { produce: lost-reply } }'],
+  [
+    'a loss with explicit idempotence',
+    relay('producer: { enable.idempotence: true }'),
+    '{ run: relay, fault: { produce: lost-reply } }',
+    'fails the whole call',
+  ],
+  [
+    'a loss that outlasts the retries',
+    relay('producer: { enable.idempotence: true }'),
+    '{ run: relay, fault: { produce: { kind: lost-reply, retries: fail } } }',
+  ],
+  [
+    'an error that no client retries',
+    relay('producer: { retries: 3 }'),
+    '{ run: relay, fault: { produce: { error: MESSAGE_TOO_LARGE } } }',
+  ],
+  ['an outage without a length', relay('producer: { retries: 3 }'), '{ broker: down }, { run: relay }, { broker: up }'],
+  [
+    'a short outage',
+    relay('producer: { retries: 3 }'),
+    '{ broker: down }, { run: relay }, { advance: 5s }, { broker: up }',
+    'back after 5s',
+  ],
+  [
+    'a long outage',
+    relay('producer: { retries: 3 }'),
+    '{ broker: down }, { run: relay }, { advance: 2m }, { broker: up }',
+  ],
+  ['a delay within the delivery timeout', actors(''), `${send('e1', '{ delay: 2m }')}, { advance: 1h }`],
+  [
+    'a delayed record may be overtaken',
+    actors('producer: { acks: 1 }', ''),
+    `${send('e1', '{ delay: 5s }')}, ${send('e2')}, { advance: 5s }`,
+  ],
+  [
+    'but not with acks=0',
+    actors('producer: { acks: 0 }', ''),
+    `${send('e1', '{ delay: 5s }')}, ${send('e2')}`,
+    'overtakes',
+  ],
+  [
+    'a new producer overtakes',
+    actors(''),
+    `${send('e1', '{ delay: 5s }')}, { crash: A }, { restart: A }, ${send('e2')}`,
+  ],
+  ['a refusal rejects a record', actors(''), `${refuse}, ${send('e1')}, { broker: { accept: { event: e1 } } }`],
+  ['a refusal is repeated', actors(''), `${refuse}, ${refuse}, ${send('e1')}`],
+  [
+    'a refusal ends too early',
+    actors(''),
+    `${refuse}, { broker: { accept: { event: e1 } } }, ${send('e1')}`,
+    'no record of e1',
+  ],
+  ['the broker goes down twice', actors(''), '{ broker: down },\n{ broker: down }', 'already down'],
+  [
+    'replication pauses twice',
+    actors(''),
+    '{ broker: { pause-replication: t } },\n{ broker: { pause-replication: t } }',
+    'already paused',
+  ],
+  ['records are deleted', actors(''), '{ delete-records: { topic: t, partition: 0, before: end } }'],
+  ['PostgreSQL restarts', actors(''), '{ postgres: down },\n{ postgres: starting },\n{ postgres: up }'],
+];
+
+test.each(rows)('%s', async (_, participants, steps, ...parts) => {
+  const { warnings } = await runStory(`${setup}${participants}\nsteps: [${steps.replaceAll('\n', '\n  ')}]\n`);
+  expect(warnings).toEqual(parts.map((part) => expect.stringContaining(part)));
+});
+
+describe('a shared step or setting', () => {
+  const shared = (first: string, second: string) =>
+    `${setup}actors:\n  A: {}\nsteps:\n  - ${refuse}\nbranches:\n  one:\n    steps: [${send(first)}]\n  two:\n    steps: [${send(second)}]\n`;
+
+  test.each([
+    ['e1', 'e2'],
+    ['e2', 'e1'],
+  ])('is needed if one branch needs it: %s, %s', async (first, second) => {
+    expect((await runStory(shared(first, second))).warnings).toEqual([]);
+  });
+
+  test('gets one warning if no branch needs it', async () => {
+    expect((await runStory(shared('e2', 'e3'))).warnings).toEqual([expect.stringContaining('no record of e1')]);
+  });
+
+  test('is needed if a declared variant needs it', async () => {
+    const text = `${setup}${relay()}\ninvariants: [no-lost-event]\nsteps:\n  - recreate-slot: relay\n  - run: relay\nend:\n  violates: { cdc: [no-lost-event] }\n`;
+    expect([(await runStory(text)).warnings, (await runStory(text, 'en', 'claim')).warnings]).toEqual([[], []]);
+  });
+
+  test('is checked in each branch in which it applies', async () => {
+    const withBranches = (override: string) =>
+      `${setup}${handler('consumer: { auto.commit.interval.ms: 1s },')}\nsteps: [{ run: h }]\nbranches:\n  one: { steps: [] }\n  two: { steps: [], processes: { h: { consumer: { ${override} } } } }\n`;
+    expect((await runStory(withBranches('enable.auto.commit: true'))).warnings).toEqual([]);
+    expect((await runStory(withBranches('enable.auto.commit: true, auto.commit.interval.ms: 2s'))).warnings).toEqual([
+      expect.stringMatching(/^10 no-effect: auto.commit.interval.ms/),
+    ]);
+  });
+});
