@@ -55,7 +55,6 @@ processes:
     instances: 2
     database: billing
     group: billing
-    subscribe: false
     code: |
       BEGIN
       SELECT 1 FROM payments WHERE event_id = :event_id

@@ -70,8 +70,8 @@ export const faultTexts: Readonly<Record<FaultKind, FaultTexts>> = {
   },
   'lost-reply': {
     explanation: {
-      en: 'The server executes the operation, but the reply is lost. The process sees the same error as for a lost request, so after such a commit the handler must return unknown. With "noticed: later" the server keeps the old session and its locks for a while. A produce is different: the Java client retries automatically, and the broker drops the duplicate if the producer is idempotent. The application sees an error only after delivery.timeout.ms (two minutes).',
-      ru: 'Сервер выполняет запрос, но ответ теряется. Ошибка та же, что при потере запроса, поэтому после такого commit обработчик должен вернуть unknown. С "noticed: later" сервер ещё какое-то время держит старую сессию и её блокировки. С produce иначе: Java-клиент сам делает ретрай, а брокер отбрасывает дубль, если продюсер идемпотентный. Приложение увидит ошибку только через delivery.timeout.ms (две минуты).',
+      en: 'The server executes the operation, but the reply is lost. The process sees the same error as for a lost request, so after such a commit the handler must return unknown. With "noticed: later" the server keeps the old session and its locks for a while. A produce is different: the Java client retries automatically, and the broker drops the duplicate if the producer is idempotent. The application sees an error only after delivery.timeout.ms (two minutes). In a scenario, the client retries only if the producer sets "retries".',
+      ru: 'Сервер выполняет запрос, но ответ теряется. Ошибка та же, что при потере запроса, поэтому после такого commit обработчик должен вернуть unknown. С "noticed: later" сервер ещё какое-то время держит старую сессию и её блокировки. С produce иначе: Java-клиент сам делает ретрай, а брокер отбрасывает дубль, если продюсер идемпотентный. Приложение увидит ошибку только через delivery.timeout.ms (две минуты). В сценарии клиент делает ретрай, только если у продюсера задан "retries".',
     },
     example:
       'steps:\n  - run: history\n    fault: {commit: {kind: lost-reply, noticed: 30s}}\n    expect: {outcome: unknown}',

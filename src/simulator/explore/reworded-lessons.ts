@@ -6,7 +6,6 @@
 export const rewordedLessons: readonly (readonly [id: string, currentHash: string, ...formerHashes: string[]])[] = [
   ['acks-all-with-one-replica', '29d96fa5acd0', 'ee30a52fafa3', '47f17ece2b40', 'b653ca26f9d8'],
   ['batch-deadlock', '322f75acf2e2', '73244cc77c94', '8b8f4f64f072'],
-  ['be-the-scheduler', 'a1f3e63f55f3', '77b116330d62'],
   ['bookmark-before-payment', '85ae07572b86', '1a65b5cfee1e', '221fa5e3a791'],
   ['build-it-all', 'dc6871a83ad2', '4efe3bc2f4d0', 'e2b284f86e60', '2543d57863af', '0f396a044388'],
   ['cdc-relay', '745bae14dbba', 'b4d1f9930928', '1568585b2f41'],

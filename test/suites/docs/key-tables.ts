@@ -16,13 +16,14 @@ import { allMeanings } from '../../../src/output/explain/meanings.js';
 import { explainWordings } from '../../../src/output/explain/terms.js';
 import { brokerSettings, topicSettings } from '../../../src/servers/kafka/config/broker-config.js';
 import { consumerSettings, producerSettings } from '../../../src/servers/kafka/config/client-config.js';
-import type { Settings } from '../../../src/servers/kafka/config/settings.js';
+import type { Setting, Settings } from '../../../src/servers/kafka/config/settings.js';
 import { formatOptionValue } from '../../../src/simulator/programs/option.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
 import { serviceFileGrammar } from '../../../src/verify/service-file/grammar.js';
 import { anchorOf, headingsOf, manual, readText } from '../../support/pages.js';
 import { commandRows } from './command-table.js';
 import { code, markdownTable, type Row } from './markdown.js';
+import { needPhrases } from './setting-needs.js';
 
 interface Table {
   readonly page: string;
@@ -263,9 +264,14 @@ function settingRows(table: Table): Row[] {
     const values = setting.type === 'enum' ? setting.values : [];
     const text = withCode(present(explainWordings[language].settings[name], `the text of ${name}`), []);
     const list = values.length > 0 ? ` ${simulatedValues} ${values.map(code).join(', ')}.` : '';
-    return [code(name), initial === null ? '' : code(String(initial)), text + list];
+    return [code(name), initial === null ? '' : code(String(initial)), text + describeNeeds(setting, language) + list];
   });
   return [settingsHead, ...rows];
+}
+
+function describeNeeds({ needs = [] }: Setting, language: Language): string {
+  const phrases = needs.flatMap((need) => needPhrases[need]?.[language] ?? []);
+  return phrases.length === 0 ? '' : ` ${{ en: 'Needs', ru: 'Требует' }[language]} ${phrases.join(', ')}.`;
 }
 
 /** A table with only some of the keys stands for its whole page. */

@@ -2,8 +2,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { type Document, isSeq, parse, parseDocument, stringify } from 'yaml';
-import { runBranch } from '../../../src/simulator/engine/run.js';
+import { isEffectWarning } from '../../../src/common/model/diagnostic.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
+import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { codeBlocks, listPages, readText } from '../../support/pages.js';
 import { openServer } from '../../support/server.js';
@@ -49,8 +50,9 @@ test.each(examples)('%s runs as expected', async (_, part) => {
   const loaded = loadScenario(withPart(setup, part));
   expect(loaded.kind === 'scenario' ? [] : loaded.diagnostics).toEqual([]);
   if (loaded.kind !== 'scenario') return;
-  for (const branch of loaded.scenario.branches) {
-    const { trace, invariants } = await runBranch(loaded.scenario, branch, server);
+  expect(loaded.warnings.filter(({ code }) => isEffectWarning(code))).toEqual([]);
+  for (const { trace, invariants, warnings } of await runAllBranches(loaded.scenario, server)) {
+    expect(warnings).toEqual([]);
     const wrong = trace.filter(
       (event) =>
         (event.kind === 'expectation' && !event.met) || event.kind === 'step-skipped' || event.kind === 'fault-unfired',
@@ -84,7 +86,7 @@ test.each(challengeFragments)('the first example challenge accepts %j', (fragmen
 });
 
 test('the reference has examples', () => {
-  expect(examples).toHaveLength(41);
+  expect(examples).toHaveLength(42);
 });
 
 test('the example of the guide runs as written, without a warning', async () => {

@@ -39,6 +39,10 @@ describe.each(cases)('$name', (suiteCase) => {
     if (variant === null) expect(runs.map(announcedParts)).toEqual(runs.map(partsThatAreLeft));
   });
 
+  test('gets no warning', () => {
+    expect(runs.flatMap(({ warnings }) => warnings)).toEqual([]);
+  });
+
   test('has a schema-valid trace whose pictures reproduce the final state', () => {
     const document = traceDocument({ scenario, runs, options: { target: name, variant, lang: 'en' } });
     expectPicturesToFit(document);

@@ -114,7 +114,7 @@ async function runAndReport(scenario: Scenario): Promise<string | null> {
   try {
     const runs = await runAllBranches(scenario, server, { withPicture: true, explainsSettings: true });
     const report = { scenario, runs, options: { target: scenario.id, variant: null, lang: 'en' } } as const;
-    renderText(report, { columns: 80, color: 0, branch: 'all' });
+    renderText(report, { columns: 80, color: 0, tables: 'changed', branch: 'all' });
     renderJson(report);
     renderSnapshot(createCase(scenario, null), runs);
     return null;

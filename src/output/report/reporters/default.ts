@@ -43,11 +43,12 @@ function caseLine({ name, status, snapshot }: CaseResult, { suite }: Wording, pa
 }
 
 /** Renders the notes of a passed case. For other cases, the notes are printed with the failure. */
-function noteLines({ status, findings }: CaseResult, layout: Layout): string[] {
+function noteLines({ status, file, findings }: CaseResult, layout: Layout): string[] {
   if (status !== 'passed') return [];
-  return findings.flatMap(({ code, text }) => {
+  return findings.flatMap(({ code, line, text }) => {
     if (code === 'mutant') return ['', ...messageLines(text, 4, layout)];
-    const lines = wrapParagraph(text, 4, layout.columns);
+    const location = code === 'warning' && line !== null ? `${escapeControlChars(file)}:${line} ` : '';
+    const lines = wrapParagraph(location + text, 4, layout.columns);
     return code === 'mutant-totals' ? ['', ...lines] : lines.map(layout.paint.warning);
   });
 }

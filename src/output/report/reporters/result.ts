@@ -144,11 +144,14 @@ function describeIneffectiveParts(runs: readonly Run[], language: Language): Omi
         text: inBranch(warning.branch, describeRunWarning(warning, language)),
       }) as const,
   );
-  const unusedSettings = runs.flatMap((run) =>
-    describeUnusedSettings(run, language).map(
-      (text) => ({ code: 'note', line: null, text: inBranch(run.branch.name, text) }) as const,
-    ),
+  const unusedByRun = runs.map((run) => describeUnusedSettings(run, language));
+  const sentences = runs.flatMap(({ branch }, index) =>
+    (unusedByRun[index] ?? []).map((text) => {
+      const isInEveryBranch = unusedByRun.every((texts) => texts.includes(text));
+      return inBranch(isInEveryBranch ? null : branch.name, text);
+    }),
   );
+  const unusedSettings = [...new Set(sentences)].map((text) => ({ code: 'note', line: null, text }) as const);
   return [...warnings, ...unusedSettings];
 }
 

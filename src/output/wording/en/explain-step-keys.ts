@@ -66,7 +66,7 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'fault.noticed':
     'When PostgreSQL notices that the client is gone after lost-request or lost-reply: a duration, a label or "later". Until then, the transaction keeps its locks.',
   'fault.connection': 'With "kept", a commit with lost-reply times out with 08007, and the client keeps its session.',
-  'fault.retries': 'With "fail", the retries of the Kafka client of an entry fail too, so its code gets the error.',
+  'fault.retries': 'With "fail", the retries of the Kafka client fail too, so the application gets the error.',
   'fault.line': 'The line of inline code whose operation gets the fault. The first line of "code" is 1.',
   'until.line': 'The line of inline code to pause before, in place of an operation. The first line of "code" is 1.',
   'fault.occurrence': 'Which occurrence of the operation in this step gets the fault, counting from 1.',

@@ -46,7 +46,7 @@ export const exploration = {
       'A shutdown closes the Kafka clients, even in the middle of a record: auto-commit commits what was read, and an open Kafka transaction is aborted.',
     assumption:
       'This assumes a graceful shutdown in the middle of a record: closing the consumer auto-commits everything that it has read.',
-    exclude: (faults: string) => `If your service finishes the record first, use --faults ${faults}`,
+    exclude: (faults: string) => `If your service first finishes all that it has read, use --faults ${faults}`,
   },
   missedRebalance: (first: string, second: string) =>
     `This assumes a consumer that missed a rebalance: ${first} and ${second} read the same partition. To test without one, run one instance, or give each process its own "partitions" in place of "subscribe".`,
@@ -211,7 +211,8 @@ export const exploration = {
       maxFaults: (count: number) => `allow ${count} faults`,
     },
     notFound: 'The search found no short example of the violation.',
-    excludeShutdown: (_faults: string) => 'If the service finishes the record first, clear "shutdown" under Options.',
+    excludeShutdown: (_faults: string) =>
+      'If the service first finishes all that it has read, clear "shutdown" under Options.',
     actorsExitCode: '',
     holdsDespiteBug:
       'No violations within the limits below, although the variant has a deliberate bug. Try more faults or processes.',

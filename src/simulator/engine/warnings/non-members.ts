@@ -57,6 +57,8 @@ export class NonMembers implements Watcher {
   #checkReaders({ world, warn }: WatchedStep, name: string, fetch: TraceEvent): void {
     const group = world.participant(name).group?.name;
     if (group === undefined || this.#warnedGroups.has(group)) return;
+    // With `interleave`, the author asks for two instances that hold the same record.
+    if (world.options.scenario.challenge?.kind === 'schedule') return;
     for (const { topic, partition } of polledRecords(fetch)) {
       const key = partitionKey(group, topic, partition);
       const readers = this.#readers.get(key) ?? new Set();

@@ -72,7 +72,7 @@ const builtInGoal: Change[] = [
 ];
 const endpoints: Change[] = [
   ['handler', 'endpoint'],
-  [/ +(group: billing|subscribe: false|commit offset)\n/g, ''],
+  [/ +(group: billing|commit offset)\n/g, ''],
   [/- run: .*/g, '$&\n    request: { event_id: order-2, customer: Boris, amount: 300 }'],
 ];
 

@@ -28,6 +28,8 @@ withSlowRows(describe, { except: ['ru'] }).each(LANGUAGES)('new --lang %s', (lan
           code: 0,
           err: '',
         });
+        const tested = await cli(['test', 'my-own.yaml', '--no-snapshots'], { cwd: folder });
+        expect(tested.out).not.toMatch(/no-effect|simplified/);
         const validate = new Ajv({ strict: false }).compile(JSON.parse(schemaText) as object);
         expect(validate(parse(text)), JSON.stringify(validate.errors)).toBe(true);
       });

@@ -1,0 +1,28 @@
+import type { SettingNeed } from '../../../src/common/model/kafka-setting.js';
+import type { LocalText } from '../../../src/common/model/text.js';
+
+/** The needs as the reference names them. Null where the setting's meaning makes the need obvious. */
+export const needPhrases: Readonly<Record<SettingNeed, LocalText | null>> = {
+  membership: { en: '`subscribe: true`', ru: '`subscribe: true`' },
+  'partition-discovery': {
+    en: '`subscribe: true` or `discover-partitions: true`',
+    ru: '`subscribe: true` или `discover-partitions: true`',
+  },
+  'auto-commit': { en: '`enable.auto.commit: true`', ru: '`enable.auto.commit: true`' },
+  sends: null,
+  'ack-steps': { en: "an actor's `ack` steps", ru: 'шагов `ack` у актора' },
+  'keyless-records': { en: '`murmur2` and several partitions', ru: '`murmur2` и нескольких партиций' },
+  'partition-choice': { en: 'several partitions, without `spread`', ru: 'нескольких партиций без `spread`' },
+  replies: { en: '`acks` other than 0', ru: '`acks`, отличного от 0' },
+  'transactional-id': { en: '`transactional.id`', ru: '`transactional.id`' },
+  'delete-policy': { en: 'the policy `delete`', ru: 'политики `delete`' },
+  'compact-policy': { en: 'the policy `compact`', ru: 'политики `compact`' },
+  'create-time': { en: '`CreateTime`', ru: '`CreateTime`' },
+  'real-clients': null,
+  'some-group': null,
+  'some-member': { en: 'a consumer with `subscribe: true`', ru: 'консьюмера с `subscribe: true`' },
+  'some-deleting-topic': null,
+  'some-compacted-topic': null,
+  'some-replicas': { en: 'a topic with `replicas`', ru: 'топика с `replicas`' },
+  'some-transactions': null,
+};
