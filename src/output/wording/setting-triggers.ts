@@ -32,8 +32,8 @@ export const settingTriggers: Readonly<Record<SettingTrigger, LocalText>> = {
     ru: 'когда после "add-partitions" часы уходят дальше этого срока',
   },
   'several-members': {
-    en: 'when several members share several partitions',
-    ru: 'когда несколько участников делят несколько партиций',
+    en: 'when members would divide the partitions, or give them up, differently than with range',
+    ru: 'когда участники поделили бы или отдали бы партиции не так, как при range',
   },
   'unfinished-transaction': {
     en: 'when the consumer reaches a record of an open or aborted Kafka transaction',

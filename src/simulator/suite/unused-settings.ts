@@ -31,8 +31,8 @@ export async function findUnusedSettings(
   const { processes, actors, byVariant, ...branch } = run.branch;
   const candidates = listConfigPlaces(setup, run).flatMap((place) =>
     Object.keys(place.config).flatMap((name) => {
-      const trigger = findSetting(place.kind, name)?.trigger;
-      const config = withoutSetting(place, name);
+      const { trigger, offValue } = findSetting(place.kind, name) ?? {};
+      const config = place.config[name] === offValue ? null : withoutSetting(place, name);
       return trigger && config ? { setting: { owner: place.owner, name, trigger }, changed: { ...place, config } } : [];
     }),
   );

@@ -4,7 +4,8 @@ export const settings: Readonly<Record<string, string>> = {
     'What the broker does with old records. "delete" removes whole segments, and "compact" keeps the latest record of each key.',
   'retention.ms': 'How long the topic keeps records; -1 means forever.',
   'retention.bytes': 'The size of a partition above which the broker deletes old segments; -1 means no limit.',
-  'segment.bytes': 'The size at which the broker starts a new segment.',
+  'segment.bytes':
+    'The size at which the broker starts a new segment. Kafka requires at least 1 MiB; a scenario may use less, so that a few records fill one.',
   'segment.ms': 'The age at which the broker starts a new segment.',
   'message.timestamp.type':
     'Whether a record gets its time from the producer (CreateTime) or the broker (LogAppendTime).',

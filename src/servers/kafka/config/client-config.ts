@@ -41,7 +41,7 @@ const consumerTable = {
     trigger: 'slow-handler',
   },
   'max.poll.records': { type: 'int', default: 500, min: 1, max: maxInt32, trigger: 'backlog' },
-  'enable.auto.commit': { type: 'bool', default: true, trigger: 'auto-commit' },
+  'enable.auto.commit': { type: 'bool', default: true, offValue: false, trigger: 'auto-commit' },
   'auto.commit.interval.ms': {
     type: 'duration-ms',
     default: 5_000,
@@ -138,6 +138,7 @@ const producerTable = {
     min: 1,
     max: maxInt32,
     needs: ['sends', 'ack-steps'],
+    offValue: maxIdempotentInFlight,
     trigger: 'overtaking-ack',
   },
   /** Records without a key switch partitions after this many bytes (rule P1). */

@@ -7,8 +7,8 @@ export type Setting = SettingValues & SettingEffect;
 interface SettingEffect {
   /** The first one that is missing gets a warning. */
   readonly needs?: readonly SettingNeed[];
-  /** A value that asks for nothing, and is therefore true even without the needs. */
-  readonly offValue?: number;
+  /** A value that asks for nothing, and so gets no warning or note. */
+  readonly offValue?: number | boolean;
   readonly trigger?: SettingTrigger;
   /** Shows whether the default made a difference, if the scenario sets it explicitly. */
   readonly contrast?: string;

@@ -112,6 +112,11 @@ export class Producer {
     );
   }
 
+  /** Whether the topic has gained partitions that the producer does not know yet (rule L11). */
+  hasOutdatedMetadata(topic: string): boolean {
+    return this.#metadata.get(topic)?.isOutdated() ?? false;
+  }
+
   /**
    * Call it before each attempt of a send that the caller retries itself.
    * @throws KafkaRefusal retries

@@ -7,7 +7,7 @@ import type { ConfigValues } from '../../scenario/setup.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../trace/event.js';
 import { isOneWay } from '../../trace/step-facts.js';
 import type { World } from '../world/world.js';
-import { listParticipants, type WatchedStep, type Watcher } from './run-warning.js';
+import { findProducerConfig, type WatchedStep, type Watcher } from './run-warning.js';
 
 const texts = {
   noDeliveryTimeout: (duration: string): LocalText => ({
@@ -19,8 +19,8 @@ const texts = {
     ru: 'этот сбой задерживает сообщение в сети, а statement_timeout это время не считает; чтобы он сработал, заставьте запрос ждать блокировку или внесите {error: "57014"}',
   },
   overtaken: (producer: string): LocalText => ({
-    en: `a later record of ${producer} overtakes this one, and the client retries neither; with these settings, a real client keeps their order. Use "enqueue" and "ack" to script each attempt, or set "enable.idempotence: false" with more than one request in flight`,
-    ru: `более поздняя запись ${producer} обгоняет эту, и клиент не повторяет ни одну; с такими настройками настоящий клиент сохраняет порядок. Опишите каждую попытку через "enqueue" и "ack" или задайте "enable.idempotence: false" и больше одного запроса в полёте`,
+    en: `a later record of ${producer} overtakes this one, and the client retries neither; with these settings, a real client keeps their order. Use "enqueue" and "ack" to script each attempt, or leave "enable.idempotence: false" as the only producer setting`,
+    ru: `более поздняя запись ${producer} обгоняет эту, и клиент не повторяет ни одну; с такими настройками настоящий клиент сохраняет порядок. Опишите каждую попытку через "enqueue" и "ack" или оставьте продюсеру только настройку "enable.idempotence: false"`,
   }),
 };
 
@@ -98,7 +98,7 @@ export class DelayedRequests implements Watcher {
     if (succeeds && elapsed > deliveryTimeoutMilliseconds)
       watched.warn(texts.noDeliveryTimeout(formatDuration(elapsed)));
     if (!laterPartitions?.size) return;
-    const config = listParticipants(world).find(({ name }) => name === sent.actor)?.producer ?? {};
+    const config = findProducerConfig(world, sent.actor);
     const isReordered = laterPartitions.has(partitionOf(arrival)) && !mayReorder(config);
     if (isReordered || isOutOfOrder(arrival)) watched.warn(texts.overtaken(sent.actor));
   }

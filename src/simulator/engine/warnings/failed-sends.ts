@@ -6,12 +6,16 @@ import { deliveryTimeoutMilliseconds } from '../../../servers/kafka/config/clien
 import type { ConfigValues } from '../../scenario/setup.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import { eventsOf } from '../../trace/steps.js';
-import { isEntry, listParticipants, type WatchedStep, type Watcher } from './run-warning.js';
+import { findProducerConfig, isEntry, type WatchedStep, type Watcher } from './run-warning.js';
 
 const texts = {
   error: (code: string): LocalText => ({
     en: `an injected error fails the whole call, so the client does not retry; a real one would retry ${code}. Use lost-request for a retry that succeeds, or add "retries: fail" to the fault`,
     ru: `внесённая ошибка относится ко всему вызову, поэтому клиент не делает ретрай; настоящий повторил бы отправку после ${code}. Для удачного ретрая используйте lost-request или добавьте к сбою "retries: fail"`,
+  }),
+  needsAllAcks: (code: string): LocalText => ({
+    en: `a real broker returns ${code} only for "acks: all"; set that, or use another error`,
+    ru: `настоящий брокер возвращает ${code} только при "acks: all"; задайте его или выберите другую ошибку`,
   }),
   loss: {
     en: 'this fault fails the whole call, so enable.idempotence makes no difference; a real client would retry. Set "retries" in the producer, or add "retries: fail" to the fault',
@@ -23,36 +27,52 @@ const texts = {
   }),
 };
 
-/** Finds the sends that fail at once, although the author asked for a client that would retry them. */
+/** Finds the sends that would not fail like this with the author's settings. */
 export class FailedSends implements Watcher {
-  /** The sends of retrying producers that failed in the current outage. */
-  #failedInOutage: { readonly watched: WatchedStep; readonly sentAt: number }[] = [];
+  /** The first send of a retrying producer that failed in the current outage. */
+  #failedInOutage: { readonly watched: WatchedStep; readonly sentAt: number } | null = null;
 
   afterStep(watched: WatchedStep, events: readonly TraceEvent[]): void {
-    const { step, world } = watched;
+    const { world } = watched;
     if (!world.broker.outages.isDown) this.#endOutage(world.now());
-    // These steps are single attempts, which the author repeats by hand.
-    if (step.action === 'ack' || step.action === 'nack') return;
     for (const send of eventsOf(events, 'operation')) {
-      if (send.name !== 'produce' || send.arrived || send.client === 'ok' || isEntry(world, send.actor)) continue;
-      const config = listParticipants(world).find(({ name }) => name === send.actor)?.producer ?? {};
-      if (config.acks === '0') continue;
-      const isInOutage = world.broker.outages.isDown && send.client === 'no-reply';
-      if (isInOutage && Number(config.retries) > 0) this.#failedInOutage.push({ watched, sentAt: world.now() });
-      const warning = isInOutage ? null : explainMissingRetry(send, config);
-      if (warning) watched.warn(warning);
+      if (send.name !== 'produce' || send.arrived || isEntry(world, send.actor)) continue;
+      const config = findProducerConfig(world, send.actor);
+      const code = send.fault?.kind === 'error' ? send.fault.code : send.error?.code;
+      const awaitsOneReplica = config.acks === '0' || config.acks === '1';
+      if (awaitsOneReplica && code?.startsWith('NOT_ENOUGH_REPLICAS')) watched.warn(texts.needsAllAcks(code));
+      else if (send.client !== 'ok' && config.acks !== '0') this.#checkRetries(watched, send, config);
     }
+  }
+
+  #checkRetries(watched: WatchedStep, send: OperationDone, config: ConfigValues): void {
+    const { step, world } = watched;
+    // These steps are single attempts, which the author repeats by hand.
+    const isOneAttempt = step.action === 'ack' || step.action === 'nack';
+    if (world.broker.outages.isDown && send.client === 'no-reply') {
+      const isLastAttempt = !isOneAttempt || !isAttemptedAgain(watched, send.actor);
+      if (Number(config.retries) > 0 && isLastAttempt) this.#failedInOutage ??= { watched, sentAt: world.now() };
+      return;
+    }
+    const warning = isOneAttempt ? null : explainMissingRetry(send, config);
+    if (warning) watched.warn(warning);
   }
 
   /** An outage in which no time passes has no stated length, and may be long enough. */
   #endOutage(now: number): void {
     const failed = this.#failedInOutage;
-    this.#failedInOutage = [];
-    const [first] = failed;
-    const duration = first ? now - first.sentAt : 0;
+    this.#failedInOutage = null;
+    const duration = failed ? now - failed.sentAt : 0;
     if (duration > 0 && duration < deliveryTimeoutMilliseconds)
-      first?.watched.warn(texts.outage(formatDuration(duration)));
+      failed?.watched.warn(texts.outage(formatDuration(duration)));
   }
+}
+
+/** Also true if the producer gives up in a step, or dies first. */
+function isAttemptedAgain({ laterSteps }: WatchedStep, name: string): boolean {
+  for (const step of laterSteps())
+    if ('actor' in step && step.actor === name && ['ack', 'nack', 'crash'].includes(step.action)) return true;
+  return false;
 }
 
 function explainMissingRetry({ fault }: OperationDone, config: ConfigValues): LocalText | null {

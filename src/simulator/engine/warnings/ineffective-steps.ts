@@ -138,7 +138,8 @@ function findMissingReply({ faults }: Step, events: readonly TraceEvent[]): Loca
 /** A member that has no partitions yet is idle, although its group has work. */
 function findUnformedGroup(watched: WatchedStep, events: readonly TraceEvent[]): LocalText | null {
   const { step, world } = watched;
-  if (step.action !== 'run' || (step.until === null && isFollowedByAdvance(watched))) return null;
+  if (step.action !== 'run' || (step.until === null && step.faults.length === 0 && isFollowedByAdvance(watched)))
+    return null;
   const lastOperation = eventsOf(events, 'operation').findLast(({ actor }) => actor === step.actor);
   const { group } = world.participant(step.actor);
   if (!group || !lastOperation || emptyFetchReason(lastOperation)?.kind !== 'rebalance') return null;

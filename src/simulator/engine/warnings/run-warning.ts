@@ -1,7 +1,7 @@
 import type { SettingTrigger } from '../../../common/model/kafka-setting.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { Step } from '../../scenario/scenario.js';
-import type { ActorSpec, ProcessSpec } from '../../scenario/setup.js';
+import type { ActorSpec, ConfigValues, ProcessSpec } from '../../scenario/setup.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { Process } from '../participants/process.js';
 import type { World } from '../world/world.js';
@@ -47,6 +47,11 @@ export interface Watcher {
 
 export function listParticipants({ options: { scenario } }: World): (ProcessSpec | ActorSpec)[] {
   return [...scenario.processes, ...scenario.actors];
+}
+
+/** The producer settings that the scenario gives the participant. */
+export function findProducerConfig(world: World, name: string): ConfigValues {
+  return listParticipants(world).find((spec) => spec.name === name)?.producer ?? {};
 }
 
 /** Whether the participant brings a real Kafka client, to which no simplification of ours applies. */

@@ -2,7 +2,9 @@ import type { Step } from '../../scenario/scenario.js';
 import { toStepSubject } from '../../scenario/steps/registry.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { World } from '../world/world.js';
-import { AbandonedWork } from './abandoned-work.js';
+import { abandonedWork } from './abandoned-work.js';
+import { BufferedRecords } from './buffered-records.js';
+import { ClusterChanges } from './cluster-changes.js';
 import { DelayedRequests } from './delayed-requests.js';
 import { FailedSends } from './failed-sends.js';
 import { forcedRebalances } from './forced-rebalances.js';
@@ -21,7 +23,9 @@ export class WarningCollector {
     new IneffectiveSteps(),
     new NonMembers(),
     forcedRebalances,
-    new AbandonedWork(),
+    abandonedWork,
+    new BufferedRecords(),
+    new ClusterChanges(),
     new IdleProcesses(),
     new FailedSends(),
     new DelayedRequests(),

@@ -64,8 +64,8 @@ export const settingNeeds: Readonly<Record<SettingNeed, Need>> = {
   },
   'ack-steps': {
     text: {
-      en: 'only an actor\'s "ack" steps observe it; send with "enqueue" and "ack" to have several requests in flight',
-      ru: 'настройку учитывают только шаги "ack" у актора; чтобы в полёте было несколько запросов, отправляйте через "enqueue" и "ack"',
+      en: 'only the "ack" steps of an actor observe it; remove it, or let an actor send with "enqueue" and "ack"',
+      ru: 'настройку учитывают только шаги "ack" у актора; уберите её или отправляйте актором через "enqueue" и "ack"',
     },
     isMet: (place) => hasStep(place, 'ack') || runsUserCode(place) || findIdempotenceConflict(place.config) !== null,
   },

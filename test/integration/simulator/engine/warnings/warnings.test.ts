@@ -18,6 +18,10 @@ const send = (id: string, fault = '') =>
   `{ A: { produce: { topic: t, value: { event_id: ${id} } } }${fault && `, fault: ${fault}`} }`;
 const consumers = actors('group: g');
 const members = actors('group: g, subscribe: true');
+const retrying = actors('producer: { retries: 3 }', '');
+const enqueue = '{ A: { enqueue: { topic: t, value: { event_id: e1 } } }, as: q }';
+const shortOutage = '{ broker: down }, { A: { ack: q } }, { advance: 5s }, { broker: up }';
+const growth = '{ add-partitions: { topic: t, partitions: 2 } }';
 const refuse = '{ broker: { refuse: { event: e1, error: MESSAGE_TOO_LARGE } } }';
 
 /** The participants, the steps, and a part of each warning. */
@@ -144,6 +148,44 @@ const rows: readonly Row[] = [
     actors(''),
     '{ broker: { pause-replication: t } },\n{ broker: { pause-replication: t } }',
     'already paused',
+  ],
+  ['an enqueued record is sent later', actors(''), `${enqueue}, { advance: 5s }, { A: { ack: q } }`],
+  ['an enqueued record dies at once', actors(''), `${enqueue}, { crash: A }, { advance: 5s }`],
+  [
+    'an enqueued record waits for the broker',
+    actors(''),
+    `{ broker: down }, ${enqueue}, { advance: 5s }, { crash: A }`,
+  ],
+  ['an enqueued record is never sent', actors(''), `${enqueue}, { advance: 5s }, { crash: A }`, 'never sent'],
+  ['an enqueued record is overtaken', actors(''), `${enqueue}, ${send('e2')}`, 'overtakes one in the buffer'],
+  ['the last ack fails in a short outage', retrying, `${enqueue}, ${shortOutage}`, 'back after 5s'],
+  ['an ack follows a short outage', retrying, `${enqueue}, ${shortOutage}, { A: { ack: q } }`],
+  ['too few replicas for acks=all', actors(''), send('e1', '{ error: NOT_ENOUGH_REPLICAS }')],
+  [
+    'too few replicas for acks=1',
+    actors('producer: { acks: 1 }', ''),
+    send('e1', '{ error: NOT_ENOUGH_REPLICAS }'),
+    'only for "acks: all"',
+  ],
+  ['a producer misses added partitions', actors(''), `${send('e1')}, ${growth}, ${send('e2')}`],
+  [
+    'also after a leader change',
+    actors(''),
+    `${send('e1')}, ${growth}, { broker: { fail-over: t } }, ${send('e2')}`,
+    'old partition count',
+  ],
+  ['a new producer knows them', actors(''), `${growth}, { broker: { fail-over: t } }, ${send('e2')}`],
+  [
+    'a paused follower outlasts the allowed lag',
+    `${actors('')}\nbroker: { replica.lag.time.max.ms: 5s }`,
+    `{ broker: { pause-replication: t } }, ${send('e1')}, { advance: 1m }`,
+    'it needs a topic with 2 or more',
+    'stays in sync',
+  ],
+  [
+    'a relay repeats the default limit of requests',
+    relay('producer: { max.in.flight.requests.per.connection: 5 }'),
+    '{ run: relay }',
   ],
   ['records are deleted', actors(''), '{ delete-records: { topic: t, partition: 0, before: end } }'],
   ['PostgreSQL restarts', actors(''), '{ postgres: down },\n{ postgres: starting },\n{ postgres: up }'],
