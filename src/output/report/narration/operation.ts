@@ -55,7 +55,8 @@ export function operationMoment(request: Request, context: StepContext, causedMo
     event: operation,
     actor,
     request,
-    label: () => shortLabel(operation),
+    label: ({ wording }) =>
+      operation.attempt === 'retry' ? wording.moments.labels.clientRetry : shortLabel(operation),
     sentences: (format) => {
       if (isCommandOperation(name)) return [commandSentences[name](request, format)];
       if (isOneWay(operation) && !operation.arrived)

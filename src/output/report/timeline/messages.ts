@@ -38,7 +38,7 @@ export function drawMessage(
   else if (request === 'arrives') canvas.arrow('request', sender, server);
   else if (request) drawUndelivered(request, sender, beforeServer);
 
-  const answeredEarlier = previousMessage !== undefined && hasAnswered(previousMessage);
+  const answeredEarlier = previousMessage !== undefined && hasAnswered(previousMessage) && !message.isRetry;
   const replyStart = answeredEarlier && waitEnd ? waitEnd : server;
   if (reply === 'lost' || reply === 'delayed') drawUndelivered(reply, replyStart, beforeClient);
   else if (reply) canvas.arrow(reply === 'error' ? reply : 'reply', replyStart, receiver);

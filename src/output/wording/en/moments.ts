@@ -29,6 +29,7 @@ export const moments = {
     check: 'what is stored',
     say: 'comment',
     retry: 'retry',
+    clientRetry: 'client retry',
     drain: 'final check',
   },
   skippedLabel: (keyword: string) => `no ${keyword}`,

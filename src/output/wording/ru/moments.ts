@@ -27,6 +27,7 @@ export const moments = {
     expired: 'offset истёк',
     check: 'что сохранено',
     retry: 'повтор',
+    clientRetry: 'ретрай клиента',
     say: 'пояснение',
     drain: 'проверка в конце',
   },
