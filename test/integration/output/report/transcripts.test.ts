@@ -10,6 +10,7 @@ import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglit
 import { withExternalHandlers } from '../../../../src/simulator/scenario/external-handlers.js';
 import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
 import { bundledText } from '../../../support/bundled.js';
+import { handlerWith, relayWith } from '../../../support/client-scenarios.js';
 import { compactJson } from '../../../support/compact-json.js';
 import { fakeProgram } from '../../../support/fake-program.js';
 import { isWider } from '../../../support/line-width.js';
@@ -107,6 +108,8 @@ test('the schema covers everything in the traces, and the traces cover the whole
     rare,
     ...kafka,
     duringRebalance,
+    relayWith('retries: 1', '[{ run: relay, fault: { produce: lost-reply } }]'),
+    handlerWith('consumer: { max.poll.records: 2 }'),
     bundledText('poison-record'),
     bundledText('two-relays-skip-locked'),
     bundledText('offset-before-commit'),
