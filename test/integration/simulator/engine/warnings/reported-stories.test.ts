@@ -46,6 +46,8 @@ describe('the line in the changelog restores the old story', () => {
     ['max-poll-records-actor', ['max.poll.records: 2', 'max.poll.records: 10']],
     ['max-poll-records-process', ['max.poll.records: 3', 'max.poll.records: 1']],
     ['auto-commit-no-batch', ['max.poll.records: 3', 'max.poll.records: 1']],
+    ['request-while-paused', ['    request: { event_id: e2 }\n', ''], ['  - run: { process: api, until: idle }\n', '']],
+    ['rebalance-mid-record', ['rebalance: g', 'restart: h\n    expect: {}']],
     ['rebalance-mid-batch-actor', ['  - rebalance: g', '  - advance: 5s\n  - A: fetch\n  - rebalance: g']],
   ])('%s', async (name, ...edits) => {
     expect(await runStory(read(name, ...edits))).toMatchObject(passes);
