@@ -20,11 +20,18 @@ export function browserCommand(address: string, environment: NodeJS.ProcessEnv, 
   const browser = environment.BROWSER?.trim();
   if (browser === 'none') return [];
   if (browser) {
-    // A backslash belongs to a Windows path here, and escapes nothing.
-    const parts = existsSync(browser) ? [browser] : splitShellWords(browser.replaceAll('\\', '\\\\'));
+    const parts = existsSync(browser) ? [browser] : splitShellWords(protectBackslashes(browser));
     return browser.includes('%s') ? parts.map((part) => part.replaceAll('%s', address)) : [...parts, address];
   }
   if (system === 'win32' || environment.WSL_DISTRO_NAME)
     return ['rundll32.exe', 'url.dll,FileProtocolHandler', address];
   return [system === 'darwin' ? 'open' : 'xdg-open', address];
+}
+
+/** A backslash belongs to a Windows path here, and escapes nothing. In single quotes, it is literal already. */
+function protectBackslashes(command: string): string {
+  const quotedTextOrBackslash = /"[^"]*"|'[^']*'|\\/g;
+  return command.replace(quotedTextOrBackslash, (text) =>
+    text.startsWith("'") ? text : text.replaceAll('\\', '\\\\'),
+  );
 }

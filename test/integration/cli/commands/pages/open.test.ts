@@ -72,6 +72,7 @@ test.each([
   ['"my browser" --app=%s', 'win32', ['my browser', '--app=URL']],
   ['"C:\\My Apps\\web.exe" --dir D:\\data', 'win32', ['C:\\My Apps\\web.exe', '--dir', 'D:\\data', 'URL']],
   ["C:\\O'Neil\\web.exe --new", 'win32', ["C:\\O'Neil\\web.exe", '--new', 'URL']],
+  ["'C:\\My Apps\\web.exe' --new", 'win32', ['C:\\My Apps\\web.exe', '--new', 'URL']],
   ['firefox --new-window', 'linux', ['firefox', '--new-window', 'URL']],
 ] as const)('BROWSER=%s on %s', (BROWSER, system, command) => {
   expect(browserCommand('URL', { BROWSER }, system)).toEqual(command);
