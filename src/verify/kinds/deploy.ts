@@ -10,7 +10,8 @@ import { requireFaults, requireWorkload } from './requirements.js';
 export const deployKind: KindDefinition<SideEffectFault> = {
   plan(planning) {
     const serial = selectWorkFaultPoints(planning).map((faultPoint) => serialDraft({ kind: 'sigterm', faultPoint }));
-    return assignIds('deploy', [...planBacklogs(planning).deploy, ...serial]);
+    const { deploy, consumerDeploy } = planBacklogs(planning);
+    return assignIds('deploy', [...deploy, ...serial, ...consumerDeploy]);
   },
   inject: (fault, context) => holdDuringShutdown(fault, context, () => context.harness.instances.restart('terminated')),
   checkEvidence: (run) => requireWorkload(run) ?? requireFaults(run) ?? tested,

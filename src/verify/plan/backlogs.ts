@@ -3,6 +3,7 @@ import { isRequest, sharePartition, validOrders } from '../model/inputs.js';
 import type { FaultPoint, OverlapWorkload, SideEffectFault } from '../model/schedule.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import type { Service } from '../service-file/service.js';
+import { findHandlerPoints } from './consumer-work.js';
 import { hasKnownQueue, isDeferred } from './deferred-work.js';
 import { distinctFaultPoints, isBusinessEffect, sortFaultPoints } from './fault-points.js';
 import { interleaves } from './footprint.js';
@@ -37,7 +38,11 @@ export function deferredWorkload(
   return { way: 'backlog', inputs, copies: 1, interleaves: interleaves(baseline, inputs, deferredWork.queues) };
 }
 
-type BacklogPlans = Record<'backlog' | 'race' | 'deploy' | 'rebalance', ScheduleDraft<SideEffectFault>[]>;
+/** `consumerDeploy` stops the consumer of a service whose `deploy` stops it while it produces to that consumer. */
+type BacklogPlans = Record<
+  'backlog' | 'race' | 'deploy' | 'consumerDeploy' | 'rebalance',
+  ScheduleDraft<SideEffectFault>[]
+>;
 
 /** Plans the schedules that use a backlog, grouped by schedule kind. */
 export function planBacklogs(planning: PlanningContext): BacklogPlans {
@@ -48,7 +53,7 @@ export function planBacklogs(planning: PlanningContext): BacklogPlans {
   const backlogs = splitIntoBacklogs(service).filter(
     (inputs) => inputs.length > 1 && (isQueueKnown || inputs.some(hasDeferredWork)),
   );
-  const plans: BacklogPlans = { backlog: [], race: [], deploy: [], rebalance: [] };
+  const plans: BacklogPlans = { backlog: [], race: [], deploy: [], consumerDeploy: [], rebalance: [] };
   for (const inputs of backlogs.slice(0, backlogLimits.backlogs)) {
     const workload = isQueueKnown ? backlogWorkload(planning, inputs) : deferredWorkload(planning, inputs);
     const withoutFault: ScheduleDraft<SideEffectFault> = {
@@ -72,20 +77,19 @@ export function planBacklogs(planning: PlanningContext): BacklogPlans {
       ...firstFaultPoints.flatMap((faultPoint) => [draftFault('error', faultPoint), draftFault('kill', faultPoint)]),
       ...middleFaultPoints.flatMap((faultPoint) => [draftFault('error', faultPoint), draftFault('kill', faultPoint)]),
     );
-    const handlerPoint = planning.faultPoints.byInput[firstInput]?.find(
-      ({ faultPoint, followsFetch }) => followsFetch && isBusinessEffect(faultPoint.change),
-    );
-    const deployFaultPoint =
-      handlerPoint?.faultPoint ?? firstFaultPoints.find(({ change }) => change.kind !== 'commit');
+    const { handover, handler } = findHandlerPoints(planning, firstInput);
+    const deployFaultPoint = handover ?? handler ?? firstFaultPoints.find(({ change }) => change.kind !== 'commit');
     if (deployFaultPoint && isQueueKnown) plans.deploy.push(draftFault('sigterm', deployFaultPoint));
-    if (handlerPoint && canAddInstance && baseline.subscriptions.readers.length > 0)
+    if (handover && handler) plans.consumerDeploy.push(draftFault('sigterm', handler));
+    const rebalanceFaultPoint = handler ?? handover;
+    if (rebalanceFaultPoint && canAddInstance && baseline.subscriptions.readers.length > 0)
       plans.rebalance.push(
-        draftFault('join', handlerPoint.faultPoint),
-        draftFault('leave', handlerPoint.faultPoint, { copies: 2 }),
+        draftFault('join', rebalanceFaultPoint),
+        draftFault('leave', rebalanceFaultPoint, { copies: 2 }),
       );
     // Within one partition, only a consumer that processes records concurrently can race with itself.
-    if (handlerPoint && inputs.slice(1).some((input) => sharePartition(service, firstInput, input)))
-      plans.race.push(draftFault('delay', handlerPoint.faultPoint));
+    if (handler && inputs.slice(1).some((input) => sharePartition(service, firstInput, input)))
+      plans.race.push(draftFault('delay', handler));
   }
   return isQueueKnown ? plans : { ...plans, backlog: plans.backlog.map(optionalDraft) };
 }

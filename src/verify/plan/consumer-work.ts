@@ -1,10 +1,12 @@
 // Attributes the side effects of the baseline to consumer groups.
 
+import type { Baseline } from '../baseline/baseline.js';
 import type { RecordedSideEffect } from '../harness/journal.js';
 import type { GroupSubscription } from '../harness/kafka-view.js';
-import type { SideEffect } from '../model/schedule.js';
+import type { FaultPoint, SideEffect } from '../model/schedule.js';
 import { externalTarget } from '../model/side-effect.js';
-import { isBackground, isBusinessEffect } from './fault-points.js';
+import { isDeferred } from './deferred-work.js';
+import { isBackground, isBusinessEffect, sortFaultPoints } from './fault-points.js';
 import type { PlanningContext } from './planning.js';
 
 interface Consumer {
@@ -33,26 +35,33 @@ export function listConsumers({ baseline, faultPoints }: PlanningContext): Consu
   }));
 }
 
-/** Leaves out the work of a relay, which may also follow a fetch. */
-export function listSteps({ baseline }: PlanningContext): Step[][] {
-  const { roles } = baseline.checker;
+function isRelayWork(effect: SideEffect, { checker: { roles } }: Baseline): boolean {
+  if (effect.kind !== 'commit') return roles.outboxTargets().some(({ to }) => to === externalTarget(effect));
   const outboxes = roles.tablesWithRole('outbox');
-  const isRelayWork = (effect: SideEffect) =>
-    effect.kind === 'commit'
-      ? effect.writes.every(({ table, kind }) => kind !== 'insert' && outboxes.includes(table))
-      : roles.outboxTargets().some(({ to }) => to === externalTarget(effect));
+  return effect.writes.every(({ table, kind }) => kind !== 'insert' && outboxes.includes(table));
+}
+
+/** Leaves out the work of a relay, which may also follow a fetch. */
+export function listSteps({ baseline, service }: PlanningContext): Step[][] {
   const { checkpoints } = baseline.runs[0];
   return checkpoints.slice(1).map(({ sideEffects }, input) => {
     const earlierEffects = checkpoints.slice(0, input + 1).flatMap((checkpoint) => checkpoint.sideEffects);
     const earlierOffsets = earlierEffects.at(-1)?.fetchedOffsets;
+    const sent = service.input[input];
+    // The broker may answer a waiting fetch before the produce that gave it the record.
+    const wasProducedBefore = (topic: string, position: number) =>
+      (sent?.kind === 'send' && sent.topic === topic) ||
+      sideEffects.findIndex(({ effect }) => effect.kind === 'produce' && effect.topic === topic) < position;
     return sideEffects
       .map((recorded, position) => ({ ...recorded, position }))
-      .filter(({ effect }) => !isBackground(effect, baseline) && !isRelayWork(effect))
+      .filter(({ effect }) => !isBackground(effect, baseline) && !isRelayWork(effect, baseline))
       .map((recorded) => ({
         ...recorded,
-        receivedTopics: [...recorded.fetchedOffsets].flatMap(([partition, offset]) =>
-          recorded.followsFetch && earlierOffsets?.get(partition) !== offset ? partition.split(' ', 1) : [],
-        ),
+        receivedTopics: [...recorded.fetchedOffsets]
+          .flatMap(([partition, offset]) =>
+            recorded.followsFetch && earlierOffsets?.get(partition) !== offset ? partition.split(' ', 1) : [],
+          )
+          .filter((topic) => wasProducedBefore(topic, recorded.position)),
       }));
   });
 }
@@ -75,4 +84,30 @@ export function findFirstWork(consumer: Consumer, consumers: readonly Consumer[]
     if (![...rivals].some((rival) => mayCause(rival, step))) break;
   }
   return work;
+}
+
+interface HandlerPoints {
+  /** The produce with which the service passes a request or a command on to its own consumer. */
+  readonly handover?: FaultPoint | undefined;
+  /** A side effect during which a consumer is processing the input. */
+  readonly handler?: FaultPoint | undefined;
+}
+
+/**
+ * After a handover, the fetch and the consumer race with the producer, so their order in the baseline must not decide
+ * the result.
+ */
+export function findHandlerPoints(planning: PlanningContext, input: number): HandlerPoints {
+  const { service, baseline, faultPoints, deferredWork } = planning;
+  const work = (faultPoints.byInput[input] ?? []).filter(({ faultPoint }) => isBusinessEffect(faultPoint.change));
+  const isHandover = ({ change }: FaultPoint) =>
+    service.input[input]?.kind !== 'send' &&
+    change.kind === 'produce' &&
+    baseline.subscriptions.topics.includes(change.topic);
+  const first = work.find(({ faultPoint, followsFetch }) => followsFetch || isHandover(faultPoint));
+  if (!first || !isHandover(first.faultPoint)) return { handler: first?.faultPoint };
+  const consumerWork = work
+    .slice(work.indexOf(first) + 1)
+    .filter(({ faultPoint: { change } }) => isDeferred(deferredWork, change) && !isRelayWork(change, baseline));
+  return { handover: first.faultPoint, handler: sortFaultPoints(consumerWork)[0]?.faultPoint };
 }

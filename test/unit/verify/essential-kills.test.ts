@@ -1,52 +1,14 @@
 import { expect, test } from 'vitest';
-import type { Baseline } from '../../../src/verify/baseline/baseline.js';
 import { holdKind } from '../../../src/verify/kinds/hold.js';
 import { killKind } from '../../../src/verify/kinds/kill.js';
 import { lostReplyKind } from '../../../src/verify/kinds/lost-reply.js';
 import { outageKind } from '../../../src/verify/kinds/outage.js';
-import {
-  type FaultPoint,
-  firstFaultPoint,
-  type SideEffect,
-  type SideEffectFault,
-} from '../../../src/verify/model/schedule.js';
+import { type FaultPoint, firstFaultPoint, type SideEffectFault } from '../../../src/verify/model/schedule.js';
 import { sideEffectKey } from '../../../src/verify/model/side-effect.js';
 import { findEssentialKills } from '../../../src/verify/plan/essential-kills.js';
-import { findFaultPoints } from '../../../src/verify/plan/fault-points.js';
-import { assignIds, type PlanningContext, type ScheduleDraft } from '../../../src/verify/plan/planning.js';
+import { assignIds, type ScheduleDraft } from '../../../src/verify/plan/planning.js';
 import { selectQuickSchedules } from '../../../src/verify/plan/quick.js';
-import { request, shop } from '../../support/verify/shop.js';
-
-function toEffect(step: string): SideEffect {
-  const [verb, name = '', topic = ''] = step.split(' ');
-  if (verb === 'produce') return { kind: 'produce', topic: name };
-  if (verb === 'call') return { kind: 'call', stub: name, method: 'POST' };
-  if (verb === 'ack') return { kind: 'offset-commit', group: name, topic };
-  return { kind: 'commit', writes: [{ table: name, kind: verb === 'mark' ? 'update' : 'insert' }] };
-}
-
-/** Builds the baseline of one request from steps such as `fetch TOPIC` and `write TABLE@PROCESS`. */
-function createPlanning(steps: string, processCount: number): PlanningContext {
-  const single = shop('outbox', { input: [request('anna')] });
-  const service = { ...single, processes: Array.from({ length: processCount }, () => single.processes[0]!) };
-  const offsets = new Map<string, number>();
-  const sideEffects = steps.split(', ').flatMap((text) => {
-    const [step = '', process] = text.split('@');
-    if (!step.startsWith('fetch'))
-      return { effect: toEffect(step), process, followsFetch: offsets.size > 0, fetchedOffsets: new Map(offsets) };
-    offsets.set(`${step.split(' ')[1]} 0`, 0);
-    return [];
-  });
-  const run = { checkpoints: [{ sideEffects: [] }, { sideEffects }] };
-  const roles = { tablesWithRole: () => ['outbox'], outboxTargets: () => [{ outbox: 'outbox', to: 'relayed' }] };
-  const baseline = {
-    runs: [run, run],
-    idleWrites: [],
-    subscriptions: { readers: [], slots: [] },
-    checker: { roles },
-  } as unknown as Baseline;
-  return { service, baseline, faultPoints: findFaultPoints(service, baseline) } as unknown as PlanningContext;
-}
+import { createPlanning, toEffect } from '../../support/verify/planning.js';
 
 const toKills = (text: string) =>
   text.split(', ').map((kill) => ({ kind: kill.slice(0, 4), change: toEffect(kill.slice(5)) }));
@@ -80,6 +42,12 @@ test.each([
     'kill write a, hold write a, hold write b, hold write a, hold write b',
   ],
   ['a group whose work is invisible', 1, 'write a, produce t, fetch t, ack g t', 'kill write a, kill produce t'],
+  [
+    'a fetch that returns before the produce that woke it',
+    1,
+    'write a, fetch t, produce t, write b, ack g t',
+    'kill write a, hold write b',
+  ],
 ])('the essential kills of %s', (_, processCount, steps, kills) => {
   expect(findEssentialKills(createPlanning(steps, processCount))).toEqual(toKills(kills));
 });
