@@ -38,7 +38,7 @@ export function deferredWorkload(
   return { way: 'backlog', inputs, copies: 1, interleaves: interleaves(baseline, inputs, deferredWork.queues) };
 }
 
-/** `consumerDeploy` stops the consumer of a service whose `deploy` stops it while it produces to that consumer. */
+/** If a service produces to its own consumer, `deploy` hits the produce, and `consumerDeploy` hits the consumer. */
 type BacklogPlans = Record<
   'backlog' | 'race' | 'deploy' | 'consumerDeploy' | 'rebalance',
   ScheduleDraft<SideEffectFault>[]

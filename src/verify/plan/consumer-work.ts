@@ -49,7 +49,7 @@ export function listSteps({ baseline, service }: PlanningContext): Step[][] {
     const earlierOffsets = earlierEffects.at(-1)?.fetchedOffsets;
     const sent = service.input[input];
     // The broker may answer a waiting fetch before the produce that gave it the record.
-    const wasProducedBefore = (topic: string, position: number) =>
+    const mayHaveReceived = (topic: string, position: number) =>
       (sent?.kind === 'send' && sent.topic === topic) ||
       sideEffects.findIndex(({ effect }) => effect.kind === 'produce' && effect.topic === topic) < position;
     return sideEffects
@@ -61,7 +61,7 @@ export function listSteps({ baseline, service }: PlanningContext): Step[][] {
           .flatMap(([partition, offset]) =>
             recorded.followsFetch && earlierOffsets?.get(partition) !== offset ? partition.split(' ', 1) : [],
           )
-          .filter((topic) => wasProducedBefore(topic, recorded.position)),
+          .filter((topic) => mayHaveReceived(topic, recorded.position)),
       }));
   });
 }
