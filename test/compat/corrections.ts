@@ -15,8 +15,6 @@ export interface Correction {
 const ownRetries =
   'After an error that may pass the application was said to get the exception of that error, where the Java client tries again and ends in a TimeoutException.';
 const firstPoll = 'A consumer took its position when the scenario started, and not at its first poll.';
-const idleConnection =
-  'A dead relay was never restarted after a restart of PostgreSQL, although Node exits once the broker has closed its idle connection.';
 const newRow = 'A row that is new in a step was marked as changed where the step had changed it, too.';
 
 const storyReasons = {
@@ -167,24 +165,6 @@ export const corrections: readonly Correction[] = [
       '            "records": []',
     ],
     reason: firstPoll,
-  },
-  {
-    file: 'v0.11.0/replay-tokens.json',
-    old: ['    "exitCode": 0,'],
-    new: ['    "exitCode": 1,'],
-    reason: idleConnection,
-  },
-  {
-    file: 'v0.11.0/replay-tokens.json',
-    old: ['      "6"', '    ],', '    "invariants": [', '      "no-lost-event: holds",', '      "drained: violated"'],
-    new: [
-      '      "6 relay", "6 relay sql", "6 relay produce", "6 relay sql", "6", "6 relay sql", "6", "6 relay sql"',
-      '    ],',
-      '    "invariants": [',
-      '      "no-lost-event: holds",',
-      '      "drained: holds"',
-    ],
-    reason: idleConnection,
   },
   ...storyCorrections,
 ];

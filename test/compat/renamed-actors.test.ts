@@ -1,22 +1,16 @@
-// renamed-actors.json holds the question keys and some replay tokens from before the lessons' actors were renamed.
+// renamed-actors.json holds the question keys from before the lessons' actors were renamed.
 
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { readScenario } from '../../src/app/scenario-files.js';
 import { readStep } from '../../src/cli/commands/play/typed-step.js';
-import { withItem } from '../../src/common/yaml/rewrite.js';
 import { packRun } from '../../src/page/playground/state/link.js';
 import { toCatalogEntry } from '../../src/simulator/course/catalog-entry.js';
-import { applyReplayToken } from '../../src/simulator/explore/replay.js';
-import { rewordedLessons } from '../../src/simulator/explore/reworded-lessons.js';
 import { loadScenario } from '../../src/simulator/scenario/load.js';
-import { computeReplayHash } from '../../src/simulator/scenario/replay-hash.js';
-import { bundledScenario, bundledScenarios, bundledText } from '../support/bundled.js';
-import { loadValidScenario, play } from '../support/play.js';
+import { bundledScenario, bundledScenarios } from '../support/bundled.js';
 import { openServer } from '../support/server.js';
 import { openLink, summarizeRun } from './open-link.js';
 
-const stored: { questions: string[]; tokens: Record<string, string> } = JSON.parse(
+const stored: { questions: string[] } = JSON.parse(
   readFileSync(new URL('renamed-actors.json', import.meta.url), 'utf8'),
 );
 
@@ -26,24 +20,6 @@ afterAll(() => server.close());
 test('every stored answer still belongs to a question', () => {
   const keys = bundledScenarios().flatMap((lesson) => toCatalogEntry(lesson).questions.map(({ key }) => key));
   expect(stored.questions.filter((key) => !keys.includes(key))).toEqual([]);
-});
-
-test('reworded-lessons.ts has the current hash of each lesson', async () => {
-  const hashOf = async (id: string) => {
-    const { text } = await readScenario(id);
-    return computeReplayHash(text, loadValidScenario(text));
-  };
-  expect(rewordedLessons).toEqual(
-    await Promise.all(rewordedLessons.map(async ([id, , ...former]) => [id, await hashOf(id), ...former])),
-  );
-});
-
-test.each(Object.entries(stored.tokens))('a stored token replays %s, but not an edited copy', async (id, token) => {
-  const applied = applyReplayToken(bundledText(id), bundledScenario(id), token);
-  // A token lists the violations that its run must end with.
-  expect('text' in applied ? (await play(server, applied.text)).verdict : applied).toBe('as-expected');
-  const copy = withItem(bundledText(id), ['steps'], { say: 'one more step' });
-  expect(applyReplayToken(copy, loadValidScenario(copy), token)).toEqual({ problem: 'other-scenario' });
 });
 
 test('a link may use the former name of an actor', async () => {

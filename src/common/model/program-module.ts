@@ -69,8 +69,6 @@ export interface ProgramModule {
   crashWarnings?: Map<string, UncaughtError>;
   /** What it uses that the simulation ignores or was not tested with. The texts may contain the user's. */
   readonly warnings: readonly LocalText[];
-  /** Set for a token of release 0.9.0, whose steps follow the backoffs that kafkajs has with `NODE_ENV=test`. */
-  keepsTestRetries?: boolean;
   /**
    * Whether an early exit or a missing subscription is blamed on the setup. By default, it is in each run until the first
    * fault. A search sets `once`, which becomes `off` when one run without faults has passed those checks.

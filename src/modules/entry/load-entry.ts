@@ -7,7 +7,6 @@ import { fileURLToPath } from 'node:url';
 import { parseEnv } from 'node:util';
 import { findDirectCaller } from '../call-stack.js';
 import { isKafkajsFile } from '../kafka/kafkajs-files.js';
-import { findRunningEntry } from '../network/entry-sandbox.js';
 import { running } from '../sandbox/sandbox.js';
 import { type EntryLoadError, loadErrors, MissingModule } from './load-error.js';
 import type { EntryStart, LoadedEntry } from './loaded-entry.js';
@@ -22,7 +21,7 @@ const watchedTurns = 40;
 
 /** With a test runner's `NODE_ENV`, kafkajs would retry more often and much sooner than in production. */
 function hidesTestMode(): boolean {
-  return isKafkajsFile(findDirectCaller().file, 'retry') && !findRunningEntry()?.module.keepsTestRetries;
+  return isKafkajsFile(findDirectCaller().file, 'retry');
 }
 
 function replaceEnvironment(globals: StartGlobals, variables: NodeJS.ProcessEnv): void {

@@ -1,19 +1,16 @@
 import { platform } from '#platform';
 import { limits } from '../../common/base/limits.js';
 import { setSetupChecks } from '../../common/model/program-module.js';
-import { type ClientSetting, listClientBehaviors } from '../scenario/client-behaviors.js';
-import { toCurrentName } from '../scenario/former-names.js';
 import type { Derivation } from '../scenario/generate/derivation.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { Schedule } from '../scenario/generate/schedule.js';
-import { computeReplayHash, hashChars } from '../scenario/replay-hash.js';
+import { computeReplayHash } from '../scenario/replay-hash.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { deriveScenario } from './conditions/derive.js';
 import { type Counterexample, scheduleToYaml } from './counterexample/counterexample.js';
-import { rewordedLessons } from './reworded-lessons.js';
 
-/** Increment this when the meaning of a token changes. */
-const version = '1';
+/** A token is valid for one release. Increment this if a token of the last one would now replay something else. */
+const version = '2';
 
 /** The keys are stored in tokens. `asWritten` marks a schedule from a manual run or from `check`, not from a search. */
 interface TokenPayload
@@ -25,14 +22,8 @@ interface TokenPayload
   readonly needsProgram?: true;
   /** Set if the schedule was found with a module. The token never names its file. */
   readonly needsModule?: true;
-  /** Set for an entry since release 0.10.0, in which kafkajs no longer sees a test runner's `NODE_ENV`. */
-  readonly realRetries?: true;
-  /** Set since release 0.13.0 if the scenario has a setting that earlier releases ignored; see `listClientBehaviors`. */
-  readonly clientBehavior?: true;
   /** Set if the schedule was still allowed to blame a module's setup; see `ProgramModule.setupChecks`. */
   readonly checksSetup?: true;
-  /** Set if `processes` counts the instances of each inline program. */
-  readonly byCode?: true;
   /** Set if the schedule belongs to a scenario that a condition derived. The other keys describe that scenario. */
   readonly origin?: Derivation & Pick<BaseScenario, 'branch' | 'variant' | 'recovery'>;
   /** The schedule begins with this many steps of the derived scenario, such as a backlog. `steps` omits them. */
@@ -45,7 +36,6 @@ export function encodeReplayToken(
   { schedule, violated }: Pick<Counterexample, 'schedule' | 'violated'>,
   needsProgram = false,
 ): string {
-  const hasInlineCode = scenario.processes.some(({ programOptions }) => programOptions.code !== undefined);
   const payload: TokenPayload = {
     ...schedule,
     branch,
@@ -57,10 +47,7 @@ export function encodeReplayToken(
     ...(asWritten && { asWritten }),
     ...(recovery && { recovery }),
     ...(hasModule(scenario) && { needsModule: true }),
-    ...(scenario.processes.some(({ module }) => module?.isEntry) && { realRetries: true }),
-    ...(listClientBehaviors(scenario, branch).length > 0 && { clientBehavior: true }),
     ...(scenario.processes.some(({ module }) => module?.setupChecks === 'once') && { checksSetup: true }),
-    ...((hasInlineCode || hasModule(scenario)) && (processes > 1 || instances) && { byCode: true }),
     ...(origin && { origin: packOrigin(origin), ...packOpening(schedule) }),
   };
   const file = origin?.base ?? { source, scenario };
@@ -95,38 +82,24 @@ function hasModule({ processes }: Scenario): boolean {
 /** Why a replay token cannot be used. `no-token` means that it is malformed. */
 export type TokenProblem = 'no-token' | 'other-version' | 'other-scenario' | 'needs-program' | 'needs-module';
 
-interface AppliedToken {
-  readonly text: string;
-  /** The settings that `text` omits, because they had no effect in the release that made the token. */
-  readonly omittedSettings: readonly ClientSetting[];
-}
-
 /** Rewrites the scenario's source so that its steps run the token's schedule. */
 export function applyReplayToken(
   source: string,
   scenario: Scenario,
   token: string,
   hasProgram = false,
-): AppliedToken | { readonly problem: TokenProblem } {
+): { readonly text: string } | { readonly problem: TokenProblem } {
   const [tokenVersion, hash, packed] = token.split('.');
   if (!tokenVersion || !hash || !packed) return { problem: 'no-token' };
   if (tokenVersion !== version) return { problem: 'other-version' };
-  const currentHash = computeReplayHash(source, scenario);
-  const isReworded = rewordedLessons.some(([, current, ...former]) => current === currentHash && former.includes(hash));
-  // Up to release 0.6.0, a token had the hash of the whole text.
-  const isSameText = hash === scenario.hash.slice(0, hashChars);
-  if (hash !== currentHash && !isSameText && !isReworded) return { problem: 'other-scenario' };
+  if (hash !== computeReplayHash(source, scenario)) return { problem: 'other-scenario' };
   const payload = unpack(packed);
-  // A lesson that has gained branches keeps its original steps in the first one.
-  const firstBranch = scenario.branches[0]?.name ?? null;
-  const branch = (payload?.origin ?? payload)?.branch ?? (isReworded ? firstBranch : null);
+  const branch = (payload?.origin ?? payload)?.branch ?? null;
   if (!payload || !scenario.branches.some(({ name }) => name === branch)) return { problem: 'no-token' };
   if (payload.needsProgram && !hasProgram) return { problem: 'needs-program' };
   if (payload.needsModule && !hasModule(scenario)) return { problem: 'needs-module' };
-  for (const { module } of scenario.processes) if (module) module.keepsTestRetries = !payload.realRetries;
   if (!payload.checksSetup) setSetupChecks(scenario.processes, 'off');
   const { variant, processes, instances, partitions, violates, recovery } = payload;
-  const omittedSettings = payload.clientBehavior ? [] : listClientBehaviors(scenario, branch);
   try {
     const base = {
       ...(payload.origin ? unpackOrigin(source, scenario, payload.origin) : { source, scenario, branch }),
@@ -135,17 +108,14 @@ export function applyReplayToken(
       instances: instances && new Map(instances),
       partitions,
       recovery,
-      ignoresCode: !payload.byCode,
-      omittedSettings,
       asWritten: payload.asWritten === true,
     };
     // A token from `check` changes only one step of a lesson, so keep the lesson's title.
     const { title, teaches } = scenario;
     return {
-      omittedSettings,
       text: scheduleToYaml(
         base,
-        withCurrentNames(unpackOpening(payload, base.scenario), scenario),
+        unpackOpening(payload, base.scenario),
         { violates },
         base.asWritten ? { title, teaches } : undefined,
       ),
@@ -153,21 +123,6 @@ export function applyReplayToken(
   } catch {
     return { problem: 'no-token' };
   }
-}
-
-/** Matches `billing` in `billing: ...` and in `billing.session: ...`. */
-const leadingParticipantName = /^[^:.]+/;
-
-function withCurrentNames({ steps, without }: Schedule, scenario: Scenario): Schedule {
-  const rename = (name: string) => toCurrentName(name, scenario);
-  return {
-    steps: steps.map((step) => {
-      if ('crash' in step) return { ...step, crash: rename(step.crash) };
-      if ('restart' in step) return { ...step, restart: rename(step.restart) };
-      return 'yaml' in step ? { ...step, yaml: step.yaml.replace(leadingParticipantName, rename) } : step;
-    }),
-    without: { ...without, actors: without.actors?.map(rename) ?? [] },
-  };
 }
 
 function unpack(packed: string): TokenPayload | null {

@@ -1,4 +1,4 @@
-// Stored links, replay tokens and quiz answers identify a renamed actor by the name in its `formerly` key.
+// Stored links and quiz answers identify a renamed actor by the name in its `formerly` key.
 
 import type { Scenario } from './scenario.js';
 

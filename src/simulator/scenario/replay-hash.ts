@@ -4,7 +4,7 @@ import { normalizeSource } from '../../common/yaml/normalize-source.js';
 import { parseYaml } from '../../common/yaml/syntax.js';
 import type { Scenario } from './scenario.js';
 
-export const hashChars = 12;
+const hashChars = 12;
 
 /** The paths of what is only shown, in a scenario and in each branch. The same keys elsewhere may be data. */
 const shownPaths = [
@@ -22,7 +22,7 @@ const shownPaths = [
 
 /**
  * Identifies a scenario in a replay token. It leaves out comments, narration and listings, unless the scenario reads
- * other files. Tokens store it, so its definition must not change.
+ * other files.
  */
 export function computeReplayHash(source: string, { hash }: Scenario): string {
   const text = normalizeSource(source);

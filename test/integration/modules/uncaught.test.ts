@@ -117,7 +117,7 @@ describe('an uncaught error after a fault', () => {
             message: 'Error: Connection terminated unexpectedly',
             fix: expect.stringMatching(/^Await the promise/),
             faults: ['lost-reply (billing: sql)'],
-            token: expect.stringMatching(/^1\./),
+            token: expect.stringMatching(/^2\./),
           },
         ],
       ]);

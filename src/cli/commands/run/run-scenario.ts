@@ -5,7 +5,7 @@ import type { LoadedScenario } from '../../../app/load.js';
 import { type BranchResults, renderNotes, renderRunWarnings, runSupportedBranches } from '../../../app/run-branches.js';
 import { runVariants } from '../../../app/run-variants.js';
 import { checkVariant } from '../../../app/variants.js';
-import type { Language, LocalText } from '../../../common/model/text.js';
+import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { suggestCommand } from '../../../library/suggest-command.js';
 import { unsupportedSentence } from '../../../output/report/errors/failures.js';
@@ -151,20 +151,12 @@ function hasBranch({ branches }: Scenario, runs: readonly Run[], requestedBranch
   );
 }
 
-function describeOmitted(settings: string): LocalText {
-  return {
-    en: `This token is from a release in which ${settings} had no effect, so it replays without that. Run "explore" again for a current result.`,
-    ru: `Токен создан версией, в которой ${settings} ни на что не влияло, поэтому прогон идёт без этой настройки. Актуальный результат даст новый запуск "explore".`,
-  };
-}
-
 /** Applies a replay token from `explore` to the scenario. @throws UsageError if the token does not fit. */
 async function loadReplay(original: LoadedScenario, token: string, flags: RunFlags): Promise<LoadedScenario> {
   const { file, scenario, lang } = original;
   const { applyReplayToken } = await import('../../../simulator/explore/replay.js');
   const applied = applyReplayToken(file.text, scenario, token, flags.program !== undefined);
   if ('problem' in applied) throw new UsageError(cliMessages().replay[applied.problem](scenario.id));
-  if (applied.omittedSettings.length > 0) writeStderr(`${describeOmitted(applied.omittedSettings.join(', '))[lang]}\n`);
   const replay = { ...file, name: `${file.name} --replay`, text: applied.text };
   // The user's file has had its warnings. These would repeat them, or point to generated text.
   const loaded = await loadQuietly(replay, lang, flags);

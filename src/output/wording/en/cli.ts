@@ -22,7 +22,7 @@ const replay: Readonly<
   'needs-module': () => 'this schedule was found with your own code; add the same --module or --entry',
   'needs-program': () => 'this schedule was found with an external handler; add --program with its command',
   'other-version': () =>
-    'this token was made by another version of inbox-sim; run "inbox-sim explore" again to get a new one',
+    'this token is from another release of inbox-sim, and a token is valid only for the release that printed it; run "inbox-sim explore" again, and add --save to keep the failure as a scenario',
   'other-scenario': (scenario) =>
     `this token does not match ${scenario}: it was made for another scenario, or the file has been edited since; run "inbox-sim explore" again to get a new one`,
 };

@@ -8,16 +8,14 @@ export interface InstanceCounts {
   readonly processes: number;
   /** The number of instances of some processes, in place of `processes`. */
   readonly instances?: ReadonlyMap<string, number> | undefined;
-  /** For replay tokens up to 0.6.0, in which processes with different code count together, and an endpoint runs once. */
-  readonly ignoresCode?: boolean;
 }
 
 /** Groups the processes that are instances of one program. Different code is a different program. */
-export function groupInstances(processes: readonly ProcessSpec[], ignoresCode = false): ProcessSpec[][] {
+export function groupInstances(processes: readonly ProcessSpec[]): ProcessSpec[][] {
   const groups = new Map<string, ProcessSpec[]>();
   for (const spec of processes) {
     const { program, database, consumer, topic, programOptions } = spec;
-    const code = ignoresCode ? '' : programOptions.code?.trim();
+    const code = programOptions.code?.trim();
     const key = JSON.stringify([program, database, consumer?.group, topic, code, spec.module?.name]);
     groups.set(key, [...(groups.get(key) ?? []), spec]);
   }
@@ -25,9 +23,9 @@ export function groupInstances(processes: readonly ProcessSpec[], ignoresCode = 
 }
 
 /** Whether `processes` applies to the program. A built-in service always runs once. */
-export function isScalable(spec: ProcessSpec, ignoresCode = false): boolean {
+export function isScalable(spec: ProcessSpec): boolean {
   if (spec.module) return true;
-  return !programOf(spec).request || (spec.programOptions.code !== undefined && !ignoresCode);
+  return !programOf(spec).request || spec.programOptions.code !== undefined;
 }
 
 /** Names the extra instances that share the work of `spec`. Only the first process with that work is cloned. */
@@ -35,7 +33,7 @@ export function nameExtraInstances(
   spec: ProcessSpec,
   base: InstanceCounts & { readonly scenario: Scenario; readonly branch: string | null },
 ): string[] {
-  const { scenario, instances, ignoresCode } = base;
+  const { scenario, instances } = base;
   const { processes, actors } = withBranchCode(
     scenario,
     scenario.branches.find(({ name }) => name === base.branch),
@@ -44,10 +42,10 @@ export function nameExtraInstances(
   const takenNames = new Set(
     [...processes, ...actors].flatMap((participant) => [participant.name, declaredName(participant)]),
   );
-  for (const [first, ...peers] of groupInstances(processes, ignoresCode)) {
+  for (const [first, ...peers] of groupInstances(processes)) {
     if (!first) continue;
     const prefix = declaredName(first);
-    const count = instances?.get(prefix) ?? (isScalable(first, ignoresCode) ? base.processes : 1);
+    const count = instances?.get(prefix) ?? (isScalable(first) ? base.processes : 1);
     const names: string[] = [];
     for (let number = 2; 1 + peers.length + names.length < count; number++) {
       const name = `${prefix}-${number}`;

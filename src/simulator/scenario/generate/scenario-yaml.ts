@@ -17,7 +17,6 @@ import {
   switchVariant,
 } from '../../programs/resolve-variant.js';
 import { topicsOf } from '../../trace/world-event.js';
-import type { ClientSetting } from '../client-behaviors.js';
 import { invalidStatementCodes, listDeclaredErrors } from '../declared-errors.js';
 import { invariantNameOf } from '../expand/shared-setup.js';
 import { findSetting } from '../link/config.js';
@@ -61,8 +60,6 @@ export interface BaseScenario extends InstanceCounts {
   readonly split?: PartitionSplit | undefined;
   /** The topics that get `spread`, and keep their partitions. */
   readonly spread?: readonly string[] | undefined;
-  /** The settings to remove, for a replay token of a release in which they had no effect. */
-  readonly omittedSettings?: readonly ClientSetting[];
   /** Set if a condition derived this scenario from the user's. */
   readonly origin?: { readonly base: BaseScenario; readonly derivation: Derivation };
   /** The `recovery` to set, and the custom invariants that get `when: eventually`. Null removes the author's key. Replay tokens store these keys. */
@@ -129,7 +126,6 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
       key === 'invariants' ? mergeInvariants(root, branch, omittedNames, document, addsDrain) : root.get(key, true);
     if (isMap(node)) for (const name of omittedNames) node.delete(name);
     if (key !== 'invariants') overrideEntries(asMap(node), asMap(branch.get(key)));
-    if (key === 'processes' || key === 'actors') omitSettings(asMap(node), key, base.omittedSettings);
     if (key === 'databases') inlineFiles(asMap(node), base);
     if (!base.asWritten && (key === 'databases' || key === 'processes')) seedRandomFunctions(asMap(node));
     if (key === 'processes') setProcesses(asMap(node), base, omittedNames, document);
@@ -174,20 +170,6 @@ function mergeInvariants(
   const allInvariants = addsDrain && !listsDrain ? [...listed, document.createNode('drained')] : listed;
   invariants.items = allInvariants.filter((item) => !omittedNames.includes(invariantNameOf(item)));
   return invariants;
-}
-
-function omitSettings(
-  entries: YAMLMap,
-  section: 'processes' | 'actors',
-  settings: readonly ClientSetting[] = [],
-): void {
-  for (const { value } of entries.items) {
-    const producer = asMap(asMap(value).get('producer'));
-    // `retries: 0` has always disabled idempotence.
-    if (settings.includes('retries') && Number(producer.get('retries')) > 0) producer.delete('retries');
-    if (settings.includes('max.poll.records') && section === 'processes')
-      asMap(asMap(value).get('consumer')).delete('max.poll.records');
-  }
 }
 
 function seedRandomFunctions(definitions: YAMLMap): void {

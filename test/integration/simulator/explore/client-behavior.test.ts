@@ -48,7 +48,6 @@ it.each<[string, string, SearchFault, string | null]>([
   expect({ found, complete }).toEqual({ found: expected, complete: true });
   if (!counterexample) return;
   const applied = applyReplayToken(source, loadValidScenario(source), encodeReplayToken(base, counterexample));
-  expect(applied).toMatchObject({ omittedSettings: [] });
   const replayed = await play(server, 'text' in applied ? applied.text : '');
   expect(operationLines(replayed.trace)).toEqual(operationLines(counterexample.run.trace));
 });

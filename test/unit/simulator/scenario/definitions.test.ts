@@ -250,7 +250,7 @@ end: {violates: {default: [], no-claim: [one-row-per-event]}}
   test('a counterexample is self-contained, and its token depends on the included file', () =>
     inProject(async (run, folder) => {
       const { out } = await run('explore pay.yaml --variant no-claim --save found.yaml --format json');
-      const replay = `run pay.yaml --replay ${/1\.[0-9a-f]{12}\.[\w-]+/.exec(out)?.[0]}`;
+      const replay = `run pay.yaml --replay ${/2\.[0-9a-f]{12}\.[\w-]+/.exec(out)?.[0]}`;
       const violated = { code: 0, out: expect.stringContaining('one-row-per-event') };
       expect(await run(replay)).toMatchObject(violated);
       writeFileSync(join(folder, 'common.yaml'), common.replace('claim: []', 'pay: []'));

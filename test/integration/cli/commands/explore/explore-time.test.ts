@@ -82,23 +82,3 @@ test('the no-inbox counterexample has two rows, and is not followed by a table o
   expect(out).toContain('An invariant is violated even without an injected fault');
   expect(out).not.toContain('masked');
 });
-
-test('replays a token from a release that did not advance time', async () => {
-  const source = `id: late
-databases: {db: {schema: "CREATE TABLE done (event_id text)", roles: {effect: done}}}
-topics: {t: {partitions: 1, records: [{value: {event_id: e1}}]}}
-groups: {g: {topic: t, reset: earliest}}
-actors: {C: {database: db, group: g}}
-invariants: [one-row-per-event]
-steps:
-  - advance: 1h
-  - {C: fetch, as: m}
-  - {C: "INSERT INTO done VALUES (\${each.event})", each: m}
-  - C: {commit-offset: "\${m.last.next}"}
-`;
-  const token =
-    '1.4e03a5b5d73d.TY6xbsMwDET_5WZ5SLpx7WcEHliFgYUKlEJRzmDo3wO7CdLtHY7guw3NpTbQZTsIdBrhjeeAG_fsf3WpYuypKAjtnhFQYuxmolFAp9ctaMNv0isI0bgtE99cDGPMAUldzHp1uYLcuuwqk-ZsDsI3Pur_Kz74tX95JF9KP0RJV7bEeiycR8CPscYFpD3ngFf5jtVKlNakHWvXVDL7Hi4oKpOVx1TFJllFHfN4Ag';
-  const [played] = await inFile(source, ['run', 'a.yaml', '--replay', token]);
-  expect([played?.code, played?.out]).toEqual([0, expect.stringContaining('e1 has 2 rows')]);
-  expect(played?.out).not.toContain('1h later');
-});

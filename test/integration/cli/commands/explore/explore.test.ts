@@ -148,7 +148,7 @@ describe('explore', () => {
   });
 
   test('rejects a token from another scenario and explains why', async () => {
-    const { code, out, err } = await cli(['run', 'duplicate-900', '--replay', '1.b4a732d23a4f.abc']);
+    const { code, out, err } = await cli(['run', 'duplicate-900', '--replay', '2.b4a732d23a4f.abc']);
     expect([code, out]).toEqual([2, '']);
     expect(err).toContain('this token does not match duplicate-900');
   });

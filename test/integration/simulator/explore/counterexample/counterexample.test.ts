@@ -114,7 +114,8 @@ describe('a token', () => {
     ['a word', 'hello', 'no-token'],
     ['a part of it', token.slice(0, -5), 'no-token'],
     ['other packed data', [version, hash, 'q1YqVrJSKk5NUgIA'].join('.'), 'no-token'],
-    ['one of a later version', ['2', hash, packed].join('.'), 'other-version'],
+    ['one of an earlier release', ['1', hash, packed].join('.'), 'other-version'],
+    ['one of a later release', ['3', hash, packed].join('.'), 'other-version'],
     ['one of another text', [version, 'b4a732d23a40', packed].join('.'), 'other-scenario'],
   ])('is rejected: %s', (_, text, problem) => {
     expect(applyReplayToken(source, scenario, text)).toEqual({ problem });
