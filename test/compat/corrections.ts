@@ -17,6 +17,8 @@ const ownRetries =
 const firstPoll = 'A consumer took its position when the scenario started, and not at its first poll.';
 const newRow = 'A row that is new in a step was marked as changed where the step had changed it, too.';
 
+const postgresOutage = 'A statement that failed during an outage of PostgreSQL was said to have found the broker down.';
+
 const storyReasons = {
   acks0: 'A producer with acks=0 waited for a reply.',
   retries: 'An explicit "retries" had no effect.',
@@ -166,5 +168,14 @@ export const corrections: readonly Correction[] = [
     ],
     reason: firstPoll,
   },
+  ...['4', '6'].map((step) => {
+    const before = [`${step}  billing · orders-0@0 · e1`, '     fetch           orders-0@0 e1'];
+    return {
+      file: 'v0.11.0/snapshots/postgres-restart.txt',
+      old: [...before, '     sql             no reply        the broker is down'],
+      new: [...before, '     sql             no reply        PostgreSQL is down'],
+      reason: postgresOutage,
+    };
+  }),
   ...storyCorrections,
 ];

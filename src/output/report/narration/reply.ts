@@ -1,7 +1,7 @@
 import { assertDefined } from '../../../common/base/assert.js';
 import { effectOnRequest } from '../../../common/model/fault.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
-import { isLocalCall } from '../../../common/model/names.js';
+import { isKafkaOperation, isLocalCall } from '../../../common/model/names.js';
 import { parseRowCount, type Row } from '../../../common/model/sql.js';
 import { quoteBlank } from '../../../common/text/visible.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
@@ -199,7 +199,8 @@ export function describeCause(operation: OperationDone, { words, wording, langua
   }
   const looksSuccessful = client === 'ok' && server === 'done';
   if (client === 'error' || looksSuccessful) return words.rolledBackInstead;
-  if (server === 'nothing') return wording.background.brokerDown;
+  if (server === 'nothing')
+    return isKafkaOperation(operation.name) ? wording.background.brokerDown : wording.background.postgresDown;
   return arrived ? '' : words.notReplicated;
 }
 

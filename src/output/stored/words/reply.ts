@@ -1,4 +1,9 @@
-import { type BuiltInOperation, isSqlOperation, type Operation } from '../../../common/model/names.js';
+import {
+  type BuiltInOperation,
+  isKafkaOperation,
+  isSqlOperation,
+  type Operation,
+} from '../../../common/model/names.js';
 import type { StatementKind } from '../../../common/model/operations.js';
 import { recordName } from '../../../common/model/record.js';
 import { responseText } from '../../../common/model/response.js';
@@ -73,7 +78,8 @@ export function replyOf(event: OperationDone): Reply {
     case 'error':
       return [`error ${error?.code ?? ''}`, server === 'done' ? rolledBackInstead : errorDetail];
     case 'no-reply':
-      return ['no reply', event.fault === null && server === 'nothing' ? 'the broker is down' : bothSides];
+      if (event.fault !== null || server !== 'nothing') return ['no reply', bothSides];
+      return ['no reply', isKafkaOperation(name) ? 'the broker is down' : 'PostgreSQL is down'];
     case 'crashed':
       return ['dies', `the process is gone; the server has: ${serverState}`];
     case 'not-sent':

@@ -68,6 +68,7 @@ export const en = {
     sessionEnded: (session: string, timeout: string | undefined) =>
       `the server ended the session of ${session}${timeout ? ` (${timeout})` : ''}; the client does not know yet`,
     brokerDown: 'the broker is down',
+    postgresDown: 'PostgreSQL is down',
   },
   externalCalls: 'external calls',
 

@@ -58,6 +58,7 @@ export const ru = {
     sessionEnded: (session, timeout) =>
       `сервер завершил сессию ${session}${timeout ? ` (${timeout})` : ''}, клиент об этом ещё не знает`,
     brokerDown: 'брокер недоступен',
+    postgresDown: 'PostgreSQL недоступен',
   },
   externalCalls: 'внешние вызовы',
 
