@@ -14,6 +14,7 @@ import type { BrokerChanged, EffectDone, LogTruncated, PartitionsAdded, RecordAp
 import { TableRows } from './table-rows.js';
 import type { OffsetPending } from './transaction-event.js';
 import { TransactionStates } from './transaction-states.js';
+import { WriteTargets } from './write-targets.js';
 
 /** The state of tables, logs, groups and participants, rebuilt from trace events for invariants and reports. */
 export class WorldState {
@@ -37,6 +38,8 @@ export class WorldState {
   readonly deadLetters = new DeadLetters(this.coordinator);
   /** The coordinator's latest state of each `transactional.id`. */
   readonly transactions = this.coordinator.latest;
+  readonly writeTargets = new WriteTargets();
+  readonly #crashed = new Set<string>();
   readonly #consumers = new ConsumerStates();
   readonly #committed = new Map<string, number>();
   readonly #recordsByEvent = new RecordsByEvent();
@@ -46,6 +49,7 @@ export class WorldState {
   }
 
   apply(event: TraceEvent): void {
+    this.writeTargets.apply(event);
     switch (event.kind) {
       case 'world-began':
         this.#begin(event);
@@ -59,6 +63,8 @@ export class WorldState {
       case 'process': {
         const process = this.processes.get(event.name);
         if (process) process.alive = event.state === 'started';
+        if (event.state === 'crashed') this.#crashed.add(event.name);
+        else this.#crashed.delete(event.name);
         if (event.state === 'started') break;
         this.#consumers.clear(event.name);
         this.coordinator.endProducer(event.name);
@@ -245,6 +251,11 @@ export class WorldState {
 
   eventsInLog(): IterableIterator<string> {
     return this.#recordsByEvent.events();
+  }
+
+  /** Whether the participant has shut down or has never started. Unlike a crashed one, nothing restarts it. */
+  isStopped(name: string): boolean {
+    return !this.processes.get(name)?.alive && !this.#crashed.has(name);
   }
 
   consumersOf(group: string): (ParticipantInfo & { alive: boolean })[] {

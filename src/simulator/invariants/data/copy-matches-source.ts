@@ -121,7 +121,7 @@ function checkCopy(spec: CopySpec, state: State, world: WorldState): Verdict<Cod
   for (const evidence of differences) addEvidence(findings, evidence);
   if (differences.length > 0) {
     const databases = 'table' in source ? [spec.copy.database, source.database] : [spec.copy.database];
-    const inTransit = findInTransit(databases, state, world);
+    const inTransit = findInTransit(spec.copy, databases, state, world);
     return inTransit ? notExercisedVerdict(inTransit) : toVerdict(findings);
   }
   const wasSourceEmptied = sourceVersions.length === 0 && state.sourceHadRows;

@@ -190,7 +190,7 @@ function tallyByKey(spec: CounterSpec, state: State, world: WorldState): Tally[]
     tally.actual += parseDecimal(fields(column)) ?? 0n;
     tally.step = Math.max(tally.step, step);
   }
-  const unread = findUnreadEvents(world);
+  const unread = findUnreadEvents(world, spec.counter);
   const deadLettered = deadLetteredEvents(world, database);
   for (const { id, record } of distinctEvents(state, world)) {
     if (record.value === null || record.offset < (state.initialOffsets[record.partition] ?? 0)) continue;

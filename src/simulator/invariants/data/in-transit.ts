@@ -1,9 +1,11 @@
 import { recordName } from '../../../common/model/record.js';
 import type { WorldState } from '../../trace/world-state.js';
+import type { WriteTarget } from '../../trace/write-targets.js';
 import { createSpellingLookup } from '../event-ids.js';
 import type { Evidence, EvidenceTexts } from '../invariant.js';
 import { groupLogs, nextReadOffset } from '../read-offsets.js';
 import { isAbortedOrAbandoned, openTransactions } from '../transactions.js';
+import { isReplacedGroup } from './replaced-groups.js';
 
 /** Why a difference is not a violation yet. */
 export const inTransitTexts = {
@@ -29,13 +31,14 @@ export type InTransit = Evidence<keyof typeof inTransitTexts>;
 
 /**
  * Returns the events that some group has yet to read, by id. All groups count, because any of them may forward an
- * event.
+ * event, unless another group has replaced it as the writer of `target`.
  */
-export function findUnreadEvents(world: WorldState): Map<string, InTransit> {
+export function findUnreadEvents(world: WorldState, target?: WriteTarget): Map<string, InTransit> {
   const unread = new Map<string, InTransit>();
   for (const group of world.groups.values()) {
     if (world.consumersOf(group.name).length === 0) continue;
     for (const log of groupLogs(world, group)) {
+      if (target && isReplacedGroup(world, group.name, log.topic, target)) continue;
       const nextOffset = nextReadOffset(world, group, log);
       for (const { record, event, step } of log.records) {
         if (record.offset < nextOffset || isAbortedOrAbandoned(world, record)) continue;
@@ -77,8 +80,9 @@ export function findUnfinishedClient(unfinished: readonly string[], world: World
   return actor === undefined ? undefined : { code: 'waits-for-client', step: 0, args: { actor } };
 }
 
-/** Finds any work that may still change one of the databases. */
+/** Finds any work that may still change `target` or one of the databases. */
 export function findInTransit(
+  target: WriteTarget,
   databases: readonly string[],
   runEnd: { readonly unfinished: readonly string[] | null; readonly isDrained: boolean },
   world: WorldState,
@@ -87,6 +91,6 @@ export function findInTransit(
     findUnfinishedClient(runEnd.unfinished ?? [], world),
     ...databases.map((database) => findReplicaLag(world, database)),
     ...[...world.databases.keys()].map((database) => findUnpublishedEvent(world, database, runEnd.isDrained)),
-    ...findUnreadEvents(world).values(),
+    ...findUnreadEvents(world, target).values(),
   ].find((work) => work !== undefined);
 }

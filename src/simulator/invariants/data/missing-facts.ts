@@ -133,7 +133,7 @@ export function createDelayLookup(
   const { source } = spec;
   const types = keyTypes(spec, world);
   const commonDelay = findCommonDelay(spec, state, world);
-  const unread = findUnreadEvents(world);
+  const unread = findUnreadEvents(world, spec.target);
   const byFact = new Map<string | null, InTransit>();
   for (const [id, reason] of unread) {
     for (const { value } of world.recordsOf(id))

@@ -214,7 +214,7 @@ function addUnstoredRequests(
     if (key === null)
       return notExercisedVerdict({ code: 'request-without-fact', args: { endpoint, names: names.join(', ') } });
     if (handledFactKeys.has(key)) continue;
-    const inTransit = findInTransit([target.database], state, world);
+    const inTransit = findInTransit(target, [target.database], state, world);
     if (inTransit) return notExercisedVerdict(inTransit);
     const args = { table: tableName(target), fact: valuesText(fields, names), endpoint };
     addEvidence(findings, { code: 'response-without-row', step: 0, args });
