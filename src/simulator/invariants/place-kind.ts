@@ -6,11 +6,16 @@ import type { Evidence } from './invariant.js';
 const russianNouns: Readonly<Record<string, string>> = { topic: 'топике', table: 'таблице', group: 'группе' };
 
 /** Adds the argument `placeKind` for human-readable reports only. */
-export function withPlaceKind<Piece extends Pick<Evidence, 'args'>>(
+export function withPlaceKind<Piece extends Pick<Evidence, 'args' | 'shownArgs'>>(
   placeKind: 'topic' | 'table' | 'group',
   evidence: Piece,
 ): Piece {
-  return { ...evidence, shownArgs: { ...evidence.args, placeKind } };
+  return { ...evidence, shownArgs: { ...(evidence.shownArgs ?? evidence.args), placeKind } };
+}
+
+/** Adds the argument `isRemoved`, for evidence about records that compaction or retention has removed from their topic. */
+export function withRemovedRecords<Code extends string>(evidence: Evidence<Code>): Evidence<Code> {
+  return withPlaceKind('topic', { ...evidence, shownArgs: { ...evidence.args, isRemoved: 'yes' } });
 }
 
 /** Completes "in ...", for example with `topic orders`. */

@@ -1,7 +1,7 @@
 import type { WorldState } from '../../trace/world-state.js';
 import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
 import type { DataInvariantTexts, Evidence, Invariant, Verdict } from '../invariant.js';
-import { placeText, withPlaceKind } from '../place-kind.js';
+import { placeText, withPlaceKind, withRemovedRecords } from '../place-kind.js';
 import { fieldsKey, isCopied, isOlder, keyTypes, pairType } from './comparison.js';
 import { type FieldReader, type NamedRow, parseFields, readNamedRows, valuesText } from './fields.js';
 import { findInTransit, type InTransit } from './in-transit.js';
@@ -19,9 +19,9 @@ export const copyTexts = {
       en: `${copy} has ${found} for ${key}, but the newest state in ${placeText(placeKind, source).en} is ${newest}.`,
       ru: `В таблице ${copy} у строки с ${key} стоит ${found}, хотя по последним данным в ${placeText(placeKind, source).ru} должно быть ${newest}.`,
     }),
-    'copy-lacks-row': ({ copy, source, placeKind, key }) => ({
-      en: `${key} is in ${placeText(placeKind, source).en}, but has no row in table ${copy}.`,
-      ru: `Данные с ${key} есть в ${placeText(placeKind, source).ru}, но до таблицы ${copy} не дошли.`,
+    'copy-lacks-row': ({ copy, source, placeKind, key, isRemoved }) => ({
+      en: `${key} ${isRemoved ? 'was written to' : 'is in'} ${placeText(placeKind, source).en}, but has no row in table ${copy}.`,
+      ru: `Данные с ${key} ${isRemoved ? 'были' : 'есть'} в ${placeText(placeKind, source).ru}, но до таблицы ${copy} не дошли.`,
     }),
     'copy-has-extra-row': ({ copy, source, placeKind, key }) => ({
       en: `${copy} has a row for ${key}, which is deleted or never existed in ${placeText(placeKind, source).en}.`,
@@ -59,6 +59,8 @@ interface State extends TopicHistory {
 /** One state of a row in the source. */
 interface Version extends NamedRow {
   readonly isDeleted?: true;
+  /** Set if the topic no longer has its record. */
+  readonly isRemoved?: boolean;
 }
 
 /** This invariant is checked only at the end of a run, because a copy always lags between the two writes. */
@@ -186,7 +188,7 @@ function versionsInTopic(history: TopicHistory, keyNames: readonly string[], wor
     if (value !== null) {
       const fields = parseFields(value);
       earlierStates.push(fields);
-      return [{ fields, step }];
+      return [{ fields, step, isRemoved: !world.isInLog({ topic, partition, offset }) }];
     }
     if (key === null) return [];
     // Without an earlier state, only the record key can identify the row.
@@ -234,9 +236,11 @@ function* findDifferences(
     keysInCopy.add(key);
   }
   const keyNames = spec.key.map(({ from }) => from);
-  for (const [key, { fields, step, isDeleted }] of newestByKey) {
+  for (const [key, { fields, step, isDeleted, isRemoved }] of newestByKey) {
     if (isDeleted || keysInCopy.has(key) || spec.allowsMissing) continue;
-    yield { code: 'copy-lacks-row', step, args: { ...describeSides(spec), key: valuesText(fields, keyNames) } };
+    const args = { ...describeSides(spec), key: valuesText(fields, keyNames) };
+    const evidence: Evidence<Code> = { code: 'copy-lacks-row', step, args };
+    yield isRemoved ? withRemovedRecords(evidence) : evidence;
   }
 }
 

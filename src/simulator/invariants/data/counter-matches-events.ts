@@ -3,7 +3,8 @@ import { isInitialOffset } from '../../trace/store-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { CheckedEvent } from '../checked-event.js';
 import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
-import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
+import type { DataInvariantTexts, Evidence, Invariant, Verdict } from '../invariant.js';
+import { withRemovedRecords } from '../place-kind.js';
 import { fieldsKey, keyTypes } from './comparison.js';
 import { formatDecimal, parseDecimal } from './decimal.js';
 import { type FieldReader, parseFields, readNamedRows, valuesText } from './fields.js';
@@ -25,9 +26,9 @@ export const counterTexts = {
   example:
     'invariants:\n  - counter-matches-events:\n      { counter: shop.stock.reserved, topic: orders, add: amount, key: sku }',
   evidence: {
-    'counter-differs': ({ counter, key, found, expected, start, count, topic }) => ({
-      en: `${counter} is ${found}${key ? ` for ${key}` : ''}, but should be ${expected} (initial value: ${start}, distinct events in topic ${topic}: ${count}).`,
-      ru: `Счётчик ${counter}${key ? ` для ${key}` : ''} показывает ${found} вместо ${expected} (в начале было ${start}, уникальных событий в топике ${topic} — ${count}).`,
+    'counter-differs': ({ counter, key, found, expected, start, count, topic, isRemoved }) => ({
+      en: `${counter} is ${found}${key ? ` for ${key}` : ''}, but should be ${expected} (initial value: ${start}, distinct events ${isRemoved ? 'written to' : 'in'} topic ${topic}: ${count}).`,
+      ru: `Счётчик ${counter}${key ? ` для ${key}` : ''} показывает ${found} вместо ${expected} (в начале было ${start}, уникальных событий в топике ${topic}${isRemoved ? ' вместе с удалёнными' : ''} — ${count}).`,
     }),
     'no-event-to-count': ({ topic, names }) => ({
       en: `There is no event to count in topic ${topic}${names ? ` with ${names}` : ''}.`,
@@ -59,7 +60,11 @@ class Tally {
   initialValue = 0n;
   actual = 0n;
   step = 0;
-  readonly events: { readonly amount: bigint; readonly inTransit: InTransit | undefined }[] = [];
+  readonly events: {
+    readonly amount: bigint;
+    readonly inTransit: InTransit | undefined;
+    readonly isRemoved: boolean;
+  }[] = [];
   /** The amounts of the events in a dead-letter topic, which are not in `events`. */
   readonly deadLettered: bigint[] = [];
 
@@ -150,7 +155,8 @@ function checkCounter(spec: CounterSpec, state: State, world: WorldState): Verdi
       expected: formatDecimal(expected),
     };
     const args = { counter, topic, key, ...numbers, count: String(events.length) };
-    addEvidence(findings, { code: 'counter-differs', step, args });
+    const evidence: Evidence<Code> = { code: 'counter-differs', step, args };
+    addEvidence(findings, events.some(({ isRemoved }) => isRemoved) ? withRemovedRecords(evidence) : evidence);
   }
   const isViolated = findings.exercised;
   if (firstInTransit && !isViolated) return notExercisedVerdict(firstInTransit);
@@ -197,8 +203,9 @@ function tallyByKey(spec: CounterSpec, state: State, world: WorldState): Tally[]
     const fields = parseFields(record.value);
     const amount = eventAmount(spec, fields);
     if (amount === null) continue;
+    const isRemoved = !world.isInLog(record);
     if (deadLettered.has(id)) getOrCreateTally(fields, 'from').deadLettered.push(amount);
-    else getOrCreateTally(fields, 'from').events.push({ amount, inTransit: unread.get(id) });
+    else getOrCreateTally(fields, 'from').events.push({ amount, inTransit: unread.get(id), isRemoved });
   }
   return [...tallies.values()];
 }

@@ -1,6 +1,8 @@
+import type { LocalText } from '../../../common/model/text.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
-import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
+import type { DataInvariantTexts, EvidenceArgs, Invariant, Verdict } from '../invariant.js';
+import { withRemovedRecords } from '../place-kind.js';
 import { timesInRussian } from '../russian-times.js';
 import { fieldsKey, keyTypes } from './comparison.js';
 import { type NamedRow, parseFields, readNamedRows, valuesText } from './fields.js';
@@ -34,9 +36,9 @@ export const factTexts = {
       en: `${effect} was called ${count} times for ${fact}${eventsInEnglish(events)}.`,
       ru: `Вызов ${effect} для ${fact} выполнен ${timesInRussian(count)}${eventsInRussian(events)}.`,
     }),
-    'fact-without-row': ({ table, fact, topic, events }) => ({
-      en: `${fact} is in topic ${topic}${eventsInEnglish(events)}, but has no row in table ${table}.`,
-      ru: `В топике ${topic} есть ${fact}${eventsInRussian(events)}, а в таблице ${table} такой строки нет.`,
+    'fact-without-row': ({ table, ...source }) => ({
+      en: `${describeSource(source).en}, but has no row in table ${table}.`,
+      ru: `${describeSource(source).ru}, а в таблице ${table} такой строки нет.`,
     }),
     'response-without-row': ({ table, fact, endpoint }) => ({
       en: `${endpoint} told its client that the request with ${fact} succeeded, but table ${table} has no row for it.`,
@@ -46,17 +48,17 @@ export const factTexts = {
       en: `A request to ${endpoint} has no value for ${names}.`,
       ru: `В запросе к ${endpoint} нет значения ${names}.`,
     }),
-    'fact-without-call': ({ effect, fact, topic, events }) => ({
-      en: `${fact} is in topic ${topic}${eventsInEnglish(events)}, but ${effect} was never called for it.`,
-      ru: `В топике ${topic} есть ${fact}${eventsInRussian(events)}, а вызова ${effect} так и не было.`,
+    'fact-without-call': ({ effect, ...source }) => ({
+      en: `${describeSource(source).en}, but ${effect} was never called for it.`,
+      ru: `${describeSource(source).ru}, а вызова ${effect} так и не было.`,
     }),
     'records-of-one-fact': ({ output, fact, count }) => ({
       en: `${fact} has ${count} committed records in topic ${output}.`,
       ru: `Запись с ${fact} закоммичена в топик ${output} ${timesInRussian(count)}.`,
     }),
-    'fact-without-record': ({ output, fact, topic, events }) => ({
-      en: `${fact} is in topic ${topic}${eventsInEnglish(events)}, but has no committed record in topic ${output}.`,
-      ru: `В топике ${topic} есть ${fact}${eventsInRussian(events)}, а в топике ${output} такой закоммиченной записи нет.`,
+    'fact-without-record': ({ output, ...source }) => ({
+      en: `${describeSource(source).en}, but has no committed record in topic ${output}.`,
+      ru: `${describeSource(source).ru}, а в топике ${output} такой закоммиченной записи нет.`,
     }),
     'fact-of-aborted': ({ fact, topic }) => ({
       en: `${fact} was handled, but no transaction committed it to topic ${topic}.`,
@@ -84,6 +86,13 @@ export const factTexts = {
     }),
   },
 } satisfies DataInvariantTexts;
+
+function describeSource({ fact, topic, events, isRemoved }: EvidenceArgs): LocalText {
+  return {
+    en: `${fact} ${isRemoved ? 'was written to' : 'is in'} topic ${topic}${eventsInEnglish(events)}`,
+    ru: `${isRemoved ? `В топик ${topic} записали` : `В топике ${topic} есть`} ${fact}${eventsInRussian(events)}`,
+  };
+}
 
 function eventsInEnglish(events = ''): string {
   return events && ` (events: ${events})`;
@@ -254,11 +263,13 @@ function addUnhandledFacts(
       fact: fact.text,
       events: [...new Set(fact.events.map(({ id }) => id))].join(', '),
     };
+    const evidence = { code: missingCode, step: 0, args };
+    const isInTopic = fact.events.some(({ record }) => world.isInLog(record));
     const delay = delayOf(fact);
     if (delay) undecidedVerdict ??= notExercisedVerdict(delay);
     else if (mayHaveExternalCall(fact, calledEventIds))
       undecidedVerdict ??= notExercisedVerdict({ code: 'call-of-unknown-fact', args });
-    else addEvidence(findings, { code: missingCode, step: 0, args });
+    else addEvidence(findings, isInTopic ? evidence : withRemovedRecords(evidence));
   }
   return undecidedVerdict;
 }
