@@ -46,6 +46,8 @@ export const limits = {
   drainRounds: 100,
   /** A process that runs until idle gives up after this many unknown outcomes for one record, with no success in between. */
   attemptsPerRecord: 10,
+  /** A handler stops after it has sent this many records in a row back to the topic that it reads. */
+  requeues: 200,
   /** A failed branch runs again for each of this many settings, unless its trace has more events. */
   unusedSettings: { settings: 20, events: 20_000 },
   /** Virtual time that consumer groups get to finish rebalancing, in a step or at the end of a run. */

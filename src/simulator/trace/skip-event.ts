@@ -54,6 +54,28 @@ export interface StepSkipped {
   readonly isExpected?: true;
   /** For `no-value`: the shape of the saved result that the expression tried to read from. */
   readonly holds?: ValueShape;
+  /** Not enumerable, so that stored results do not change. */
+  readonly details?: SkipDetails;
+}
+
+/** What a report needs in order to name the cause of a skip, and to give advice that works. */
+export interface SkipDetails {
+  /** For `endless`: the limit that the process has reached. */
+  readonly limit?: 'attemptsPerRecord' | 'requeues';
+  /** For `running`. */
+  readonly activity?: Activity;
+  /** For `has-members`. */
+  readonly members?: readonly RemainingMember[];
+}
+
+/** What a live process does. After `stop`, it may still wait for a lock or for another reply. */
+export type Activity = 'running' | 'frozen' | 'stopping-at-lock' | 'stopping-at-reply';
+
+export interface RemainingMember {
+  readonly name: string;
+  /** An actor is `scripted`. A `silent` member sends no heartbeats, and stays until its session expires. */
+  readonly activity: Exclude<Activity, 'frozen'> | 'scripted' | 'silent';
+  readonly isStatic: boolean;
 }
 
 /** The shape of a value in an actor's memory. */

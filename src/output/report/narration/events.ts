@@ -102,7 +102,7 @@ const momentBuilders: { readonly [Event in OtherEvent as Event['kind']]: MomentB
   'replicas-changed': replicasMoment,
   'step-skipped': (event) =>
     failureMoment(event, isOptionalOperation(event) ? 'quiet' : 'bad', ({ wording: { step } }) => {
-      const text = step.skipped[event.why](event.subject, event.holds, event.occurrence);
+      const text = step.skipped[event.why](event.subject, event);
       return [event.of ? step.ofStep(event.of.step, text) : text];
     }),
   'run-stopped': (event) => failureMoment(event, 'bad', ({ wording }) => [stopText(event, wording)]),

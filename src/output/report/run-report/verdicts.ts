@@ -134,9 +134,7 @@ export function reasonLines(run: Run, format: Formatter): string[] {
     ...eventsOf(run.trace, 'step-skipped')
       .filter((event) => !isOptionalOperation(event))
       .slice(0, 1)
-      .flatMap(({ why, subject, holds, occurrence }) =>
-        format.item(wording.step.skipped[why](subject, holds, occurrence)),
-      ),
+      .flatMap((event) => format.item(wording.step.skipped[event.why](event.subject, event))),
     ...[...invariantReasons(run, format), ...describeFailureHints(run, format.language)].flatMap((text) =>
       format.item(inBranch(text)),
     ),

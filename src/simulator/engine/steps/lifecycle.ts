@@ -6,10 +6,14 @@ import { FaultPlan } from '../operations/fault-plan.js';
 import type { Process } from '../participants/process.js';
 import { listAbsentMembers } from '../world/group-waits.js';
 import type { World } from '../world/world.js';
+import { findActivity } from './activity.js';
 import { skipParticipant, skipStep } from './skip-step.js';
 
 export async function startProcess(process: Process, world: World): Promise<void> {
-  if (process.state !== 'dead') return skipStep(world.recorder, { why: 'running', subject: process.name });
+  if (process.state !== 'dead') {
+    const details = { activity: findActivity(process, world) };
+    return skipStep(world.recorder, { why: 'running', subject: process.name, details });
+  }
   process.start();
   const group = process.consumer?.spec.partitions === null ? process.group : null;
   if (!group) return;

@@ -3,6 +3,7 @@ import type { Step } from '../../scenario/scenario.js';
 import { topicsOf } from '../../trace/world-event.js';
 import { offsetCommittedEvent } from '../world/broker-events.js';
 import type { World } from '../world/world.js';
+import { describeMember } from './activity.js';
 import { skipStep } from './skip-step.js';
 
 /** Like `kafka-consumer-groups --reset-offsets --all-topics`, which moves an offset outside the log to its nearest end. */
@@ -10,8 +11,14 @@ export function resetOffsets({ group, to, expect }: Step & { action: 'reset-offs
   const { broker, recorder, options } = world;
   const members = recorder.monitor.world.memberships.get(group)?.members ?? [];
   if (members.length > 0) {
-    const names = new Set(members.map(({ process, memberId }) => process ?? memberId));
-    skipStep(recorder, { why: 'has-members', subject: [...names].join(', '), ...(expect && { isExpected: true }) });
+    const details = { members: members.map((member) => describeMember(member, world)) };
+    const names = new Set(details.members.map(({ name }) => name));
+    skipStep(recorder, {
+      why: 'has-members',
+      subject: [...names].join(', '),
+      details,
+      ...(expect && { isExpected: true }),
+    });
     return;
   }
   const admin = new Admin(world.network);

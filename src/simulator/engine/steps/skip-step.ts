@@ -2,6 +2,7 @@ import type { Step } from '../../scenario/scenario.js';
 import type { StepSkipped } from '../../trace/skip-event.js';
 import type { Incarnation, Participant, ParticipantStatus } from '../participants/participant.js';
 import type { Recorder } from '../recorder.js';
+import { findReachedLimit } from './reached-limit.js';
 
 /** The step that started some work. After a late reply, that work continues during another step. */
 export type StepOrigin = NonNullable<StepSkipped['of']>;
@@ -12,9 +13,12 @@ export function currentStepOrigin(recorder: Recorder, step: Step): StepOrigin {
 }
 
 /** Records that a step could not be carried out, which makes the run inconclusive. */
-export function skipStep(recorder: Recorder, reason: Omit<StepSkipped, 'kind' | 'of'>, origin?: StepOrigin): void {
+export function skipStep(recorder: Recorder, skip: Omit<StepSkipped, 'kind' | 'of'>, origin?: StepOrigin): void {
+  const { details, ...reason } = skip;
   const isLate = origin !== undefined && origin.step !== recorder.monitor.world.step;
-  recorder.emit({ kind: 'step-skipped', ...reason, ...(isLate ? { of: origin } : {}) });
+  const event: StepSkipped = { kind: 'step-skipped', ...reason, ...(isLate ? { of: origin } : {}) };
+  const value = reason.why === 'endless' ? findReachedLimit(recorder.events, reason.subject) : details;
+  recorder.emit(Object.defineProperty(event, 'details', { value }));
 }
 
 /** Records that the step's participant cannot act. */

@@ -1,6 +1,7 @@
 // The programs that run inline code. They react to replies just as the built-in programs do.
 
 import { assertDefined } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
 import { parseJson } from '../../../common/model/json.js';
 import type { Response } from '../../../common/model/response.js';
 import type { LocalText } from '../../../common/model/text.js';
@@ -24,15 +25,13 @@ interface Memory {
  * repeats the same work.
  */
 const maxBusyIterations = 20;
-/** A handler stops after it has sent this many records in a row back to the topic that it reads. */
-const maxRequeues = 200;
 
 /**
  * Handles one record, which is redelivered after an error. A failed offset commit is not retried, because the next
  * commit covers it.
  */
 async function handleRecord(ports: Ports, code: Code, memory: Memory): Promise<WorkResult> {
-  if (memory.busyIterations >= maxRequeues) return 'stopped';
+  if (memory.busyIterations >= limits.requeues) return 'stopped';
   const { consumer } = ports;
   const record = await consumer.fetch().catch(() => null);
   if (!record) return 'idle';
