@@ -112,7 +112,8 @@ export class StepRunner {
       world.modules?.checkFinished();
       return;
     }
-    const subject = drain ? { count: world.processes.size } : {};
+    const stopped = [...world.processes.values()].filter(({ isShutDown }) => isShutDown).map(({ name }) => name);
+    const subject = drain ? withHiddenProperty({ count: world.processes.size }, 'stopped', stopped) : {};
     this.#begin({ line: null, actor: null, action: drain ? 'drain' : 'arrivals', subject, ask: null, say: null });
     await this.#runGuarded(null, async () => {
       await world.inFlight.deliverAll();

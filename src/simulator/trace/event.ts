@@ -120,6 +120,8 @@ export interface StepSubject {
   readonly skippedBy?: 'each' | 'unless';
   /** The value of each `${…}` in `text` and `event` that has one when the step begins. Not enumerable. */
   readonly values?: Readonly<Record<string, string>>;
+  /** The processes that the drain leaves stopped. Not enumerable. */
+  readonly stopped?: readonly string[];
   readonly event?: string;
   readonly count?: number;
   readonly topic?: string;

@@ -30,22 +30,42 @@ export function worksBeforeRestart(trace: readonly TraceEvent[]): boolean {
 }
 
 export function restartsEveryProcess({ run: { trace }, scenario }: Counterexample): boolean {
-  return (
-    eventsOf(trace, 'still-asleep').length === 0 && listUnrestarted(scenario, splitDrain(trace).drain).length === 0
-  );
+  const exceptions = [
+    ...listStopped(trace),
+    ...eventsOf(trace, 'still-asleep'),
+    ...listUnrestarted(scenario, splitDrain(trace).drain),
+  ];
+  return exceptions.length === 0;
+}
+
+function listStopped(trace: readonly TraceEvent[]): readonly string[] {
+  return eventsOf(trace, 'step-began').at(-1)?.subject.stopped ?? [];
+}
+
+/** Says which processes restart after the steps. */
+function describeRestarts({ scenario, run: { trace } }: Counterexample, wording: Wording, language: Language): string {
+  const { exploration } = wording;
+  const { drain } = splitDrain(trace);
+  const milliseconds = measureRecovery(trace);
+  const duration = milliseconds === 0 ? null : durationText(milliseconds, language);
+  const stopped = listStopped(trace);
+  const stoppedTexts = stopped.length > 0 ? [`${wording.step.stayStopped(stopped)}.`] : [];
+  if (stopped.length > 0 && stopped.length === scenario.processes.length) return stoppedTexts.join(' ');
+  const sleepers = eventsOf(drain, 'still-asleep').map(({ actor }) => actor);
+  const othersText = exploration.othersDrained(duration);
+  if (sleepers.length > 0) return [...stoppedTexts, exploration.asleep(sleepers.join(', ')), othersText].join(' ');
+  const unrestarted = listUnrestarted(scenario, drain).filter(({ name }) => !stopped.includes(name));
+  const moduleText = describeModuleDrain(unrestarted, duration)?.[language];
+  if (stopped.length > 0) return [...stoppedTexts, moduleText ?? othersText].join(' ');
+  return moduleText ?? (duration === null ? exploration.drained : exploration.recovered(duration));
 }
 
 /** For each phase after the steps of a counterexample: a sentence, and then the units of work that change something. */
-export function drainTexts(counterexample: Counterexample, { exploration }: Wording, language: Language): string[][] {
-  const { scenario } = counterexample;
+export function drainTexts(counterexample: Counterexample, wording: Wording, language: Language): string[][] {
+  const { exploration } = wording;
   const { trace } = counterexample.run;
   const { drain, before, after } = splitDrain(trace);
   if (drain.length === 0) return [];
-  const milliseconds = measureRecovery(trace);
-  const duration = milliseconds === 0 ? null : durationText(milliseconds, language);
-  const sleepers = eventsOf(drain, 'still-asleep').map(({ actor }) => actor);
-  const usualText = duration === null ? exploration.drained : exploration.recovered(duration);
-  const restartText = describeModuleDrain(listUnrestarted(scenario, drain), duration)?.[language] ?? usualText;
   const describeResult = createResultDescriber(counterexample, language);
   const describePhase = (sentence: string, events: readonly TraceEvent[]) => {
     const units = listEffectiveUnits(events).map((unit) => describeUnit(unit, describeResult));
@@ -58,7 +78,7 @@ export function drainTexts(counterexample: Counterexample, { exploration }: Word
   };
   return [
     ...(worksBeforeRestart(trace) ? [describePhase(continuedText[language], before)] : []),
-    describePhase(sleepers.length > 0 ? exploration.asleep(sleepers.join(', '), duration) : restartText, after),
+    describePhase(describeRestarts(counterexample, wording, language), after),
   ];
 }
 

@@ -2,7 +2,7 @@ import { sessionName } from '../../../common/model/session-name.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { stepType } from '../../../simulator/scenario/steps/registry.js';
-import type { StepBegan } from '../../../simulator/trace/event.js';
+import type { StepBegan, StepSubject } from '../../../simulator/trace/event.js';
 import type { StepEvents } from '../../../simulator/trace/steps.js';
 import { eventsOf, operationsSentByStep } from '../../../simulator/trace/steps.js';
 import { brokerId } from '../../picture/nodes.js';
@@ -19,9 +19,15 @@ export function scenarioHeading({ id, title }: Scenario, language: Language): st
 export function actionHeading(step: StepEvents, wording: Wording, language: Language): string {
   const { actor, subject, action } = step.began;
   if (action === 'arrivals') return wording.step.arrivals;
-  if (action === 'drain') return subject.count === 0 ? wording.step.nothingToDrain : wording.step.drain;
+  if (action === 'drain') return drainHeading(subject, wording);
   const text = stepType(action).heading(subject, step)[language];
   return actor === null ? text : `${sessionName(actor, subject.session ?? '')} ${text}`;
+}
+
+function drainHeading({ count, stopped = [] }: StepSubject, { step }: Wording): string {
+  if (stopped.length === 0) return count === 0 ? step.nothingToDrain : step.drain;
+  const stoppedText = step.stayStopped(stopped);
+  return stopped.length === count ? stoppedText : `${stoppedText}; ${step.drainOthers}`;
 }
 
 /** Like {@link actionHeading}, but it says if the step was skipped. A stored picture says that in the step's moment. */

@@ -124,9 +124,11 @@ export const exploration = {
     `Shortest counterexample: the scenario's own crash, ${pluralize(steps, 'step')}`,
   scenarioCrashSuffices: 'The crash in the scenario is enough: the search injected no fault.',
   drained: 'Then every process restarts and runs until idle.',
-  asleep: (names: string, duration: string | null) =>
-    `Still waiting for a notification: ${names}. Every other process restarts and runs ${duration ? `for ${duration}` : 'until idle'}.`,
+  asleep: (names: string) => `Still waiting for a notification: ${names}.`,
   recovered: (duration: string) => `Then every process restarts and runs for ${duration}.`,
+  /** Replaces `drained` and `recovered` after a sentence about the processes that do not restart. */
+  othersDrained: (duration: string | null) =>
+    `Every other process restarts and runs ${duration ? `for ${duration}` : 'until idle'}.`,
   furtherUnits: (count: number) => `and ${count} more`,
   implicitTransaction: 'the implicit transaction of its next statement, which runs in autocommit mode',
   suggestEventually: (names: string) =>

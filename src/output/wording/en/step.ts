@@ -4,6 +4,9 @@ import { skipped } from './skipped.js';
 /** Messages shared by steps. Each step type defines its own heading in `src/simulator/scenario/steps`. */
 export const step = {
   drain: 'every process finishes, restarts once and runs until idle',
+  /** Replaces `drain` if some processes are stopped. */
+  drainOthers: 'the other processes finish, restart once and run until idle',
+  stayStopped: (names: readonly string[]) => `${names.join(', ')} ${names.length === 1 ? 'stays' : 'stay'} stopped`,
   /** Replaces `drain` in a scenario without processes. */
   nothingToDrain: 'all steps are done',
   arrivals: 'delayed requests and replies arrive',

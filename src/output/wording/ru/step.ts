@@ -5,6 +5,9 @@ import { skipped } from './skipped.js';
 /** Messages shared by steps. Each step type defines its own heading in `src/simulator/scenario/steps`. */
 export const step = {
   drain: 'все процессы доделывают работу, перезапускаются и разбирают остаток',
+  drainOthers: 'остальные процессы доделывают работу, перезапускаются и разбирают остаток',
+  stayStopped: (names) =>
+    `${names.join(', ')} ${names.length === 1 ? 'остаётся выключенным' : 'остаются выключенными'}`,
   nothingToDrain: 'шаги закончились',
   arrivals: 'доходят застрявшие запросы и ответы',
   skipped,
