@@ -36,14 +36,19 @@ const problemTexts = {
     en: `this challenge does not allow ${fault}; you can inject ${allowed}`,
     ru: `сбой ${fault} в этой задаче запрещён; разрешены: ${allowed}`,
   }),
-  noProcess: (step: number) => ({ en: `step ${step} runs no process`, ru: `шаг ${step} не запускает процесс` }),
+  noSuchStep: (step: number) => ({ en: `the challenge has no step ${step}`, ru: `в задаче нет шага ${step}` }),
+  takesNoFault: (step: number) => ({
+    en: `step ${step} takes no fault in a challenge; only a "run" step that names a process does`,
+    ru: `в шаг ${step} в задаче нельзя внести сбой; подходит только шаг "run" с именем процесса`,
+  }),
 } satisfies Record<string, LocalText | ((...args: never[]) => LocalText)>;
 
 export function linkMoves({ moves }: ParsedSolution, { branches }: Scenario, reader: Reader): ChallengeMove[] {
   return (moves?.value ?? []).flatMap(({ step, operation, occurrence, fault }): ChallengeMove[] => {
     const targetStep = branches[0]?.steps[step.value - 1];
     if (targetStep?.action !== 'run') {
-      reader.report('wrong-challenge', step.span, { why: problemTexts.noProcess(step.value) });
+      const why = targetStep ? problemTexts.takesNoFault(step.value) : problemTexts.noSuchStep(step.value);
+      reader.report('wrong-challenge', step.span, { why });
       return [];
     }
     const place = {

@@ -55,7 +55,7 @@ withSlowRows(test, { only: slowRows }).each<RejectedChange>([
   ],
   ['make-boris-pay-twice', '  break: boris-pays-once\n', '', 2, 'needs "schema" or "code"'],
   ['make-boris-pay-twice', 'break: boris-pays-once', 'break: boris-pays', 2, 'boris-pays-once'],
-  ['make-boris-pay-twice', 'step: 4', 'step: 1', 2, 'step 1 runs no process'],
+  ['make-boris-pay-twice', 'step: 4', 'step: 1', 2, 'step 1 takes no fault in a challenge'],
   [
     'make-boris-pay-twice',
     '\nsteps:',

@@ -159,7 +159,7 @@ test.each<[id: string, text: string, line: number | null, message: string]>([
   [fix, '', null, 'only these top-level keys: schema, code'],
   [fix, '\0\0\0', null, 'not UTF-8'],
   [breakIt, code(insert), 2, 'needs "moves"'],
-  [breakIt, move(1, 'produce', 'crash-before'), 2, 'step 1 runs no process'],
+  [breakIt, move(1, 'produce', 'crash-before'), 2, 'step 1 takes no fault in a challenge'],
   [breakIt, move(4, 'comit', 'crash-before'), 2, 'step 4 has no comit that can take a fault; available: fetch,'],
   [breakIt, winningMove + winningMove.replace('moves:\n', ''), 3, 'step 4 has no commit-offset'],
   ['twice-without-a-crash', winningMove, 2, 'does not allow crash-before'],

@@ -1,0 +1,16 @@
+import type { Language } from '../../../../src/common/model/text.js';
+import { diagnosticSentence } from '../../../../src/output/report/errors/diagnostics.js';
+import { explainErrors } from '../../../../src/simulator/scenario/load.js';
+
+/** The errors and warnings as an author sees them, each in the form `LINE CODE: TEXT`. */
+export function listDiagnostics(text: string, language: Language = 'en'): string[] {
+  const diagnostics = explainErrors(
+    text,
+    () => ({ problem: 'not-available' }),
+    (_, found) => found,
+  );
+  const lineAt = (offset: number) => text.slice(0, offset).split('\n').length;
+  return diagnostics.map(
+    (found) => `${lineAt(found.span.start)} ${found.code}: ${diagnosticSentence(found, language)}`,
+  );
+}
