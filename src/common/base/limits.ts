@@ -33,6 +33,8 @@ export const limits = {
   migrationFolderEntries: 10_000,
   /** The `count` of a step that produces events. */
   eventsPerProduce: 100_000,
+  /** The records that the steps of one branch produce. More would not fit into the heap of Node. */
+  sentRecords: 1_000_000,
   /** The total number of `records` across all topics. */
   initialRecords: 100_000,
   recordsPerFetch: 10_000,

@@ -138,6 +138,8 @@ function describeExpected(expected: Expected): string {
       return `at most ${expected.count} databases`;
     case 'at-most-records':
       return `at most ${expected.count} records across all topics`;
+    case 'at-most-sent-records':
+      return `at most ${expected.count} records from all steps of a branch; lower "count" or "times"`;
     case 'at-most-steps':
       return `at most ${expected.count} steps across all branches`;
     case 'at-most-days':

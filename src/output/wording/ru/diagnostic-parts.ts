@@ -136,6 +136,8 @@ function describeExpected(expected: Expected): string {
       return `не больше ${expected.count} баз`;
     case 'at-most-records':
       return `не больше ${expected.count} записей в сумме по всем топикам`;
+    case 'at-most-sent-records':
+      return `не больше ${expected.count} записей в сумме по всем шагам ветки; уменьшите "count" или "times"`;
     case 'at-most-steps':
       return `не больше ${expected.count} шагов в сумме по всем веткам`;
     case 'at-most-days':

@@ -53,6 +53,7 @@ export class StepLinker {
   /** The step index of each label. */
   readonly #labels = new Map<string, number>();
   #elapsedMilliseconds = 0;
+  #sentRecords = 0;
 
   constructor(readonly symbols: SymbolTable) {
     this.#reader = symbols.reader;
@@ -99,6 +100,7 @@ export class StepLinker {
     const modifierFields = this.#linkModifiers(step, linked, index);
     if (!linked) return undefined;
     if (linked.action.action === 'advance') this.#checkClock(linked.action.milliseconds, step);
+    if ('record' in linked.action) this.#checkSentRecords(linked.action.count, step);
     const actionStart = (step.action ?? step).span.start;
     const includedLine = linked.action.action === 'sql' ? this.#reader.includedLineAt(actionStart) : undefined;
     return {
@@ -313,6 +315,14 @@ export class StepLinker {
       laterLabels: () =>
         [...labels].flatMap(([label, labelIndex]) => (labelIndex > index ? [label] : [])).slice(0, maxListedLabels),
     };
+  }
+
+  /** Reports only the step that exceeds the limit. */
+  #checkSentRecords(count: number, { span }: ParsedStep): void {
+    const wasWithinLimit = this.#sentRecords <= limits.sentRecords;
+    this.#sentRecords += count;
+    if (wasWithinLimit && this.#sentRecords > limits.sentRecords)
+      this.#reader.wrongValue(span, { is: 'at-most-sent-records', count: limits.sentRecords });
   }
 
   #checkClock(milliseconds: number, { span }: ParsedStep): void {
