@@ -306,7 +306,7 @@ export interface DatabaseServer {
   restore(state: SavedState): Promise<void>;
   /** Stops even a running statement. Every call then fails with `reason` until the next reset. Embedded engine only. */
   abort?(reason: LimitExceeded): void;
-  /** Checks the memory limit between queries. Embedded engine only. @throws LimitExceeded */
+  /** Checks the memory limit between queries. @throws LimitExceeded */
   checkMemory?(): void;
   /** Raises the memory limit by `limits.explore.spareBytes`, or restores it. Embedded engine only. */
   allowSpareMemory?(isAllowed: boolean): void;

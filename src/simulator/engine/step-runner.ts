@@ -218,6 +218,7 @@ export class StepRunner {
       await act();
       await this.world.modules?.settle();
       await this.world.checkCommits();
+      this.world.checkMemory();
       driverSessions.throwIfUnsupported();
     } catch (error) {
       if (error instanceof UnsupportedError)

@@ -319,6 +319,13 @@ export class PostgresServer implements DatabaseServer {
     return this.#aborter.guard(registered);
   }
 
+  checkMemory(): void {
+    const error = this.#watchdog.findMemoryError();
+    if (!error) return;
+    this.#abort(error);
+    throw error;
+  }
+
   /** Called when a limit is exceeded. Terminating the backends is the only sure way to stop a runaway statement. */
   #abort(error: Error): void {
     this.#aborter.abort(error);

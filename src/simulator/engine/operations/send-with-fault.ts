@@ -28,6 +28,7 @@ export interface OperationWorld {
   now(): number;
   /** Called before a request can change the rows that the previous one committed. */
   checkCommits?(): Promise<void>;
+  checkMemory?(): void;
   /** Adds the notifications that have arrived to the trace, and wakes their pollers. */
   deliverNotifications?(): void;
 }
@@ -48,6 +49,7 @@ export async function sendWithFault(
   plan: FaultPlan,
   resume: (result: ClientResult) => Promise<void>,
 ): Promise<ClientResult> {
+  world.checkMemory?.();
   await world.checkCommits?.();
   const id = world.recorder.nextOperation();
   plan.operationIds.add(id);

@@ -25,6 +25,9 @@ import { Replication } from './replication.js';
 import { Slots } from './slots.js';
 import { fireTimeouts, nextTimeout } from './timeouts.js';
 
+/** Measuring the memory costs a system call. */
+const eventsPerMemoryCheck = 500;
+
 export interface ServerSetup {
   readonly recorder: Recorder;
   /** The PostgreSQL server, which is reset on start. Omit it to run only Kafka. */
@@ -57,6 +60,7 @@ export class Servers implements ProcessWorld {
   readonly #connections = new Set<Connection>();
   #clock: Instant = scenarioStart;
   #idCount = 0;
+  #eventsAtMemoryCheck = 0;
   #postgresState: PostgresState = 'up';
 
   protected constructor(setup: ServerSetup) {
@@ -111,6 +115,17 @@ export class Servers implements ProcessWorld {
     this.#setClock(Math.max(end, this.#clock));
     // Send the heartbeats due by now, before a later step changes the replies that they would get.
     this.network.tick(this.#clock);
+  }
+
+  /**
+   * The watchdog measures only while a statement runs, but Kafka's logs and the trace grow without SQL too.
+   * @throws LimitExceeded
+   */
+  checkMemory(): void {
+    const { length } = this.recorder.events;
+    if (length - this.#eventsAtMemoryCheck < eventsPerMemoryCheck) return;
+    this.#eventsAtMemoryCheck = length;
+    this.#setup.postgres?.checkMemory?.();
   }
 
   get idCount(): number {
