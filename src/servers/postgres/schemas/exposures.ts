@@ -23,7 +23,7 @@ export interface Exposure extends Span {
 
 /** These describe the server or a session, and no schema. */
 const serverCatalog =
-  /^pg_(?:locks|settings|cursors|prepared_\w+|roles|user|database|timezone_\w+|replication_slots|stat_(?:activity|database|replication))$/;
+  /^pg_(?:locks|settings|cursors|prepared_\w+|roles|user|database|timezone_\w+|replication_slots|stat_(?:activity|database|replication\w*|wal_receiver))$/;
 const nameFunction = /^(?:current_schemas?|tg_table_schema|to_regnamespace|regnamespace|pg_get_\w+|pg_\w+_object)$/;
 /** These print a schema's name only if the search path lacks it. */
 const qualifyingName = /^(?:(?:to_)?reg(?:class|type|proc|procedure)|format_type|pg_typeof)$/;

@@ -11,6 +11,7 @@ import { locateInFiles } from '../link/schema-source.js';
 import type { Scenario } from '../scenario.js';
 import type { SchemaSource } from '../setup.js';
 import { findReplicaDifference } from './replica-differences.js';
+import { findReplicationView } from './replication-views.js';
 
 /** Quick filters, which spare most scenarios the lexer. */
 const mayUseRoles = /policy|current_user|session_user|current_role|search_path/i;
@@ -39,6 +40,7 @@ export function warnOfSqlDifferences(
   });
   warnOfIgnoredRole(customSchemas, scenario, reader);
   warnOfReplicaDifferences(customSchemas, scenario, reader);
+  warnOfReplicationViews(customSchemas, scenario, reader);
   for (const schema of customSchemas) {
     const exposure = mayShowNames.test(schema.source.sql) ? findExposureInDefinition(schema.schemas) : null;
     if (!exposure) continue;
@@ -93,6 +95,17 @@ function warnOfReplicaDifferences(
   for (const text of reader.sqlTexts) {
     const difference = findReplicaDifference(text.value);
     if (difference) reader.report('simplified', reader.spanWithin(text, difference), { why: difference.why });
+  }
+}
+
+function warnOfReplicationViews(customSchemas: readonly CustomSchema[], scenario: Scenario, reader: Reader): void {
+  for (const schema of customSchemas) {
+    const view = findReplicationView(schema.source.sql, scenario);
+    if (view) reader.report('simplified', locate(schema, view, reader).span, { why: view.why });
+  }
+  for (const text of reader.sqlTexts) {
+    const view = findReplicationView(text.value, scenario);
+    if (view) reader.report('simplified', reader.spanWithin(text, view), { why: view.why });
   }
 }
 
