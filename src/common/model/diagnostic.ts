@@ -23,6 +23,8 @@ export interface Edit {
   readonly text: string;
   /** Whether it fills in something that the author's values do not determine. */
   readonly isExample?: boolean;
+  /** Whether it replaces a foreign key with an optional one of ours, which the author may not have meant. */
+  readonly isGuess?: boolean;
 }
 
 /** What leads from an error to its fix. */

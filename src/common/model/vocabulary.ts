@@ -38,7 +38,7 @@ const synonyms = {
     ...participantKeys,
     program: 'type kind role',
     code: 'handler script source body sql',
-    instances: 'replicas scale count pods concurrency',
+    instances: 'replicas scale count pods',
   },
   actor: participantKeys,
   record: { value: 'payload body data message', count: 'times repeat' },
@@ -241,6 +241,14 @@ const explanations: readonly (readonly [contexts: readonly WordContext[], words:
     {
       en: 'the group sets what a consumer reads: use "topic", "topics", "reset" or "dead-letter" in "groups"',
       ru: 'что читает консьюмер, задаёт его группа: используйте "topic", "topics", "reset" или "dead-letter" в "groups"',
+    },
+  ],
+  [
+    ['process'],
+    'concurrency parallelism threads workers pool-size max-in-flight',
+    {
+      en: 'a process handles one record at a time; "instances" adds consumers that share the partitions, and a worker pool within one consumer needs an actor, whose steps finish the records in any order',
+      ru: 'процесс обрабатывает записи по одной; "instances" добавляет консьюмеров, которые делят партиции, а для пула воркеров внутри одного консьюмера нужен актор: его шаги могут обработать записи в любом порядке',
     },
   ],
   [

@@ -156,6 +156,7 @@ export function mapping<F extends Fields>(
         }
         reader.unknownKey(key, names, context, (name) => !node.has(name));
         const ourKey = context && findOurWord(key.value, context, names);
+        if (ourKey && !fields[ourKey]?.required) reader.markGuess(key.span, valueNode(pair));
         reader.markNamesBroken(valueNode(pair));
         if (!ourKey) unknownKeys.push(key.span);
         for (const name of ourKey ? [ourKey] : findSimilarNames(key.value, names)) misspelledKeys.add(name);

@@ -24,6 +24,23 @@ interface EditedLine {
 
 /** Returns the diagnostics of the first text, with corrections. `load` gets texts that have the same number of lines. */
 export function correctErrors(first: Attempt, load: (text: string) => Attempt): readonly Diagnostic[] {
+  const corrected = tryEdits(first, load);
+  if (!corrected.some(({ edit }) => edit?.isGuess)) return corrected;
+  // A guessed key may invalidate lines that are correct as the author wrote them.
+  const lines = new Lines(first.text);
+  const lineOf = ({ span }: Diagnostic) => lines.indexAt(span.start);
+  const invalidLines = new Set(tryEdits(withoutGuesses(first), (text) => withoutGuesses(load(text))).map(lineOf));
+  return corrected.filter((diagnostic) => isWarning(diagnostic.code) || invalidLines.has(lineOf(diagnostic)));
+}
+
+function withoutGuesses({ text, diagnostics }: Attempt): Attempt {
+  return {
+    text,
+    diagnostics: diagnostics.map((error) => (error.edit?.isGuess ? { ...error, edit: undefined } : error)),
+  };
+}
+
+function tryEdits(first: Attempt, load: (text: string) => Attempt): readonly Diagnostic[] {
   const draft = new Draft(first.text);
   const rounds = first.text.length > largeFile.characters ? largeFile.maxRounds : maxRounds;
   let current = first;

@@ -55,6 +55,7 @@ function findCause({ code, args, span, advice, edit, branches }: Diagnostic): st
   if (code === 'actor-lacks') return `actor ${args.actor} ${args.lack}`;
   if (code === 'unknown-key' && args.step && !advice && !WORLD_STEPS.some((step) => step === edit?.text))
     return `name ${args.key.split('.')[0]}`;
+  if (code === 'unknown-key' && advice && !edit) return `key ${args.key} ${advice.en}`;
   // A definition's step has one position, and an error for each actor that runs it.
   if (code !== 'unknown-name' || !definedKinds.includes(args.what)) return `${code} ${span.start} ${branches}`;
   const [owner] = args.name.split('.');

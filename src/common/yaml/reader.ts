@@ -179,6 +179,14 @@ export class Reader {
     );
   }
 
+  /** Marks the edit of the unknown key that was just reported. A longer value may hide errors of its own. */
+  markGuess(key: Span, value: Node): void {
+    const error = this.diagnostics.at(-1);
+    const isOneLine = !this.text.slice(key.start, spanOf(value).end).trimEnd().includes('\n');
+    if (error?.span === key && error.edit && isOneLine)
+      this.diagnostics[this.diagnostics.length - 1] = { ...error, edit: { ...error.edit, isGuess: true } };
+  }
+
   /** Reports a missing key. If an unknown key has no other explanation, its error names the missing one instead. */
   missingKey(name: string, span: Span, unknownKey: Span | undefined): void {
     const index = unknownKey ? this.diagnostics.findLastIndex((error) => error.span === unknownKey) : -1;

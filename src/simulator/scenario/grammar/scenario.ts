@@ -176,11 +176,14 @@ export const branch = mapping(
         'Overrides the "code", the "group" or the Kafka settings of a process in this branch.',
         entries(
           name,
-          mapping({
-            code: optional(described('The lines that the program runs in this branch.', text)),
-            group: optional(described('The group of the consumer in this branch.', name)),
-            ...branchSettings,
-          }),
+          mapping(
+            {
+              code: optional(described('The lines that the program runs in this branch.', text)),
+              group: optional(described('The group of the consumer in this branch.', name)),
+              ...branchSettings,
+            },
+            'process',
+          ),
         ),
       ),
     ),
