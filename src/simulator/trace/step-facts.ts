@@ -65,7 +65,7 @@ export function transientGroupStates(events: readonly TraceEvent[]): ReadonlySet
   return transient;
 }
 
-type UnitLookup = (event: TraceEvent) => string | null;
+export type UnitLookup = (event: TraceEvent) => string | null;
 
 /**
  * Returns a lookup from an event to its unit of work. Actors have no units, so each of their operations counts as one,

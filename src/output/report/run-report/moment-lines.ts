@@ -1,9 +1,11 @@
 import { limits } from '../../../common/base/limits.js';
+import { recordName } from '../../../common/model/record.js';
 import { packItems, wrap, wrapDiffLine } from '../../../common/text/layout.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
 import { runsExternalHandler } from '../../../simulator/trace/external-handler.js';
-import { countOutcomes, createUnitLookup, unitsToShow } from '../../../simulator/trace/step-facts.js';
+import { countOutcomes, createUnitLookup, type UnitLookup, unitsToShow } from '../../../simulator/trace/step-facts.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
 import { runsInlineProgram } from '../narration/inline-program.js';
@@ -11,6 +13,7 @@ import type { Line, Moment, Request } from '../narration/moment.js';
 import type { NarratedStep } from '../narration/narrator.js';
 import { operationBrief } from '../narration/operation.js';
 import { sqlText, statementName } from '../narration/sql.js';
+import { findRepeatedAttempts, type RepeatedAttempts } from './repeated-attempts.js';
 
 const shownCounts = limits.report;
 
@@ -25,22 +28,50 @@ export function momentLines(
 ): string[] {
   const events = moments.map(({ event }) => event);
   const unitOf = createUnitLookup(events);
-  const shownUnits = unitsToShow(events, unitOf, shownCounts.units);
+  const repeatedAttempts = findRepeatedAttempts(events, unitOf);
+  const repeatedUnits = new Set(repeatedAttempts.flatMap(({ repeats }) => repeats));
+  const unitUnlessRepeated = (event: TraceEvent) => (repeatedUnits.has(unitOf(event) ?? '') ? null : unitOf(event));
+  const shownUnits = unitsToShow(events, unitUnlessRepeated, shownCounts.units);
+  const countedAttempts = repeatedAttempts.filter(({ original }) => shownUnits.has(original));
+  const countedUnits = new Set(countedAttempts.flatMap(({ repeats }) => repeats));
   const writer = new MomentWriter(began.actor, headingEvents, format);
   const hiddenEvents: TraceEvent[] = [];
-  const repeats = findExcessRepeats(events);
+  const idlePolls = findExcessRepeats(events);
+  const workEnd = findWorkEnd(events, unitOf);
   let isHiding = false;
-  for (const moment of moments) {
+  for (const moment of moments.slice(0, workEnd)) {
     const unit = unitOf(moment.event);
     if (unit !== null) isHiding = !shownUnits.has(unit);
     const isHiddenPositionChange = isHiding && moment.event.kind === 'position-moved';
-    if ((unit !== null && isHiding) || repeats.has(moment.event)) hiddenEvents.push(moment.event);
+    if (unit !== null && countedUnits.has(unit)) {
+      const attempts = countedAttempts.find(({ lastOutcome }) => lastOutcome === moment.event);
+      if (attempts) writer.addSummary(describeRepeats(attempts, format));
+    } else if ((unit !== null && isHiding) || idlePolls.has(moment.event)) hiddenEvents.push(moment.event);
     else if (!isHiddenPositionChange) writer.add(moment, unit);
   }
-  const { total, list } = countOutcomes(hiddenEvents, format.words.outcome);
-  const hiddenSummary =
-    total > 0 ? format.wording.furtherRecords(total, list) : format.wording.furtherOperations(hiddenEvents.length);
-  return [...writer.finish(), ...(hiddenEvents.length > 0 ? format.item(hiddenSummary).map(format.paint.quiet) : [])];
+  if (hiddenEvents.length > 0) writer.addSummary(summarizeHidden(hiddenEvents, format));
+  for (const moment of moments.slice(workEnd)) writer.add(moment, null);
+  return writer.finish();
+}
+
+/** The index of the event that says why the work was stopped, which belongs after the summary of that work. */
+function findWorkEnd(events: readonly TraceEvent[], unitOf: UnitLookup): number {
+  const lastWork = events.findLastIndex((event) => unitOf(event) !== null);
+  const stop = events.findIndex(
+    ({ kind }, index) => index > lastWork && (kind === 'step-skipped' || kind === 'run-stopped'),
+  );
+  return stop < 0 ? events.length : stop;
+}
+
+function describeRepeats({ repeats, lastOutcome }: RepeatedAttempts, format: Formatter): string {
+  return format.wording.repeatedAttempts(lastOutcome.process, format.record(lastOutcome.record), repeats.length);
+}
+
+function summarizeHidden(events: readonly TraceEvent[], { wording, words }: Formatter): string {
+  const { total, list } = countOutcomes(events, words.outcome);
+  if (total === 0) return wording.furtherOperations(events.length);
+  const records = new Set(eventsOf(events, 'concluded').map(({ record }) => recordName(record))).size;
+  return records === total ? wording.furtherRecords(total, list) : wording.furtherAttempts(total, records, list);
 }
 
 /** A module's own loop is a single unit of work, however often it polls. Returns the idle polls after the first few. */
@@ -104,11 +135,14 @@ class MomentWriter {
     for (const line of notes?.(format) ?? []) this.#addLines(layOut(line, format));
   }
 
+  /** Adds a line that stands for omitted moments. */
+  addSummary(text: string): void {
+    this.#addLines(this.format.item(text).map(this.format.paint.quiet));
+  }
+
   finish(): string[] {
-    const { format } = this;
     this.#endLine();
-    if (this.#omittedCount > 0)
-      this.#addLines(format.item(format.wording.furtherItems(this.#omittedCount)).map(format.paint.quiet));
+    if (this.#omittedCount > 0) this.addSummary(this.format.wording.furtherItems(this.#omittedCount));
     return this.#lines;
   }
 

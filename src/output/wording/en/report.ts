@@ -15,6 +15,7 @@ import { exploration } from './exploration.js';
 import { failure } from './failure.js';
 import { kafka } from './kafka.js';
 import { moments } from './moments.js';
+import { pluralize } from './pluralize.js';
 import { prediction } from './prediction.js';
 import { programReport } from './program-report.js';
 import { runReport } from './run-report.js';
@@ -82,6 +83,10 @@ export const en = {
   },
   commitsPastRecord: (offset: number) => `the program skips the record anyway and commits offset ${offset}`,
   furtherRecords: (count: number, outcomes: string) => `... ${count} more records: ${outcomes}`,
+  furtherAttempts: (count: number, records: number, outcomes: string) =>
+    `... ${count} more attempts at ${pluralize(records, 'record')}: ${outcomes}`,
+  repeatedAttempts: (process: string, record: string, count: number) =>
+    `... ${process} tries ${record} ${pluralize(count, 'more time')}, with the same result`,
   furtherOperations: (count: number) => `... ${count} more operations`,
 
   verdict: { holds: 'holds', violated: 'violated', 'not-exercised': 'not exercised' } satisfies Record<

@@ -71,6 +71,9 @@ export const ru = {
   },
   commitsPastRecord: (offset) => `программа всё равно пропускает запись и коммитит offset ${offset}`,
   furtherRecords: (count, outcomes) => `... ещё записей: ${count} (${outcomes})`,
+  furtherAttempts: (count, records, outcomes) => `... ещё попыток: ${count}, разных записей: ${records} (${outcomes})`,
+  repeatedAttempts: (process, record, count) =>
+    `... ${process} берётся за ${record} ещё ${pluralize(count, 'раз', 'раза', 'раз')}, с тем же результатом`,
   furtherOperations: (count) => `... ещё операций: ${count}`,
 
   verdict: { holds: 'соблюдён', violated: 'нарушен', 'not-exercised': 'не проверялся' },
