@@ -6,6 +6,7 @@ import { summarizeSql } from '../../../simulator/scenario/sql-summary.js';
 import { topicsOf } from '../../../simulator/trace/world-event.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Formatter } from '../formatter.js';
+import { listParticipants } from './tables.js';
 
 /** A directed graph: maps each node to the nodes it sends data to. A node is `actor X`, `database X` or `topic X`. */
 type Flows = Map<string, Set<string>>;
@@ -52,16 +53,16 @@ function buildFlowGraph({ processes, actors, databases }: Scenario, branches: re
     if (isRead) add(databaseNode, actorNode);
     else add(actorNode, databaseNode);
   };
-  for (const step of steps) {
-    if (!('actor' in step)) continue;
-    const node = `actor ${step.actor}`;
-    const actor = actorByName.get(step.actor);
-    const process = processByName.get(step.actor);
+  const turns = steps.flatMap((step) => listParticipants(step, processes).map((name) => ({ step, name })));
+  for (const { step, name } of turns) {
+    const node = `actor ${name}`;
+    const actor = actorByName.get(name);
+    const process = processByName.get(name);
     const consumer = (process ?? actor)?.consumer;
     const group = consumer && groups.get(consumer.group);
     for (const topic of group ? topicsOf(group) : []) add(`topic ${topic}`, node);
     if (process?.database)
-      connect(step.actor, process.database, {
+      connect(name, process.database, {
         isRead: process.program === 'poller' || programOf(process).ports.includes('changes'),
       });
     if (process?.topic && processVariant(process, undefined).variant.sends?.produce !== 0)
@@ -75,7 +76,7 @@ function buildFlowGraph({ processes, actors, databases }: Scenario, branches: re
       const canBeSource = !consumer && new Set(Object.values(actor?.sessions ?? {})).size === 1;
       const { verb } = summarizeSql(step.statement.text);
       const isQuery = verb === 'select' || verb === 'lock';
-      connect(step.actor, actor?.sessions[step.session] ?? '', { isRead: canBeSource && isQuery });
+      connect(name, actor?.sessions[step.session] ?? '', { isRead: canBeSource && isQuery });
     }
   }
   for (const { name, replica } of databases) if (replica) add(`database ${replica.of}`, `database ${name}`);

@@ -1,9 +1,12 @@
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { RecordConcluded } from '../../../simulator/trace/event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { topicsOf } from '../../../simulator/trace/world-event.js';
 import type { Formatter } from '../formatter.js';
+import { runsInlineProgram } from '../narration/inline-program.js';
 import { findUnusedTopics } from '../narration/unused-topics.js';
+import { listDifferingRows } from './row-facts.js';
 import { uncommittedNote } from './store-counts.js';
 import { findUsedDatabases, namedTables } from './tables.js';
 
@@ -13,12 +16,15 @@ const maxValueLength = 16;
 /** Short descriptions of a run's final state, keyed by subject. An empty description is compared but not shown. */
 type Facts = ReadonlyMap<string, string>;
 
-/** For each run, the facts that distinguish its final state. If no fact differs, compares the last outcomes. */
+/** For each run, the facts that distinguish its final state. If no size differs, compares the rows, and then the last outcomes. */
 export function finalStateDifferences(scenario: Scenario, runs: readonly Run[], format: Formatter): string[][] {
   const storeDifferences = differingStores(scenario, runs, format);
-  return storeDifferences.flat().length > 0
-    ? storeDifferences
-    : pickDifferingFacts(runs.map((run) => lastOutcome(run, format)));
+  if (storeDifferences.flat().length > 0) return storeDifferences;
+  const rowDifferences = listDifferingRows(runs, format);
+  if (rowDifferences.flat().length > 0) return rowDifferences.map(truncateFacts);
+  const outcomes = runs.map(findLastOutcome);
+  if (new Set(outcomes.flatMap((last) => last?.outcome ?? [])).size < 2) return runs.map(() => []);
+  return outcomes.map((last) => (last ? [`${last.process}: ${format.words.outcome[last.outcome]}`] : []));
 }
 
 export function differingStores(scenario: Scenario, runs: readonly Run[], format: Formatter): string[][] {
@@ -57,8 +63,12 @@ function pickDifferingFacts(finalStates: readonly Facts[]): string[][] {
     const facts = [...finalState]
       .filter(([key, fact]) => differingKeys.has(key) && fact !== '')
       .map(([, fact]) => fact);
-    return facts.length > maxFacts + 1 ? [...facts.slice(0, maxFacts), '…'] : facts;
+    return truncateFacts(facts);
   });
+}
+
+function truncateFacts(facts: string[]): string[] {
+  return facts.length > maxFacts + 1 ? [...facts.slice(0, maxFacts), '…'] : facts;
 }
 
 /** The columns that some run updates, as `table.column`. */
@@ -118,11 +128,11 @@ function kafkaFacts({ world }: Run, substituteTopics: readonly string[], format:
   return offsets.length > 1 ? facts : facts.set('offset', words.committed(offsets[0] ?? null));
 }
 
-function lastOutcome({ trace, invariants }: Run, { words }: Formatter): Facts {
+/** For inline code, `applied` means only that the code has reached its end, even after an error. */
+function findLastOutcome({ trace, invariants, world }: Run): RecordConcluded | undefined {
   // After a violation, the consumer's outcome may itself be wrong.
-  if (invariants.some(({ verdict }) => verdict === 'violated')) return new Map();
-  const lastKnownOutcome = eventsOf(trace, 'concluded').findLast(({ outcome }) => outcome !== 'unknown');
-  return new Map(
-    lastKnownOutcome ? [['outcome', `${lastKnownOutcome.process}: ${words.outcome[lastKnownOutcome.outcome]}`]] : [],
+  if (invariants.some(({ verdict }) => verdict === 'violated')) return undefined;
+  return eventsOf(trace, 'concluded').findLast(
+    ({ outcome, process }) => outcome !== 'unknown' && !runsInlineProgram(process, world),
   );
 }

@@ -1,5 +1,6 @@
 import { tokenize } from '../../../servers/postgres/sql/lexer.js';
-import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
+import type { BranchSpec, Scenario, Step } from '../../../simulator/scenario/scenario.js';
+import type { ProcessSpec } from '../../../simulator/scenario/setup.js';
 import type { TableRows } from '../../../simulator/trace/table-rows.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 
@@ -10,9 +11,15 @@ export interface NamedTable {
   readonly name: string;
 }
 
+/** The participants that take part in a step. A process that waits for `start` counts at that step. */
+export function listParticipants(step: Step, processes: readonly ProcessSpec[]): string[] {
+  if (step.action === 'run-all') return processes.filter(({ isAbsent }) => !isAbsent).map(({ name }) => name);
+  return 'actor' in step ? [step.actor] : [];
+}
+
 /** The databases of the participants that take a step in the branch. */
 export function findUsedDatabases({ processes, actors }: Scenario, { steps }: BranchSpec): ReadonlySet<string> {
-  const activeNames = new Set(steps.flatMap((step) => ('actor' in step ? [step.actor] : [])));
+  const activeNames = new Set(steps.flatMap((step) => listParticipants(step, processes)));
   return new Set([
     ...processes.flatMap(({ name, database }) => (activeNames.has(name) && database !== null ? [database] : [])),
     ...actors.flatMap(({ name, sessions }) => (activeNames.has(name) ? Object.values(sessions) : [])),
