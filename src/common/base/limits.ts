@@ -283,6 +283,8 @@ export const limits = {
     units: 4,
     /** Units of work after the last step of a counterexample. */
     drainUnits: 8,
+    /** Statements that a branch adds to a schema, and those that it removes. */
+    statements: 4,
     /** Changed partitions per step. */
     partitions: 8,
     /** Lines about consumer positions per step. */

@@ -65,6 +65,8 @@ export interface BranchSpec {
   /** All actors. Present only if the branch overrides one. */
   readonly actors?: readonly ActorSpec[];
   readonly groups: readonly GroupSpec[];
+  /** The groups as the scenario declares them. Present only if the branch overrides one. */
+  readonly declaredGroups?: readonly GroupSpec[];
   /** The scenario's invariants plus those of this branch. */
   readonly invariants: readonly InvariantName[];
   readonly dataInvariants: readonly DataInvariantSpec[];

@@ -20,6 +20,7 @@ import { collapsesRoutines } from '../narration/routines.js';
 import type { Lookahead } from '../narration/violation.js';
 import { answerText } from '../predict/answer.js';
 import type { ReportOptions } from '../report.js';
+import { branchChangeLines } from './branch-changes.js';
 import { branchHeading, branchTable } from './branches.js';
 import { dataFlowLines } from './data-flow.js';
 import { commandNotes, diagnosisLines } from './external-handler.js';
@@ -123,13 +124,13 @@ export class RunReport {
     return [...intro, ...dataFlowLines(scenario, shownBranches, world, format)];
   }
 
-  /** Returns the branch's heading, or '' in a scenario without branches. */
+  /** Returns the branch's heading and what it overrides, or '' in a scenario without branches. */
   beginBranch(branch: BranchSpec): string {
     const { format, scenario } = this;
     if (branch.name === null) return '';
     this.#databases = findUsedDatabases(scenario, branch);
     this.#unusedNames = namesOfOtherBranches(scenario, branch);
-    return block(branchHeading(scenario, branch, format));
+    return block([...branchHeading(scenario, branch, format), ...branchChangeLines(scenario, branch, format)]);
   }
 
   /**
@@ -165,7 +166,10 @@ export class RunReport {
     const foldedCount = foldsSharedSteps
       ? this.#sharedSteps.foldedBefore(step.began, [...heading, ...body, ...violations].join('\n'))
       : 0;
-    if (foldedCount === null) return emptyStep;
+    if (foldedCount === null) {
+      if (!format.options.omitsListings) this.#listings.postpone(step, this.#lookahead?.code, format);
+      return emptyStep;
+    }
     const routine = this.#routines?.find(step.began.step, this.#lookahead);
     const routineLines = routine && this.#routines?.add(routine, step, stateLines, world);
     const warnings = routineLines ? [] : this.#warnings.atStep(step.began.step, this.#lookahead?.warnings);
@@ -184,9 +188,10 @@ export class RunReport {
     return this.#noteTerms(block(invariantLines(run, this.format)));
   }
 
-  /** The verdicts after a branch. If there is only one branch, {@link closing} prints them instead. */
+  /** The code that the branch has not shown yet, and its verdicts. For an only branch, {@link closing} prints those. */
   branchEnd(run: Run): string {
-    return this.scenario.branches.length > 1 ? this.verdicts(run) : '';
+    if (this.scenario.branches.length === 1) return '';
+    return this.#listings.linesAtBranchEnd().map(block).join('') + this.verdicts(run);
   }
 
   /** Renders the end of an aborted report, or the end of a rejected branch if `othersContinue` is set. */

@@ -159,6 +159,7 @@ export class Linker {
       ...(branch.processes && { processes }),
       ...(branch.actors && { actors }),
       groups,
+      ...(branch.groups && { declaredGroups: symbols.groups }),
       ...invariants,
       ...(recoveryMilliseconds !== null && { recoveryMilliseconds }),
       steps,
