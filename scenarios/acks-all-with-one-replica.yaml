@@ -83,8 +83,9 @@ branches:
     title: { en: min.insync.replicas=2, ru: min.insync.replicas=2 }
     actors:
       shop:
+        producer: { acks: all, retries: 3 }
         listing: |
-          send to payments  -- acks=all
+          send to payments  -- acks=all, retries=3
     steps:
       - shop: { produce: payment-7 }
         expect: { error: NOT_ENOUGH_REPLICAS }

@@ -55,7 +55,7 @@ branches:
     title: { en: the broker rejects the resend, ru: брокер отклоняет повтор }
     steps:
       - run: relay
-        fault: { produce: { error: NOT_ENOUGH_REPLICAS } }
+        fault: { produce: { error: NOT_ENOUGH_REPLICAS, retries: fail } }
         expect:
           log: { tickets.status.v1: { 1: [event-ticket-900] } }
           tables: { tickets.outbox: [{ published_at: ~ }] }
@@ -95,7 +95,7 @@ branches:
     title: { en: the resend is lost, ru: повтор не доходит до брокера }
     steps:
       - run: relay
-        fault: { produce: lost-request }
+        fault: { produce: { kind: lost-request, retries: fail } }
         expect: { log: { tickets.status.v1: { 1: [event-ticket-900] } } }
         ask:
           question:
@@ -125,7 +125,7 @@ branches:
     title: { en: the ack of the resend is lost, ru: ack на повтор теряется }
     steps:
       - run: relay
-        fault: { produce: lost-reply }
+        fault: { produce: { kind: lost-reply, retries: fail } }
         expect:
           log: { tickets.status.v1: { 1: [event-ticket-900, event-ticket-900] } }
           tables: { tickets.outbox: [{ published_at: ~ }] }

@@ -19,20 +19,33 @@ const newRow = 'A row that is new in a step was marked as changed where the step
 
 const postgresOutage = 'A statement that failed during an outage of PostgreSQL was said to have found the broker down.';
 
-const storyReasons = {
+/** Reads corrections that are grouped by their reason. */
+function readCorrections(file: string, reasons: Readonly<Record<string, string>>): Correction[] {
+  const groups: Record<string, Omit<Correction, 'reason'>[]> = JSON.parse(
+    readFileSync(new URL(file, import.meta.url), 'utf8'),
+  );
+  return Object.entries(reasons).flatMap(([bug, reason]) => (groups[bug] ?? []).map((lines) => ({ ...lines, reason })));
+}
+
+/** The scenarios of release 0.12.0 whose whole story was wrong. */
+const storyCorrections = readCorrections('corrected-stories.json', {
   acks0: 'A producer with acks=0 waited for a reply.',
   retries: 'An explicit "retries" had no effect.',
   batches: 'An explicit "max.poll.records" did not set the batch.',
   busyMember: 'A "rebalance" step auto-committed records that a member had not finished.',
   droppedRequest: 'A request to a paused endpoint was dropped.',
-};
-const stories: Record<keyof typeof storyReasons, Omit<Correction, 'reason'>[]> = JSON.parse(
-  readFileSync(new URL('corrected-stories.json', import.meta.url), 'utf8'),
-);
-/** The scenarios of release 0.12.0 whose whole story was wrong. */
-const storyCorrections = Object.entries(storyReasons).flatMap(([bug, reason]) =>
-  stories[bug as keyof typeof storyReasons].map((lines) => ({ ...lines, reason })),
-);
+});
+
+/** The scenarios in which a client without settings did not act like the Java client. */
+const defaultCorrections = readCorrections('corrected-defaults.json', {
+  retries: 'A client did not retry, wait for the broker or time out.',
+  membership: 'A process was not a member of its group.',
+  batches: 'A process polled one record at a time.',
+  autoCommit: 'Inline code without "commit offset" did not auto-commit.',
+  waits: 'A "run" step did not wait for the group.',
+});
+
+const lastingLoss = 'A loss that a user injects in the browser was not said to outlast the retries.';
 
 /**
  * A correction fails the tests of users who stored the old lines. Add one only for a wrong value, never for better
@@ -177,5 +190,12 @@ export const corrections: readonly Correction[] = [
       reason: postgresOutage,
     };
   }),
+  ...['5 billing commit-offset lost-request', '7 relay produce lost-reply'].map((moment) => ({
+    file: 'v0.5.0/links.json',
+    old: [`      "${moment}",`],
+    new: [`      "${moment}, retries: fail",`],
+    reason: lastingLoss,
+  })),
   ...storyCorrections,
+  ...defaultCorrections,
 ];

@@ -32,7 +32,9 @@ test('a link may use the former name of an actor', async () => {
     return summarizeRun(await openLink('sequence-gap', `#own=${own}`, server));
   };
   const current = await open('poller-1');
-  expect(current.moments).toEqual(expect.arrayContaining(['7 poller-1 produce lost-reply', '16 poller-1']));
+  expect(current.moments).toEqual(
+    expect.arrayContaining(['7 poller-1 produce lost-reply, retries: fail', '16 poller-1']),
+  );
   expect(await open('R1')).toEqual(current);
 });
 

@@ -65,7 +65,8 @@ final class Actors {
       if (what.has(unknown)) throw new IllegalArgumentException("A schedule cannot say " + unknown);
     if (operation.matches("produce|send-offsets|.*-transactions?")) return askProducer(actor, operation, what, fault);
     String clientId = Names.shared(schedule, actor);
-    if (!fault.isMissingNode()) gateway.harm(clientId, faultOf(REQUESTS.get(operation), fault, false));
+    boolean sparesRetries = operation.equals("commit-offset") && !fault.has("retries");
+    if (!fault.isMissingNode()) gateway.harm(clientId, faultOf(REQUESTS.get(operation), fault, sparesRetries));
     try {
       return switch (operation) {
         case "join" -> join(actor);
@@ -95,8 +96,7 @@ final class Actors {
     } catch (KafkaException refused) {
       return refused.getClass().getSimpleName();
     }
-    boolean setsRetries = scenario.path("actors").path(actor).path("producer").has("retries");
-    boolean sparesRetries = operation.equals("produce") && setsRetries && !fault.has("retries");
+    boolean sparesRetries = !fault.has("retries");
     Gateway.Fault harm = fault.isMissingNode() ? null : faultOf(REQUESTS.get(operation), fault, sparesRetries);
     String answer = producer.ask(operation, harm, () -> switch (operation) {
       case "produce" -> producer.produce(recordOf(what));

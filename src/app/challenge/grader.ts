@@ -12,6 +12,7 @@ import type { SubtestFailure, SubtestOutcome } from '../../simulator/explore/con
 import type { Counterexample } from '../../simulator/explore/counterexample/counterexample.js';
 import type { Exploration } from '../../simulator/explore/exploration.js';
 import { selectedBranch } from '../../simulator/explore/free-run/setup.js';
+import { withoutChallenge } from '../../simulator/scenario/generate/consumer-settings.js';
 import { loadScenario } from '../../simulator/scenario/load.js';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
@@ -261,7 +262,7 @@ export class Grader {
     const loss: Loss = {
       kind: 'lost',
       // An ordinary scenario with the challenge's title. `teaches` describes the starting code.
-      source: withKeys(replay.source, { challenge: null, teaches: null, title }),
+      source: withKeys(withoutChallenge(replay.source, scenario), { teaches: null, title }),
       branch: replay.branch,
       isOtherInput: lostBranch !== scenario.branches[0],
       ...feedback,

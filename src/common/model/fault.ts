@@ -105,8 +105,6 @@ export function isDelay(name: Name): name is DelayKind {
   return traitsByName.get(name)?.client === 'waits';
 }
 
-export const LOSS_KINDS: readonly FaultKind[] = FAULT_KINDS.filter(isLoss);
-
 /** Whether the fault is written with a value, as in `{delay: 5s}`, rather than as a plain word. */
 export function takesValue(name: Name): name is KindWithClientEffect<'gets-error' | 'waits'> {
   return isError(name) || isDelay(name);

@@ -231,8 +231,8 @@ const explanations: readonly (readonly [contexts: readonly WordContext[], words:
     ['group'],
     'members consumers subscribe',
     {
-      en: 'a process or an actor joins a group with its own keys "group" and "subscribe: true"',
-      ru: 'процесс или актор входит в группу через свои ключи "group" и "subscribe: true"',
+      en: 'a process joins a group with its own key "group"; an actor also needs "subscribe: true"',
+      ru: 'процесс входит в группу через свой ключ "group"; актору нужен ещё "subscribe: true"',
     },
   ],
   [

@@ -10,7 +10,7 @@ import { parseYaml } from './syntax.js';
 type Path = readonly string[];
 
 /** Aliases are expanded first, so that an edit changes only its own path and never removes an anchor in use. */
-function parseExpanded(source: string, schema: 'core' | 'failsafe' = 'core'): Document {
+export function parseExpanded(source: string, schema: 'core' | 'failsafe' = 'core'): Document {
   const document = parseDocument(source, { schema, customTags: keepNumberText });
   expandAliases(document);
   return document;

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { limits } from '../../common/base/limits.js';
 import type { Instant } from '../../common/base/time.js';
 import type { ModuleFailed } from '../../common/model/program-module.js';
-import type { ClientResult } from '../../simulator/engine/operations/send-with-fault.js';
+import type { ClientResult } from '../../simulator/engine/operations/pending-operation.js';
 import type { ServerCall } from '../../simulator/engine/operations/server-call.js';
 import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import type { CallSignal } from '../../simulator/engine/participants/unit-of-work.js';

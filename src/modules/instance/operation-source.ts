@@ -1,6 +1,6 @@
 import type { ModuleFailed, SourceSite } from '../../common/model/program-module.js';
 import type { Database } from '../../servers/postgres/database.js';
-import type { ClientResult } from '../../simulator/engine/operations/send-with-fault.js';
+import type { ClientResult } from '../../simulator/engine/operations/pending-operation.js';
 import type { ServerCall } from '../../simulator/engine/operations/server-call.js';
 import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import type { Process } from '../../simulator/engine/participants/process.js';

@@ -4,7 +4,7 @@ import { encodeReply, type WireRequest } from '../../servers/wire/kafka/codec/fr
 import { errorNumbers } from '../../servers/wire/kafka/codec/generated/errors.js';
 import type { ApiName, Draft, ReplyBody, RequestBody } from '../../servers/wire/kafka/codec/messages.js';
 import { kafkaClient } from '../../simulator/engine/operations/client-library.js';
-import type { ClientResult } from '../../simulator/engine/operations/send-with-fault.js';
+import type { ClientResult } from '../../simulator/engine/operations/pending-operation.js';
 import type { KafkaPeer } from './peer.js';
 
 /** The broker's error, or `lost` if no reply comes. */

@@ -13,7 +13,7 @@ import { errorNumber } from '../../servers/wire/kafka/codec/error-codes.js';
 import type { ConsumerSession } from '../../simulator/engine/clients/consumer-session.js';
 import { FetchCall } from '../../simulator/engine/operations/consumer-calls.js';
 import { injectedFailure } from '../../simulator/engine/operations/kafka-call.js';
-import type { ClientResult } from '../../simulator/engine/operations/send-with-fault.js';
+import type { ClientResult } from '../../simulator/engine/operations/pending-operation.js';
 import type { ServerResult } from '../../simulator/engine/operations/server-call.js';
 import { restartPosition } from '../../simulator/trace/restart-position.js';
 import type { PendingCall, ProgramInstance } from '../instance/instance.js';

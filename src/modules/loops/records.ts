@@ -75,7 +75,7 @@ export class HeldRecords {
     // An earlier failure would make the engine think that the process is stuck on this record.
     if (this.#held.some((entry) => entry.record === record)) world.recorder.lastConcluded.delete(name);
     // With auto-commit, the next poll may commit the record.
-    if (this.#consumer.spec.config['enable.auto.commit'] === true) this.concludeUpTo(record);
+    if (this.#consumer.autoCommits) this.concludeUpTo(record);
   }
 
   /** Makes the consumer fetch the record again. */

@@ -1,7 +1,8 @@
-import { type FaultKind, LOSS_KINDS } from '../../common/model/fault.js';
+import type { FaultKind } from '../../common/model/fault.js';
 import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import { FailedAttempts } from '../../simulator/explore/free-run/failed-attempts.js';
 import { serializationFailure } from '../../simulator/explore/free-run/failures.js';
+import { listRetriedFaults } from '../../simulator/explore/free-run/move.js';
 import type { Request } from '../../simulator/programs/ports.js';
 import type { WorkResult } from '../../simulator/programs/program.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
@@ -123,7 +124,7 @@ export abstract class WorkLoop {
 
   /** See `ModuleChoice.retriedFaults`. */
   findRetriedFaults({ signal }: PendingCall): readonly FaultKind[] | null {
-    return signal.call.retriesLosses ? LOSS_KINDS : null;
+    return listRetriedFaults(signal.call.retryPolicy);
   }
 
   /** Call it with the final event of each operation. */

@@ -1,7 +1,7 @@
 import { assertDefined } from '../../common/base/assert.js';
 import { limits } from '../../common/base/limits.js';
 import type { Fault, FaultKind } from '../../common/model/fault.js';
-import { IMPLICIT_COMMIT, type Operation } from '../../common/model/names.js';
+import { IMPLICIT_COMMIT } from '../../common/model/names.js';
 import { FaultPlan } from '../../simulator/engine/operations/fault-plan.js';
 import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import type { ModuleLoop, OrderedStep } from '../../simulator/explore/free-run/module-loop.js';
@@ -25,6 +25,8 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   #isHeld = false;
   /** The restarts of an entry, or of a function that exits, since its last fault. They end a crash loop, which may never repeat a state. */
   #restarts = 0;
+  /** The fault of the last move, for `record`. */
+  #lastFault: Fault | null = null;
   /** What the last move did with its statement's implicit commit. */
   #split: 'none' | 'paused' | 'waiting' = 'none';
   /** The operations of the step that is being recorded, and whether its last statement has yet to commit. */
@@ -121,10 +123,9 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
       this.#requests = requests;
       process.submitRequest(request);
     }
-    const faults =
-      kind === null
-        ? []
-        : [{ line: 0, operation: action, fault: this.#createFault(kind, action, move?.form), occurrence: 1 }];
+    const retryPolicy = instance.calls[index]?.signal.call.retryPolicy;
+    this.#lastFault = kind && createFault(kind, action, { form: move?.form, retryPolicy });
+    const faults = this.#lastFault ? [{ line: 0, operation: action, fault: this.#lastFault, occurrence: 1 }] : [];
     if (kind !== null) this.#restarts = 0;
     const hasCompany = this.sharesDatabase || process.choices.length > 1 || waitingCalls.size > 0 || this.awaitsTimer;
     const splits = kind === null && hasCompany && !choice.opening && process.canSplit(index);
@@ -143,13 +144,6 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
     if (work?.role !== 'poller' || work.isBusy || !work.hasPolled || this.#reviewedUnit === process.unit) return;
     this.#reviewedUnit = process.unit;
     this.isIdle = work.result === 'idle' && !work.hadFault;
-  }
-
-  /** The usual error of a fetch is a missing permission, after which a real client rightly stops. */
-  #createFault(kind: FaultKind, operation: Operation, form: Move['form']): Fault {
-    const isRealFetch = operation === 'fetch' && this.process.module.entry;
-    const fault = createFault(kind, operation, form);
-    return isRealFetch && fault.kind === 'error' ? { ...fault, code: 'KAFKA_STORAGE_ERROR' } : fault;
   }
 
   /** The run clears `isIdle` when the data or the time changes. */
@@ -179,12 +173,7 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
     if (firstPartition !== undefined) step.firstPartition = firstPartition;
     if (action === 'start' && this.currentRequest) step.request = this.currentRequest;
     const occurrence = actions.filter((other) => other === action).length;
-    if (fault)
-      step.faults.push({
-        operation: action,
-        occurrence,
-        fault: this.#createFault(fault as FaultKind, action, move.form),
-      });
+    if (fault && this.#lastFault) step.faults.push({ operation: action, occurrence, fault: this.#lastFault });
     return step;
   }
 }

@@ -5,9 +5,11 @@ import { parseRowCount } from '../../common/model/sql.js';
 import { type Database, UnsupportedError } from '../../servers/postgres/database.js';
 import type { ChannelNotification } from '../../servers/postgres/notifications.js';
 import type { Connection } from '../../simulator/engine/clients/connection.js';
+import type { StartOptions } from '../../simulator/engine/clients/consumer-session.js';
 import { canDeferCommit } from '../../simulator/engine/operations/autocommit-writes.js';
 import { FaultPlan } from '../../simulator/engine/operations/fault-plan.js';
-import { type ClientResult, sendWithFault } from '../../simulator/engine/operations/send-with-fault.js';
+import type { ClientResult } from '../../simulator/engine/operations/pending-operation.js';
+import { sendWithFault } from '../../simulator/engine/operations/send-with-fault.js';
 import { SqlCall } from '../../simulator/engine/operations/sql-call.js';
 import { settleOrDeferCommit } from '../../simulator/engine/participants/implicit-commit.js';
 import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
@@ -48,7 +50,6 @@ export class ModuleProcess extends Process {
   passTime: UnitProgress['passTime'] = null;
   #state: ModuleState | null = null;
   #unit = 0;
-  #hasExited = false;
 
   get module(): ObservedModule {
     return this.spec.module as ObservedModule;
@@ -119,10 +120,6 @@ export class ModuleProcess extends Process {
     return super.hasAcceptedWork;
   }
 
-  override get hasExited(): boolean {
-    return this.#hasExited;
-  }
-
   /** The pending operations in the order in which they were issued, and then the start of the next unit of work. */
   get choices(): ModuleChoice[] {
     if (!this.#state) return [];
@@ -155,9 +152,8 @@ export class ModuleProcess extends Process {
     this.#unit++;
   }
 
-  override start(): void {
-    super.start();
-    this.#hasExited = false;
+  override start(options?: StartOptions): void {
+    super.start(options);
     this.countUnit();
     const timers = new TimerActivity();
     const instance = new ProgramInstance(this, this.module, (timer) => timers.countFiring(timer));
@@ -222,7 +218,7 @@ export class ModuleProcess extends Process {
     if (!exitedAt || state.instance.isStopping) return;
     if (!state.work.hasSeenError && !hasCrashed(state.instance) && isBaseline(state.instance))
       throw problems.exited(exitedAt, state.instance.log.lastLines);
-    this.#hasExited = true;
+    this.hasExited = true;
     await this.end('crashed');
   }
 
@@ -353,7 +349,7 @@ export class ModuleProcess extends Process {
       throw this.#explainUnsupported(error, source ?? null);
     });
     const id = [...plan.operationIds].at(-1);
-    if (result.kind === 'dead') return;
+    if (result.kind === 'dead' || (await this.exitIfPollFailed(call, result))) return;
     const event = assertDefined(findEvent(), 'operation');
     if (result.kind !== 'waiting') await this.#deliver(state, pending, result, event, index);
     else state.waitingCalls.set(pending, [pending.state, splits, event.fault?.kind, event.result, event.error?.code]);

@@ -82,7 +82,7 @@ export const traceSchema = {
         },
       },
       {
-        attempt: { enum: ['lost', 'retry'] },
+        attempt: { enum: ['lost', 'retry', 'timed-out'] },
         sql: object({ text, values: list(textOrNull) }),
         writes: object({ item: text }, { value: textOrNull }),
         reads: object({

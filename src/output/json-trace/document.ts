@@ -90,7 +90,7 @@ export interface OperationDocument {
   readonly resumed: string | null;
   readonly result: ResultDocument | null;
   /** Marks the two entries of a send that the Kafka client retried. The second one is `late`. */
-  readonly attempt?: 'lost' | 'retry';
+  readonly attempt?: 'lost' | 'retry' | 'timed-out';
   /** The statement with its parameters. Present only for an external handler. */
   readonly sql?: { readonly text: string; readonly values: readonly (string | null)[] };
   /** The item written. Present only if the scenario names one. */

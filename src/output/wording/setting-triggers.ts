@@ -44,12 +44,20 @@ export const settingTriggers: Readonly<Record<SettingTrigger, LocalText>> = {
     ru: 'когда во время отправки реплика отстаёт, например после "pause-replication" или "stall"',
   },
   'retried-send': {
-    en: 'when the client itself sends a record again: after a lost reply with "retries" set, or in a second "ack"',
-    ru: 'когда клиент сам повторяет отправку: после потери ответа при заданном "retries" или во втором "ack"',
+    en: 'when the client itself sends a record again: after a lost or late reply, or in a second "ack"',
+    ru: 'когда клиент сам повторяет отправку: после потери или задержки ответа, или во втором "ack"',
   },
   'lost-send': {
     en: 'when a send loses its request or reply, and the fault has no "retries: fail"',
     ru: 'когда у отправки теряется запрос или ответ, а у сбоя нет "retries: fail"',
+  },
+  'late-reply': {
+    en: 'when a send or a synchronous commit gets no reply for that long, as after "delay" or "late-reply"',
+    ru: 'когда отправка или синхронный коммит столько времени остаются без ответа, например после "delay" или "late-reply"',
+  },
+  'long-wait': {
+    en: 'when a call waits for the broker that long, as during an "advance" after "broker: down"',
+    ru: 'когда вызов столько времени ждёт брокера, например во время "advance" после "broker: down"',
   },
   'overtaking-ack': {
     en: 'when an "ack" step passes records that were enqueued earlier',

@@ -19,6 +19,10 @@ export class Network implements ClientNetwork {
     return this.#now;
   }
 
+  get isBrokerDown(): boolean {
+    return this.broker.outages.isDown;
+  }
+
   handle<A extends Api>(request: Request<A>, respond: Respond<A>): void {
     this.broker.handle(request, respond);
   }

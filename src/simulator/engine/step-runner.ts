@@ -13,6 +13,7 @@ import { findCodeLine, findInvalidSql, findSqlErrorHint } from './expectations/i
 import { checkStep, findStepOperations } from './expectations/step-expectations.js';
 import { checkWaits } from './expectations/wait-expectations.js';
 import { ProgramStopped } from './external-handler/program-stopped.js';
+import { createEventFinder, type OpenStep, OpenSteps } from './open-steps.js';
 import { FaultPlan } from './operations/fault-plan.js';
 import { Actor } from './participants/actor.js';
 import { NoValue } from './participants/memory.js';
@@ -40,21 +41,13 @@ export class StepRefused extends Error {
 type StoppingError = LimitExceeded | EngineBroken | ServerUnavailable | ProgramStopped;
 
 /** A step that has not been checked yet. While it waits for a reply, its faults may still fire. */
-interface OpenStep {
-  readonly number: number;
-  readonly step: Step;
-  readonly plan: FaultPlan;
-  /** The index of its first event in the trace. */
-  readonly firstEvent: number;
-}
-
 /** Runs a scenario's steps in order and checks their expectations. */
 export class StepRunner {
   /** Set by `stop`, if the error has a site. */
   stopSite: ErrorSite | undefined;
   readonly #executor: StepExecutor;
+  readonly #openSteps: OpenSteps;
   #stepNumber = 0;
-  #openSteps: OpenStep[] = [];
   /** The running step; null between steps. */
   #currentStep: StepBegan | null = null;
   /** The index of the running step's first event. */
@@ -68,6 +61,7 @@ export class StepRunner {
     readonly warningCollector?: WarningCollector,
   ) {
     this.#executor = new StepExecutor(world, checker);
+    this.#openSteps = new OpenSteps(world.waitingCalls);
   }
 
   async run(step: Step): Promise<void> {
@@ -91,12 +85,13 @@ export class StepRunner {
       if (step.label !== null && 'actor' in step) await world.resumeIfUnblocked(step.actor);
       this.warningCollector?.beforeStep(step, this.#stepNumber);
       await this.#executor.execute(step, plan);
+      if (step.action === 'broker' || step.action === 'thaw') await world.waitingCalls.proceed();
       await world.lockWaits.resumeSenders();
     });
     this.warningCollector?.afterStep();
     checkWaits(this.checker, step, recorder.events.slice(firstEvent));
-    this.#openSteps.push({ number: this.#stepNumber, step, plan, firstEvent });
-    await this.#checkFinishedSteps((open) => !this.#isWaiting(open.step));
+    this.#openSteps.add({ number: this.#stepNumber, step, plan, firstEvent });
+    await this.#checkFinishedSteps(this.#openSteps.takeFinished((open) => this.#isWaiting(open)));
     await this.#end();
   }
 
@@ -106,9 +101,9 @@ export class StepRunner {
    */
   async finish(drain: boolean): Promise<void> {
     const { world } = this;
-    if (!drain && world.inFlight.size === 0) {
+    if (!drain && world.inFlight.size === 0 && world.waitingCalls.size === 0) {
       // Also check the steps that will never get a reply because their sender is frozen or blocked.
-      await this.#checkFinishedSteps(() => true);
+      await this.#checkFinishedSteps(this.#openSteps.takeAll());
       world.modules?.checkFinished();
       return;
     }
@@ -116,9 +111,8 @@ export class StepRunner {
     const subject = drain ? withHiddenProperty({ count: world.processes.size }, 'stopped', stopped) : {};
     this.#begin({ line: null, actor: null, action: drain ? 'drain' : 'arrivals', subject, ask: null, say: null });
     await this.#runGuarded(null, async () => {
-      await world.inFlight.deliverAll();
-      await world.lockWaits.resumeSenders();
-      await this.#checkFinishedSteps(() => true);
+      await world.finishRequests();
+      await this.#checkFinishedSteps(this.#openSteps.takeAll());
       if (drain) await this.#executor.drain();
       await world.lockWaits.resumeSenders();
       if (drain && world.options.branch.recoveryMilliseconds !== undefined) {
@@ -181,9 +175,11 @@ export class StepRunner {
   }
 
   /** Records the unfired faults of finished steps and checks their expectations. */
-  async #checkFinishedSteps(isFinished: (open: OpenStep) => boolean): Promise<void> {
+  async #checkFinishedSteps(finished: readonly OpenStep[]): Promise<void> {
     const { recorder } = this.world;
-    for (const { number, step, plan, firstEvent } of this.#openSteps.filter(isFinished)) {
+    const findEvents = createEventFinder(finished, recorder.events);
+    for (const open of finished) {
+      const { number, step, plan } = open;
       const isExternalHandler = 'actor' in step && this.world.processes.get(step.actor)?.spec.externalHandler;
       const handlerFlag = isExternalHandler && ({ byExternalHandler: true } as const);
       for (const { line, operation, codeLine, fault, occurrence } of plan.unfiredFaults()) {
@@ -198,7 +194,7 @@ export class StepRunner {
           ...handlerFlag,
         });
       }
-      const events = recorder.events.slice(firstEvent);
+      const events = findEvents(open);
       // Query the invariants only now, so that they see the changes of a delayed request.
       const canCheckAll = !step.expect?.state.violates || (await this.world.queryInvariants('step'));
       const operations = findStepOperations(step, events, plan.operationIds);
@@ -206,7 +202,6 @@ export class StepRunner {
       if (!isExternalHandler) checkStep(this.checker, canCheckAll ? step : withoutViolates(step), events, operations);
       recorder.notes.push(...errorNotes(step, number, operations, recorder));
     }
-    this.#openSteps = this.#openSteps.filter((open) => !isFinished(open));
   }
 
   /** Adds the step's position to an UnsupportedError. Records a missing value or a KafkaRejection as a skip. */

@@ -98,7 +98,7 @@ export function nextReadOffset(world: WorldState, group: GroupInfo, { topic, par
   if (world.committed(group.name, topic, partition) !== null) return afterRestart;
   const livePositions = world
     .consumersOf(group.name)
-    .flatMap(({ name }) => world.position(name, topic, partition) ?? []);
+    .flatMap(({ name }) => world.nextPosition(name, topic, partition) ?? []);
   return Math.min(afterRestart, ...livePositions);
 }
 

@@ -1,4 +1,5 @@
 // A conservative analysis of what can depend on the clock. A false positive only costs time.
+import { usesAutoCommit } from './consumer-defaults.js';
 import type { BranchSpec, Scenario } from './scenario.js';
 import type { ActorSpec, ProcessSpec } from './setup.js';
 
@@ -43,8 +44,8 @@ function listSql(scenario: Scenario, branch: BranchSpec): string[] {
 /** Whether waiting can finish work, for example because a lease expires or a timer fires. */
 export function mayProgressWithTime(scenario: Scenario, branch: BranchSpec): boolean {
   const { databases = scenario.databases, processes = scenario.processes, actors = scenario.actors } = branch;
-  const hasKafkaTimer = ({ consumer, producer }: ActorSpec | ProcessSpec) =>
-    consumer?.partitions === null || consumer?.config['enable.auto.commit'] === true || 'transactional.id' in producer;
+  const hasKafkaTimer = (spec: ActorSpec | ProcessSpec) =>
+    spec.consumer?.partitions === null || usesAutoCommit(scenario, spec) || 'transactional.id' in spec.producer;
   return (
     scenario.processes.some((spec) => hasBuiltInClock(spec) || spec.externalHandler) ||
     [...processes, ...actors].some(hasKafkaTimer) ||

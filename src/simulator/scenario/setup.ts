@@ -126,13 +126,25 @@ export interface ConsumerSpec {
   /** Whether the scenario lists `partitions`. Not enumerable, because it makes no difference between two instances. */
   readonly listsPartitions?: boolean;
   /**
-   * Whether it reads all partitions without joining its group, although the scenario does not say so. Not enumerable
-   * either.
+   * Whether the scenario does not say how it gets its partitions. An actor then assigns itself all of them, and a process
+   * is a member of its group; see `consumer-defaults.ts`. Not enumerable either.
    */
   readonly isImplicit?: boolean;
   /** Set if the consumer also assigns itself partitions that are added to the topic later. */
   readonly discoversPartitions?: true;
   readonly config: ConfigValues;
+  /** Present for a process, in a run. */
+  readonly defaults?: ConsumerDefaults;
+}
+
+/** How a process's consumer behaves where `config` has no setting. */
+export interface ConsumerDefaults {
+  readonly autoCommit: boolean;
+  readonly batchSize: number;
+  /** Whether it commits by itself, and nothing in the scenario looks at its group. A report then leaves out its batches. */
+  readonly isLone: boolean;
+  /** Whether it is the only member of its group, and has `partitions` without asking the broker for them. */
+  readonly impliesMembership: boolean;
 }
 
 /** A participant that runs a program. Fields that the program does not need are null. */

@@ -5,11 +5,11 @@ import { type Fault, isDelay } from '../../common/model/fault.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Run } from '../engine/run.js';
 import { isActorStep } from '../engine/steps/actor-steps.js';
-import { createFault } from '../explore/free-run/move.js';
 import { selectedBranch } from '../explore/free-run/setup.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
-import type { BranchSpec } from '../scenario/scenario.js';
+import { type BranchSpec, withBranchCode } from '../scenario/scenario.js';
 import type { OperationDone } from '../trace/event.js';
+import { createChosenFault } from './chosen-fault.js';
 import { type Edit, type FaultEdit, pointKey, type StepEdit } from './edit.js';
 import {
   insertBefore,
@@ -64,7 +64,10 @@ export async function withEdit(before: EditedRun, edit: Edit, server: DatabaseSe
   const { base, points, edits } = before;
   const point = points.find(({ at }) => pointKey(at) === pointKey(edit.at));
   const operation = point?.operation ?? null;
-  const fault = edit.kind === 'fault' && edit.fault && operation ? createFault(edit.fault, operation.name) : null;
+  const step = point && before.run.branch.steps[point.step];
+  const kind = edit.kind === 'fault' ? edit.fault : null;
+  const setup = withBranchCode(before.scenario, before.run.branch);
+  const fault = kind && operation && step ? createChosenFault(kind, operation.name, step, setup) : null;
   const withEditResult = (skipReason: AppliedEdit['skipReason']) => ({
     ...before,
     edits: [...edits, { edit, operation, fault, skipReason }],

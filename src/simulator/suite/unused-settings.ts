@@ -5,8 +5,9 @@ import { declaredName } from '../../common/model/instance-name.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Run } from '../engine/run.js';
 import type { UnusedSetting } from '../engine/warnings/run-warning.js';
+import { resolveBranch } from '../scenario/consumer-defaults.js';
 import { type ConfigOwner, findSetting } from '../scenario/link/config.js';
-import { type Scenario, withBranchCode } from '../scenario/scenario.js';
+import type { Scenario } from '../scenario/scenario.js';
 import type { ActorSpec, ConfigValues, ProcessSpec } from '../scenario/setup.js';
 import type { TraceEvent } from '../trace/event.js';
 import { canRerun, rerun } from './rerun.js';
@@ -27,7 +28,7 @@ export async function findUnusedSettings(
   const isTooCostly =
     run.trace.length > limits.unusedSettings.events || run.trace.some(({ kind }) => kind === 'run-stopped');
   if (isTooCostly || !canRerun(scenario)) return [];
-  const setup = withBranchCode(scenario, run.branch);
+  const setup = resolveBranch(scenario, run.branch);
   const { topics, processes, actors, byVariant, ...branch } = run.branch;
   const candidates = listConfigPlaces(setup, run).flatMap((place) =>
     Object.keys(place.config).flatMap((name) => {
@@ -65,6 +66,7 @@ function withoutSetting({ kind, config }: ConfigPlace, name: string): ConfigValu
   const { [name]: value, ...others } = config;
   if (typeof value === 'boolean') return { ...others, [name]: !value };
   const setting = findSetting(kind, name);
+  if (setting?.offValue !== undefined) return { ...others, [name]: setting.offValue };
   if (value !== setting?.default) return others;
   return setting?.contrast === undefined ? null : { ...others, [name]: setting.contrast };
 }

@@ -1,4 +1,5 @@
 import { type PartitionOffset, partitionKey } from '../../common/model/record.js';
+import type { ProcessChanged } from './event.js';
 import type { AssignmentChanged, PauseChanged, PositionMoved } from './group-event.js';
 
 interface ConsumerState {
@@ -8,6 +9,8 @@ interface ConsumerState {
   readonly paused: Map<string, readonly number[]>;
   /** The consumer's positions, by partition name. */
   readonly positions: Map<string, number>;
+  /** See `ProcessChanged.startOffsets`. Empty after the first assignment. */
+  readonly startOffsets: Map<string, number>;
 }
 
 /** What each running consumer has in its memory, rebuilt from the trace. */
@@ -16,8 +19,15 @@ export class ConsumerStates {
   /** Each pair of consumer and partition that ever had a position. */
   readonly #everPositioned = new Set<string>();
 
+  start({ name, startOffsets = [] }: ProcessChanged): void {
+    for (const { topic, partition, offset } of startOffsets)
+      this.#stateOf(name).startOffsets.set(partitionName(topic, partition), offset);
+  }
+
   assign({ process, topic, partitions }: AssignmentChanged): void {
-    this.#stateOf(process).assigned.set(topic, partitions);
+    const { assigned, startOffsets } = this.#stateOf(process);
+    assigned.set(topic, partitions);
+    startOffsets.clear();
   }
 
   pause({ process, topic, partitions }: PauseChanged): void {
@@ -56,6 +66,10 @@ export class ConsumerStates {
     return this.#states.get(process)?.positions.get(partitionName(topic, partition)) ?? null;
   }
 
+  startOffset(process: string, topic: string, partition: number): number | null {
+    return this.#states.get(process)?.startOffsets.get(partitionName(topic, partition)) ?? null;
+  }
+
   everHadPosition(process: string, topic: string, partition: number): boolean {
     return this.#everPositioned.has(partitionKey(process, topic, partition));
   }
@@ -66,7 +80,12 @@ export class ConsumerStates {
   }
 
   #stateOf(process: string): ConsumerState {
-    const state = this.#states.get(process) ?? { assigned: new Map(), paused: new Map(), positions: new Map() };
+    const state = this.#states.get(process) ?? {
+      assigned: new Map(),
+      paused: new Map(),
+      positions: new Map(),
+      startOffsets: new Map(),
+    };
     this.#states.set(process, state);
     return state;
   }

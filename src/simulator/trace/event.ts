@@ -184,7 +184,7 @@ export type OperationResult =
       readonly kind: 'record';
       readonly record: RecordRef | null;
       readonly obstacle?: EmptyFetchReason;
-      /** All that a program's poll returned, if that is more than `record`. */
+      /** All that a program's poll returned, if that is more than `record`. With `isFromBatch`, the rest of a batch that no earlier event shows. */
       readonly batch?: readonly RecordRef[];
       /** Set if the program took the record from an earlier poll's batch, without a request. */
       readonly isFromBatch?: true;
@@ -226,8 +226,11 @@ export interface OperationDone extends ProgramStatement {
   readonly id: number;
   /** True for the later events of a delayed, blocked or retried operation. */
   readonly arrived: boolean;
-  /** Marks the two events of a send that the client library retried. The application waits during the `lost` one. */
-  readonly attempt?: 'lost' | 'retry';
+  /**
+   * Marks the events of a Kafka call that the client library retried: an attempt whose reply it never gets, a later
+   * attempt, and the end of a call that has waited in vain.
+   */
+  readonly attempt?: 'lost' | 'retry' | 'timed-out';
   /** The sessions that directly block the operation; absent if it is not blocked. */
   readonly blockedBy?: readonly string[];
   /** The session in which the operation resumed after being blocked; otherwise absent. */
@@ -276,6 +279,8 @@ export interface ProcessChanged {
   readonly kind: 'process';
   readonly name: string;
   readonly state: 'started' | 'crashed' | 'stopped';
+  /** For a member that runs before the first step: what `latest` means for its first assignment. */
+  readonly startOffsets?: readonly PartitionOffset[];
   /** The line before which inline code was paused. Not enumerable, so that stored traces do not change. */
   readonly codeLine?: number | null;
 }

@@ -9,10 +9,9 @@ export function fetchedRecords(event: TraceEvent): readonly RecordRef[] {
 
 /** The records that the consumer's position has moved past in this event. */
 export function polledRecords(event: TraceEvent): readonly RecordRef[] {
-  if (isFromBatch(event)) return [];
   const batch =
     event.kind === 'operation' && event.client === 'ok' && event.result?.kind === 'record' && event.result.batch;
-  return batch || fetchedRecords(event);
+  return batch || (isFromBatch(event) ? [] : fetchedRecords(event));
 }
 
 /** Whether a program took its next record from the batch of an earlier poll. */

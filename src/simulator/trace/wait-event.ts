@@ -3,8 +3,8 @@ import { durationText } from '../../common/text/duration.js';
 
 export type WaitEvent = StepWaited | GroupWaits;
 
-/** Ends a step that let virtual time pass by itself. */
-interface StepWaited {
+/** Follows the virtual time that a step has let pass by itself. */
+export interface StepWaited {
   readonly kind: 'step-waited';
   readonly milliseconds: number;
 }

@@ -65,7 +65,10 @@ export class WorldState {
         if (process) process.alive = event.state === 'started';
         if (event.state === 'crashed') this.#crashed.add(event.name);
         else this.#crashed.delete(event.name);
-        if (event.state === 'started') break;
+        if (event.state === 'started') {
+          this.#consumers.start(event);
+          break;
+        }
         this.#consumers.clear(event.name);
         this.coordinator.endProducer(event.name);
         break;
@@ -218,6 +221,11 @@ export class WorldState {
   /** The consumer's fetch position; null if it has none or is not running. */
   position(process: string, topic: string, partition: number): number | null {
     return this.#consumers.position(process, topic, partition);
+  }
+
+  /** Its position, or the one that it gets when its group has formed. */
+  nextPosition(process: string, topic: string, partition: number): number | null {
+    return this.position(process, topic, partition) ?? this.#consumers.startOffset(process, topic, partition);
   }
 
   /**

@@ -3,12 +3,12 @@ import type { LocalText } from '../../../src/common/model/text.js';
 
 /** The needs as the reference names them. Null where the setting's meaning makes the need obvious. */
 export const needPhrases: Readonly<Record<SettingNeed, LocalText | null>> = {
-  membership: { en: '`subscribe: true`', ru: '`subscribe: true`' },
+  membership: { en: 'a member of a group', ru: 'участника группы' },
   'partition-discovery': {
-    en: '`subscribe: true` or `discover-partitions: true`',
-    ru: '`subscribe: true` или `discover-partitions: true`',
+    en: 'a member of a group, or `discover-partitions: true`',
+    ru: 'участника группы или `discover-partitions: true`',
   },
-  'auto-commit': { en: '`enable.auto.commit: true`', ru: '`enable.auto.commit: true`' },
+  'auto-commit': { en: 'auto-commit', ru: 'автокоммита' },
   sends: null,
   'ack-steps': { en: "an actor's `ack` steps", ru: 'шагов `ack` у актора' },
   'keyless-records': { en: '`murmur2` and several partitions', ru: '`murmur2` и нескольких партиций' },
@@ -20,7 +20,7 @@ export const needPhrases: Readonly<Record<SettingNeed, LocalText | null>> = {
   'create-time': { en: '`CreateTime`', ru: '`CreateTime`' },
   'real-clients': null,
   'some-group': null,
-  'some-member': { en: 'a consumer with `subscribe: true`', ru: 'консьюмера с `subscribe: true`' },
+  'some-member': { en: 'a member of a group', ru: 'участника группы' },
   'some-deleting-topic': null,
   'some-compacted-topic': null,
   'some-replicas': { en: 'a topic with `replicas`', ru: 'топика с `replicas`' },

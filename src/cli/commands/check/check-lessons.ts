@@ -5,7 +5,7 @@ import { UsageError } from '../../../app/errors.js';
 import type { LoadedScenario } from '../../../app/load.js';
 import { readScenario } from '../../../app/scenario-files.js';
 import { assertDefined } from '../../../common/base/assert.js';
-import { FAULT_KINDS, type Fault } from '../../../common/model/fault.js';
+import { FAULT_KINDS, type Fault, type FaultKind } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
@@ -18,7 +18,7 @@ import { worstStatus } from '../../../output/report/reporters/reporter.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { UnsupportedAtStartupError } from '../../../simulator/engine/external-handler/driver-sessions.js';
 import { StepRefused } from '../../../simulator/engine/step-runner.js';
-import { createFault } from '../../../simulator/explore/free-run/move.js';
+import { causesRetry, createFault } from '../../../simulator/explore/free-run/move.js';
 import { encodeReplayToken } from '../../../simulator/explore/replay.js';
 import { gradedLessons, testCases } from '../../../simulator/grade/lessons.js';
 import type { SearchResult } from '../../../simulator/grade/search-result.js';
@@ -183,7 +183,9 @@ function targetKind(target: string): 'lesson' | 'test-case' | 'file' {
 }
 
 function applicableFaults(operation: Operation): Fault[] {
-  return FAULT_KINDS.map((kind) => createFault(kind, operation)).filter((fault) => !whyImpossible(operation, fault));
+  const create = (kind: FaultKind) =>
+    createFault(kind, operation, { form: causesRetry(kind, operation) ? 'lasting' : undefined });
+  return FAULT_KINDS.map(create).filter((fault) => !whyImpossible(operation, fault));
 }
 
 function commandToShow(

@@ -5,11 +5,12 @@ import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { isActorStep } from '../../../simulator/engine/steps/actor-steps.js';
-import { createFault } from '../../../simulator/explore/free-run/move.js';
 import { selectedBranch } from '../../../simulator/explore/free-run/setup.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
+import { withBranchCode } from '../../../simulator/scenario/scenario.js';
+import { createChosenFault } from '../../../simulator/stepping/chosen-fault.js';
 import {
   guestStep,
   insertBefore,
@@ -281,11 +282,11 @@ export class Stepper {
         faultKinds.map((value) => ({ value, name: faultTexts[value].choice[this.screen.lang], short: value })),
       ),
     );
-    if (kind !== null)
-      await this.#applyChange(
-        stop,
-        withFault(this.#steps, selectedBranch(this.base), stop, createFault(kind, operation)),
-      );
+    if (kind === null) return;
+    const branch = selectedBranch(this.base);
+    const step = assertDefined(this.manualRun.run.branch.steps[stop.step], 'step');
+    const fault = createChosenFault(kind, operation, step, withBranchCode(this.base.scenario, branch));
+    await this.#applyChange(stop, withFault(this.#steps, branch, stop, fault));
   }
 
   async #insertStep(stop: Stop): Promise<undefined> {

@@ -3,6 +3,7 @@
 import { isModulePoller } from '../../../common/model/program-module.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { usesAutoCommit } from '../../../simulator/scenario/consumer-defaults.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { ProcessSpec } from '../../../simulator/scenario/setup.js';
 import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
@@ -96,9 +97,10 @@ export const failedRetriesText: LocalText = {
 };
 
 /** Whether a shutdown only runs hooks, because no Kafka client does anything when it closes. */
-export function shutsDownOnlyModules({ processes, actors }: Scenario): boolean {
+export function shutsDownOnlyModules(scenario: Scenario): boolean {
+  const { processes, actors } = scenario;
   const closesGracefully = [...processes, ...actors].some(
-    ({ consumer, producer }) => consumer?.config['enable.auto.commit'] === true || 'transactional.id' in producer,
+    (spec) => usesAutoCommit(scenario, spec) || 'transactional.id' in spec.producer,
   );
   return !closesGracefully && processes.some(({ module }) => module);
 }

@@ -1,16 +1,18 @@
 import { limits } from '../../../common/base/limits.js';
 import { sum } from '../../../common/base/sum.js';
-import { isLoss, REBALANCE, SHUTDOWN } from '../../../common/model/fault.js';
+import { REBALANCE, SHUTDOWN } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { UnsupportedError } from '../../../servers/postgres/database.js';
 import { exercisedNothing, hasUndecided } from '../../../simulator/explore/coverage.js';
 import { type Exploration, isFinished } from '../../../simulator/explore/exploration.js';
 import { isUnsupported } from '../../../simulator/explore/free-run/script.js';
+import { selectedBranch } from '../../../simulator/explore/free-run/setup.js';
 import { programFailed } from '../../../simulator/explore/stateless/stateless-search.js';
 import type { WrittenViolation } from '../../../simulator/explore/written-steps.js';
-import { listClientBehaviors } from '../../../simulator/scenario/client-behaviors.js';
+import { resolveBranch } from '../../../simulator/scenario/consumer-defaults.js';
 import type { Step } from '../../../simulator/scenario/scenario.js';
+import type { ConfigValues } from '../../../simulator/scenario/setup.js';
 import { stopText } from '../../stored/problems/stop.js';
 import type { Wording } from '../../wording/wordings.js';
 import { unsupportedSentence } from '../errors/failures.js';
@@ -296,13 +298,20 @@ function describeLimit({ exceededLimit }: Exploration, wording: Wording): string
   return exceededLimit && wording.exploration.outcome.exceededLimit(stopText(exceededLimit, wording));
 }
 
-/** Says how the search treated the retries and batches that the scenario asks for. */
+/** Says how the search treated the retries and batches that can change a result. */
 function clientTexts({ scenario, fired }: Exploration, { exploration: texts }: Wording): string[] {
-  const settings = listClientBehaviors(scenario, null);
+  const processes = scenario.processes.filter(({ module }) => !module?.isEntry);
+  const mayDuplicate = [...processes, ...scenario.actors].some(({ producer }) => retriesWithoutIdempotence(producer));
+  const pollsBatches = processes.some(({ consumer }) => consumer && consumer.config['max.poll.records'] !== 1);
   return [
-    ...(settings.includes('retries') && fired.some(isLoss) ? [texts.retries] : []),
-    ...(settings.includes('max.poll.records') ? [texts.batches] : []),
+    ...(mayDuplicate && fired.includes('lost-reply') ? [texts.retries] : []),
+    ...(pollsBatches ? [texts.batches] : []),
   ];
+}
+
+function retriesWithoutIdempotence(producer: ConfigValues): boolean {
+  const isIdempotent = producer['enable.idempotence'] !== false && producer.acks !== '1';
+  return !isIdempotent && producer.acks !== '0' && producer.retries !== 0;
 }
 
 /** Describes the bound of the search and how much of it was covered. */
@@ -327,7 +336,8 @@ export function coverageTexts(exploration: CheckedExploration, wording: Wording,
   const crashLimit = bound.crashes < bound.maxFaults ? bound.crashes : null;
   const canFail = scenario.processes.length > 0 || exploration.actors.some(({ role }) => role !== null);
   const hasFaults = bound.maxFaults > 0 && bound.faults.length > 0 && canFail;
-  const hasSubscriber = exploration.base.scenario.processes.some(({ consumer }) => consumer?.partitions === null);
+  const { processes } = resolveBranch(exploration.base.scenario, selectedBranch(exploration.base));
+  const hasSubscriber = processes.some(({ consumer }) => consumer?.partitions === null);
   // In most scenarios, a shutdown is the same as a crash, and not worth a mention. A rebalance needs an entry.
   const namedFaults = bound.faults
     .filter((kind) => kind !== SHUTDOWN || fired.includes(kind) || fired.length === 0)

@@ -218,7 +218,7 @@ function processText(spec: ProcessSpec, wording: Wording): string {
     `program ${program}`,
     ...(isInlineProgram(program) ? [] : [`variant ${variant}`]),
     ...(database === null ? [] : [`database ${database}`]),
-    ...(consumer ? consumerParts(consumer, wording) : []),
+    ...(consumer ? consumerParts(consumer, wording, !consumer.isImplicit) : []),
     ...(topic === null ? [] : [`topic ${topic}`]),
     ...settingTexts(producer, 'producer '),
     ...changedOptions,
@@ -243,11 +243,12 @@ function actorText({ name, sessions, consumer, producer, memory }: ActorSpec, wo
 function consumerParts(
   { group, partitions, discoversPartitions, config }: ConsumerSpec,
   { script }: Wording,
+  showsAssignment = true,
 ): string[] {
   const assignment = partitions === null ? script.subscribes : `partitions [${partitions.join(', ')}]`;
   return [
     `group ${group}`,
-    assignment,
+    ...(showsAssignment ? [assignment] : []),
     ...(discoversPartitions ? ['discover-partitions'] : []),
     ...settingTexts(config, 'consumer '),
   ];

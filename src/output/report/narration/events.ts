@@ -11,7 +11,7 @@ import { differenceLines } from '../../stored/problems/difference.js';
 import { stopText } from '../../stored/problems/stop.js';
 import { backgroundMoment, labelWriter, standaloneMoment } from './background.js';
 import { withCrashLine } from './code-position.js';
-import { assignmentMoment, groupMoment, groupWaitMoment, positionMoment } from './group-events.js';
+import { assignmentMoment, groupMoment, groupWaitMoment, positionMoment, stepWaitMoment } from './group-events.js';
 import { codeMoment } from './inline-code.js';
 import {
   compactionMoment,
@@ -78,6 +78,7 @@ const momentBuilders: { readonly [Event in OtherEvent as Event['kind']]: MomentB
     ),
   'group-changed': groupMoment,
   'group-waits': groupWaitMoment,
+  'step-waited': stepWaitMoment,
   'member-removed': (event) =>
     backgroundMoment(event, brokerId, 'removed', (words) =>
       words.removed(event.process ?? event.memberId, event.group, event.why),
@@ -112,7 +113,6 @@ const momentBuilders: { readonly [Event in OtherEvent as Event['kind']]: MomentB
       : failureMoment(event, 'difference', ({ wording }) => differenceLines(event, wording, limits.report)),
   'world-began': null,
   'step-began': null,
-  'step-waited': null,
   'step-ended': null,
   'drain-began': null,
   'run-ended': null,

@@ -1,5 +1,6 @@
 // Converts consumer group and read position events to moments.
 
+import { durationText } from '../../../common/text/duration.js';
 import {
   type AssignmentChanged,
   type GroupChanged,
@@ -8,7 +9,7 @@ import {
   memberName,
   type PositionMoved,
 } from '../../../simulator/trace/group-event.js';
-import { describeGroupWait, type GroupWaits } from '../../../simulator/trace/wait-event.js';
+import { describeGroupWait, type GroupWaits, type StepWaited } from '../../../simulator/trace/wait-event.js';
 import { brokerId } from '../../picture/nodes.js';
 import type { Wording } from '../../wording/wordings.js';
 import { backgroundMoment } from './background.js';
@@ -51,6 +52,14 @@ export function groupWaitMoment(event: GroupWaits): Moment {
     ...backgroundMoment(event, brokerId, 'rebalance', (_, format) => text(format)),
     brief: (format) => [{ text: text(format), tone: 'warning' }],
   };
+}
+
+/** Null if the step's heading says how long it took. */
+export function stepWaitMoment(event: StepWaited, { began: { action, actor } }: StepContext): Moment | null {
+  if (action === 'start' || actor === null) return null;
+  return backgroundMoment(event, actor, 'rebalance', (_, { words, language }) =>
+    words.waitsForGroup(actor, durationText(event.milliseconds, language)),
+  );
 }
 
 /** The member's partitions with their topics; null in a group with one topic. */

@@ -1,9 +1,10 @@
-import { effectOnRequest, isDelay } from '../../../common/model/fault.js';
+import { effectOnRequest, isDelay, isLoss, outlastsRetries } from '../../../common/model/fault.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import {
   type CommandOperation,
   IMPLICIT_COMMIT,
   isCommandOperation,
+  isKafkaOperation,
   isLocalCall,
   isSqlOperation,
   TRANSACTION_OPERATIONS,
@@ -99,6 +100,7 @@ export function operationMoment(request: Request, context: StepContext, causedMo
         ...causedMoments.flatMap(({ brief }) => brief(format)),
         ...[
           ...skippedNotes,
+          ...clientNotes(request, context, format),
           ...abortNotes,
           ...ignoredErrorNotes(operation, context, format),
           ...batchNotes(request, format),
@@ -157,7 +159,7 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
   const { words } = format;
   const { client, arrived, blockedBy, error, subject } = operation;
   const lacksActor = true;
-  const sign = client === 'waiting' && !operation.attempt ? '…' : '✗';
+  const sign = client === 'waiting' && operation.attempt !== 'lost' ? '…' : '✗';
   if (client === 'waiting' && blockedBy)
     return [{ text: words.waitsFor(name, blockedBy.join(', ')), tone: 'warning', sign, lacksActor }];
   if (client === 'not-sent') {
@@ -166,7 +168,7 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
     return [{ text, tone: 'warning', sign, lacksActor }];
   }
   const label = arrived ? describeLaterEvent(operation, name, format) : name;
-  if (arrived && isImmediateSuccess({ ...operation, arrived: false }))
+  if (arrived && (isImmediateSuccess({ ...operation, arrived: false }) || isAbandonedSuccess(operation)))
     return [
       { text: [label, replyText(operation, world, format)].filter(Boolean).join(' → '), tone: 'plain', lacksActor },
     ];
@@ -189,17 +191,24 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
   ];
 }
 
+/** Whether the server has executed a request whose client no longer waits for it. */
+function isAbandonedSuccess({ attempt, error }: OperationDone): boolean {
+  return attempt === 'lost' && error === null;
+}
+
 /** Says why an operation appears again. */
 function describeLaterEvent({ attempt, resumed }: OperationDone, name: string, { words }: Formatter): string {
   if (attempt === 'retry') return words.retried(name);
+  if (attempt === 'timed-out') return words.givesUp(name);
+  if (attempt === 'lost') return words.abandonedArrives(name);
   return resumed === undefined ? words.endsLate(name) : words.resumes(name);
 }
 
 /**
  * Whether a failed operation aborts an inline program. False for a consumer, whose retry moment already reports this.
  */
-function abortsInlineProgram({ operation: { actor, name, client }, world }: Request): boolean {
-  if (name === 'rollback' || name === 'respond') return false;
+function abortsInlineProgram({ operation: { actor, name, client, attempt }, world }: Request): boolean {
+  if (name === 'rollback' || name === 'respond' || attempt === 'lost') return false;
   const hasFailed = client === 'error' || client === 'no-reply';
   return hasFailed && runsInlineProgram(actor, world) && world.processes.get(actor)?.group === null;
 }
@@ -270,9 +279,10 @@ function failureSentence(request: Request, format: Formatter): string {
     const text = isReply
       ? actions.getReply(session, name)
       : `${session}: ${describeLaterEvent(operation, name, format)}`;
-    const result = isImmediateSuccess({ ...operation, arrived: false })
-      ? summarizeReply(request, format)
-      : describeCause(operation, format);
+    const result =
+      isImmediateSuccess({ ...operation, arrived: false }) || isAbandonedSuccess(operation)
+        ? summarizeReply(request, format)
+        : describeCause(operation, format);
     return result === '' ? text : `${text} → ${result}`;
   }
   if (requestEffect === 'delayed') return actions.delay(session, name);
@@ -285,26 +295,41 @@ function failureSentence(request: Request, format: Formatter): string {
   return `${actions.send(session, name)}: ${describeCause(operation, format)}`;
 }
 
+/** What the Kafka client, or the poll loop around it, does next. */
+function clientNotes({ operation, world }: Request, { events }: StepContext, { words }: Formatter): string[] {
+  const { actor, name, client, fault, arrived, attempt, blockedBy, unit } = operation;
+  if (outlastsRetries(fault) && isLoss(fault?.kind) && client === 'no-reply') return [words.retriesFail];
+  const keepsTrying = client === 'waiting' && !blockedBy && attempt !== 'lost' && !isDelay(fault?.kind) && !arrived;
+  if (keepsTrying && isKafkaOperation(name) && operation.server !== 'pending') return [words.keepsTrying];
+  const isOutsider = world.processes.get(actor)?.partitions !== null;
+  if (isOutsider && !fault && operation.error?.code === 'UNKNOWN_MEMBER_ID') return [words.commitsFromOutside(actor)];
+  if (name !== 'fetch' || client !== 'error' || unit === 0) return [];
+  const exit = events
+    .slice(events.indexOf(operation))
+    .find((event) => event.kind === 'process' || (event.kind === 'operation' && event !== operation));
+  return exit?.kind === 'process' && exit.name === actor && exit.state === 'stopped' ? [words.endsPollLoop(actor)] : [];
+}
+
 /** The author of an `on any error` section may expect it to run. */
 function ignoredErrorNotes(
-  { actor, name, client }: OperationDone,
+  { actor, name, client, attempt }: OperationDone,
   { scenario }: StepContext,
   format: Formatter,
 ): string[] {
-  if (name !== 'commit-offset' || (client !== 'error' && client !== 'no-reply')) return [];
+  if (name !== 'commit-offset' || attempt === 'lost' || (client !== 'error' && client !== 'no-reply')) return [];
   const process = scenario.processes.find((spec) => spec.name === actor);
   return process && handlesAnyError(process) ? [format.wording.moments.environment.ignoresFailedCommit] : [];
 }
 
 function batchNotes({ operation: { result, client }, world }: Request, format: Formatter): string[] {
-  if (result?.kind !== 'record' || !result.batch || client !== 'ok') return [];
+  if (result?.kind !== 'record' || !result.batch || result.isFromBatch || client !== 'ok') return [];
   return [format.words.pollsBatch(recordList(result.batch, world, format), result.batch.length)];
 }
 
 /** A sent record's key and value (with `--payloads`), and a note if its partition already contains it. */
 function recordNotes({ operation, appended, wasExecuted, world }: Request, { words, options }: Formatter): string[] {
-  if (operation.attempt === 'retry' && operation.client === 'ok' && wasExecuted && !appended)
-    return [words.deduplicatesRetry];
+  const isRepeat = operation.name === 'produce' && operation.attempt === 'retry' && operation.client === 'ok';
+  if (isRepeat && wasExecuted && !appended) return [words.deduplicatesRetry];
   if (!appended || appended.event !== operation.subject) return [];
   const { record, event } = appended;
   const sameEventRecords = event === null ? [] : world.recordsOf(event);

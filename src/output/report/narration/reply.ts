@@ -188,6 +188,7 @@ export function describeCause(operation: OperationDone, { words, wording, langua
   if (fault && 'connection' in fault) return words.timedOut;
   if (fault && isLocalCall(operation.name))
     return effectOnRequest(fault.kind) === 'unsent' ? words.crashesBeforeCall : words.crashesAfterCall;
+  if (operation.attempt === 'timed-out' && server !== 'refused') return '';
   const note = fault && faultTexts[fault.kind].note;
   const hitsMissingReply = isOneWay(operation) && hasReachedServer(operation);
   if (note && !arrived && !hitsMissingReply) return note[language];
@@ -199,6 +200,7 @@ export function describeCause(operation: OperationDone, { words, wording, langua
   }
   const looksSuccessful = client === 'ok' && server === 'done';
   if (client === 'error' || looksSuccessful) return words.rolledBackInstead;
+  if (server === 'pending' && client === 'waiting') return words.followsDelayed;
   if (server === 'nothing')
     return isKafkaOperation(operation.name) ? wording.background.brokerDown : wording.background.postgresDown;
   return arrived ? '' : words.notReplicated;

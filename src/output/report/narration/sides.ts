@@ -75,12 +75,12 @@ export function describeClientView(facts: OperationFacts, format: Formatter): st
   const words = format.wording.moments;
   const { client } = words;
   if (isOneWay(operation)) return client.sent;
-  if (operation.attempt === 'lost') return client.unknownRecord;
   if (isFromBatch(operation)) return describeReceivedReply(facts, words, format);
-  switch (operation.client) {
+  switch (operation.attempt === 'lost' ? 'no-reply' : operation.client) {
     case 'crashed':
+      return client.crashed;
     case 'waiting':
-      return client[operation.client];
+      return client.waiting;
     case 'not-sent':
       return client.notSent(operationKeyword(operation));
     case 'error':
@@ -138,7 +138,7 @@ function isRead({ name, result }: OperationDone): boolean {
 /** Describes a read result. A batch is only counted, because the moment's sentence already lists its records. */
 function readText(facts: OperationFacts, { server }: Messages, format: Formatter): string {
   const { result } = facts.operation;
-  if (result?.kind === 'record' && result.batch) return server.records(result.batch.length);
+  if (result?.kind === 'record' && result.batch && !result.isFromBatch) return server.records(result.batch.length);
   return result?.kind === 'records' && result.records.length > 1
     ? server.records(result.records.length)
     : summarizeReply(facts, format);

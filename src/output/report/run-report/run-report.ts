@@ -1,3 +1,4 @@
+import { isLoss } from '../../../common/model/fault.js';
 import { widthOf } from '../../../common/text/layout.js';
 import { withoutColors } from '../../../common/text/paint.js';
 import { quoteArgument } from '../../../common/text/shell.js';
@@ -12,6 +13,7 @@ import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.
 import { scenarioVariants } from '../../../simulator/scenario/variants.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { StepCollector } from '../../../simulator/trace/step-collector.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { block, Formatter, indent, type TextOptions } from '../formatter.js';
 import { scenarioHeading } from '../narration/heading.js';
@@ -61,6 +63,7 @@ export class RunReport {
   /** The databases that the current branch uses; null in a scenario without branches. */
   #databases: ReadonlySet<string> | null = null;
   #unusedNames: ReadonlySet<string> = new Set();
+  #hasExplainedRetry = false;
 
   constructor(
     readonly scenario: Scenario,
@@ -173,7 +176,14 @@ export class RunReport {
     const routine = this.#routines?.find(step.began.step, this.#lookahead);
     const routineLines = routine && this.#routines?.add(routine, step, stateLines, world);
     const warnings = routineLines ? [] : this.#warnings.atStep(step.began.step, this.#lookahead?.warnings);
-    const lines = routineLines ?? [...heading, ...body, ...stateLines, ...warnings, ...answer];
+    const lines = routineLines ?? [
+      ...heading,
+      ...body,
+      ...this.#explainRetry(step),
+      ...stateLines,
+      ...warnings,
+      ...answer,
+    ];
     // A question opens its step's paragraph, so the step needs no empty line of its own.
     const text = ask ? block(lines).slice('\n'.length) : block(lines);
     const sharedStepsNote = foldedCount > 0 ? format.prose(words.sharedSteps(foldedCount)).map(paint.quiet) : [];
@@ -181,6 +191,17 @@ export class RunReport {
       routine || format.options.omitsListings ? [] : this.#listings.linesBefore(step, this.#lookahead?.code, format);
     const preamble = [[...this.#initialKafka.splice(0), ...sharedStepsNote], ...listings].map(block).join('');
     return [preamble, this.#noteTerms(block(question)), this.#noteTerms(text)];
+  }
+
+  /** At the first loss that a retry hides, tells the author how to let the application see it. */
+  #explainRetry({ events }: NarratedStep): string[] {
+    const { format } = this;
+    const hidesLoss = eventsOf(events, 'operation').some(
+      ({ attempt, fault, client }) => attempt === 'retry' && isLoss(fault?.kind) && client === 'ok',
+    );
+    if (!hidesLoss || this.#hasExplainedRetry) return [];
+    this.#hasExplainedRetry = true;
+    return format.prose(format.words.howToFailRetries).map(format.paint.quiet);
   }
 
   /** The verdicts of a run's invariants. */

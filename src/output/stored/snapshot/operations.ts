@@ -36,7 +36,9 @@ export function operationLines(event: OperationDone, step: StepBegan): string[] 
   const appendsValues = event.name === 'produce' && event.client === 'ok' && values !== '';
   const eventId = event.name === 'produce' && event.result?.kind === 'record' ? event.result.record?.event : null;
   const appendsEventId = values === '' && event.client === 'ok' && eventId != null && !headingNamesEvent(step, eventId);
-  const laterEventNote = event.attempt === 'retry' ? wording.retried : wording.late;
+  const laterEventNote = { retry: wording.retried, 'timed-out': wording.timedOut, lost: wording.late }[
+    event.attempt ?? 'lost'
+  ];
   const lateNote = event.arrived ? laterEventNote : '';
   const parts = [
     appendsValues ? '' : values,

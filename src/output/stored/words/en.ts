@@ -26,6 +26,7 @@ export const storedWords = {
   ledger: 'effects outside the databases',
   late: 'arrives late',
   retried: 'retried by the client',
+  timedOut: 'timed out',
   fault: (text: string) => `fault: ${text}`,
   resumed: (rows: number | null) => (rows === null ? 'resumed' : `resumed with ${rows} ${rows === 1 ? 'row' : 'rows'}`),
   outcome: 'outcome',

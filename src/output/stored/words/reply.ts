@@ -91,6 +91,8 @@ export function replyOf(event: OperationDone): Reply {
       ];
     case 'waiting':
       if (event.attempt === 'lost') return ['no reply', bothSides];
+      if (server === 'nothing') return ['waits', 'the broker is down'];
+      if (server === 'refused' && event.fault === null) return ['waits', `the client retries after ${error?.code}`];
       if (blockedBy) return [`blocked (by ${blockedBy.map(escapeControlChars).join(', ')})`];
       return ['under way', server === 'pending' ? 'the server has nothing of it yet' : bothSides];
   }
@@ -103,7 +105,8 @@ function successReply({ name, result, subject, server }: OperationDone): Reply {
   const label = (record: RecordRef) => recordName(record) + (record.event === null ? '' : ` ${record.event}`);
   if (result?.kind === 'record') {
     if (!result.record) return ['nothing new'];
-    if (result.batch) return [label(result.record), `the first of a batch of ${result.batch.length}`];
+    if (result.batch && !result.isFromBatch)
+      return [label(result.record), `the first of a batch of ${result.batch.length}`];
     if (result.isFromBatch) return [label(result.record), 'from the batch'];
     if (server === 'nothing' || server === 'pending') return ['sent', undelivered[server]];
     return [name === 'produce' ? `acked ${recordName(result.record)}` : label(result.record)];

@@ -42,6 +42,16 @@ export const brokerFacts = {
 export const sides = {
   endsLate: (operation: string) => `${operation} finally arrives`,
   retried: (operation: string) => `the Kafka client retries ${operation}`,
+  givesUp: (operation: string) => `${operation} times out`,
+  abandonedArrives: (operation: string) => `the first attempt of ${operation} finally arrives`,
+  retriesFail: "the Kafka client's retries fail too",
+  howToFailRetries: 'the application sees no error; if the retries should fail too, add "retries: fail" to the fault',
+  followsDelayed: 'it waits behind the delayed record of its partition',
+  commitsFromOutside: (actor: string) =>
+    `${actor} is not a member, so it may commit only while the group has none; a crashed one counts until its session expires`,
+  keepsTrying: 'the Kafka client keeps trying until it times out',
+  endsPollLoop: (process: string) => `the poll loop does not catch this error, so ${process} exits`,
+  waitsForGroup: (process: string, duration: string) => `${process} has waited ${duration} for its group`,
   deduplicatesRetry: 'the broker already has this sequence number, and stores no second copy',
   pollsBatch: (records: string, count: number) => `the poll returns a batch of ${count} records: ${records}`,
   client: {

@@ -180,7 +180,7 @@ export const challengeFeedback = {
       nextPoll: (failure: string, event: string) => `${failure}, and a later poll picked up ${event} again`,
       afterFailure: (failure: string, event: string) => `${failure}, so ${event} was redelivered`,
       afterFailedCommit: (failure: string, event: string) =>
-        `${failure}, and a failed offset commit is not retried, so ${event} was redelivered after the next restart`,
+        `${failure}, and the code does not repeat a failed offset commit, so ${event} was redelivered after the next restart`,
       afterSection: (failure: string, errorKind: string, event: string) =>
         `${failure}; the section "on ${errorKind}" handled that error, but committed no offset, so ${event} was redelivered after a restart`,
       bothInstances: (event: string) => `both instances received ${event}`,

@@ -44,7 +44,8 @@ const plainExpectations: Readonly<Record<PlainExpectation, string>> = {
   'faults-by-operation': 'a mapping from operations to faults, such as {commit: lost-reply}',
   'one-kind-of-fault': 'exactly one of kind, error, delay and late-reply',
   'connection-kept': '"connection: kept" only with lost-reply on a commit, and without "noticed"',
-  'retries-fail': '"retries: fail" only with an error, lost-request or lost-reply on a fetch, produce or commit-offset',
+  'retries-fail':
+    '"retries: fail" only with an error, lost-request or lost-reply on a fetch, produce, commit-offset or Kafka transaction call',
   'noticed-beside-lost': '"noticed" only with lost-request or lost-reply: no other fault closes a connection silently',
   step: 'a step, such as "run: history" (with the colon)',
   'no-cycle': 'a definition that does not use itself',
@@ -232,7 +233,7 @@ export const parts = {
     'classic-protocol': 'groups use the classic protocol, not KIP-848',
     'default-only': "the simulation always uses Kafka's default",
     fetching: 'a fetch returns the available records regardless of their size',
-    network: 'the simulation has no network; use a fault to lose or delay a request',
+    network: 'a retry takes no time in the simulation; use a fault to lose or delay a request',
     'no-client-code': 'clients do not load plugins',
     'no-deletion': 'topics are never deleted',
     'no-files': 'the simulated log has no files',
@@ -252,6 +253,7 @@ export const parts = {
     heartbeat: 'heartbeat.interval.ms must be lower than session.timeout.ms',
     'session-timeout':
       'session.timeout.ms of a member must be between group.min.session.timeout.ms (6s) and group.max.session.timeout.ms (30min) of the broker',
+    'delivery-timeout': 'delivery.timeout.ms must be at least 5ms above request.timeout.ms (30s by default)',
     'without-replicas': 'this setting needs several brokers; add "replicas: 3" to the topic, next to "partitions"',
     'transactions-idempotence': 'a producer with a transactional.id must be idempotent; remove "enable.idempotence"',
     'idempotence-acks': 'an idempotent producer needs "acks: all"',

@@ -299,7 +299,7 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   },
   'no-effect': {
     means: 'A setting, a key or a step does nothing where it stands.',
-    why: 'A reader would believe that it took effect. Add what it needs, or remove it. If a step is meant to change nothing, give it an "expect". A consumer is a member of its group only with "subscribe: true"; write "subscribe: false" if it should read without joining.',
+    why: 'A reader would believe that it took effect. Add what it needs, or remove it. If a step is meant to change nothing, give it an "expect". An actor is a member of its group only with "subscribe: true"; write "subscribe: false" if it should read without joining.',
   },
   simplified: {
     means: 'The simulation does something else here than Kafka, its Java client or PostgreSQL would.',

@@ -40,10 +40,9 @@ export const settings: Readonly<Record<string, string>> = {
   'session.timeout.ms': 'How long the group waits for a heartbeat before it removes the member.',
   'heartbeat.interval.ms': 'The time between heartbeats. A member learns of a rebalance from their replies.',
   'max.poll.interval.ms': 'The longest time between two polls. A slower member leaves its group.',
-  'max.poll.records':
-    'The maximum number of records that one poll returns. A process polls one record at a time unless you set it.',
+  'max.poll.records': 'The maximum number of records that one poll returns.',
   'enable.auto.commit':
-    'The client commits its position automatically, whether or not the records are processed. In a scenario, this is off unless you set it.',
+    'The client commits its position automatically, whether or not the records are processed. In a scenario, this is the default only for inline code without "commit offset".',
   'auto.commit.interval.ms': 'The time between automatic offset commits.',
   'metadata.max.age.ms': 'How long the client caches the partition count of a topic.',
   'partition.assignment.strategy':
@@ -56,8 +55,12 @@ export const settings: Readonly<Record<string, string>> = {
     'The broker drops duplicates caused by retries of the client library. It does not drop a record that the application sends again.',
   'max.in.flight.requests.per.connection': 'How many requests the producer may send without waiting for their replies.',
   'batch.size': 'The size of a batch in bytes. Here it decides when records without a key switch partitions.',
-  retries:
-    'How many times the client library may retry a failed send. In a scenario, it retries only if you set this. Idempotence needs more than 0.',
+  retries: 'How many times the client library may retry a failed send. Idempotence needs more than 0.',
+  'request.timeout.ms': 'How long the client waits for the reply to a send or a synchronous commit before it retries.',
+  'default.api.timeout.ms': 'How long a synchronous commit waits and retries before it times out.',
+  'delivery.timeout.ms': 'How long a send waits and retries before it times out.',
+  'max.block.ms':
+    'How long a transactional call, or a send without the metadata of its topic, waits for a broker that is down.',
   'transactional.id': 'Lets the producer use Kafka transactions. A new producer with the same id fences the old one.',
   'transaction.timeout.ms': 'How long a Kafka transaction may stay open before the broker aborts it.',
   'partitioner.class':

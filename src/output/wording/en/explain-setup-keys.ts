@@ -44,9 +44,10 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'processes.program': 'The built-in program that the process runs.',
   'processes.variant': 'The variant to run. "inbox-sim show" lists the variants for a scenario.',
   'processes.database': 'The database to connect to.',
-  'processes.group': 'The consumer group. By default, the consumer reads all partitions of its topic.',
-  'processes.partitions': 'The consumer reads only these partitions.',
-  'processes.subscribe': 'If true, the consumer becomes a member of its group, and the group assigns the partitions.',
+  'processes.group':
+    'The consumer group. By default, a process is a member of it, and an actor reads all partitions without joining.',
+  'processes.partitions': 'The consumer is not a member, and reads only these partitions.',
+  'processes.subscribe': 'Whether the consumer is a member of its group, which then assigns the partitions.',
   'processes.consumer': 'Consumer settings, under their Kafka names.',
   'processes.producer': 'Producer settings, under their Kafka names.',
   'processes.topic': 'The topic that the process writes to.',

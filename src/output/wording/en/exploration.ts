@@ -21,7 +21,7 @@ export const exploration = {
   refused: (count: number, reasons: readonly string[]) =>
     `In ${pluralize(count, 'case')} the search could not continue, so the result there is unknown. ${reasons.join(' ')}`,
   retries:
-    'For a producer that sets retries, each loss is tried twice: with a retry that succeeds, and with "retries: fail".',
+    'For a producer without idempotence, each lost reply is tried twice: with a retry that succeeds, and with "retries: fail".',
   batches:
     'A poll returns all records that have arrived, up to max.poll.records. Not tried: a poll that returns only some of them.',
   innerRaces:
@@ -49,7 +49,7 @@ export const exploration = {
     exclude: (faults: string) => `If your service first finishes all that it has read, use --faults ${faults}`,
   },
   missedRebalance: (first: string, second: string) =>
-    `This assumes a consumer that missed a rebalance: ${first} and ${second} read the same partition. To test without one, run one instance, or give each process its own "partitions" in place of "subscribe".`,
+    `This assumes a consumer that missed a rebalance: ${first} and ${second} read the same partition. To test without one, run one instance, or give each process its own "partitions".`,
   /** The lines of inline code that a pass did not test. */
   untested: {
     warning: 'Warning:',
@@ -72,7 +72,7 @@ export const exploration = {
     unread: 'No operation here reads the clock, so "advance" gives the same result at any point.',
     late: 'Some work starts only later. Once everybody was idle, the search moved the clock to that point and continued.',
   },
-  noRebalances: 'A subscribed process always reads every partition, as if each rebalance left a zombie consumer.',
+  noRebalances: 'A member always reads every partition, as if each rebalance left a zombie consumer.',
   unavoidable: (invariants: string) =>
     `Ignored as unavoidable: ${invariants} in schedules where Kafka's retention deletes an unread record, or where the group's offset has expired or is not committed yet.`,
   unavoidableIn: (count: string) => `Schedules with an unavoidable violation (excluded from the tables): ${count}.`,

@@ -35,6 +35,16 @@ export const brokerFacts = {
 export const sides = {
   endsLate: (operation) => `${operation} наконец доходит`,
   retried: (operation) => `клиент Kafka сам повторяет ${operation}`,
+  givesUp: (operation) => `${operation} завершается по таймауту`,
+  abandonedArrives: (operation) => `первая попытка ${operation} наконец доходит`,
+  retriesFail: 'ретраи клиента Kafka тоже не проходят',
+  howToFailRetries: 'приложение ошибки не видит; чтобы не прошли и ретраи, добавьте к сбою "retries: fail"',
+  followsDelayed: 'ждёт задержанную запись своей партиции',
+  commitsFromOutside: (actor) =>
+    `${actor} не участник группы и может коммитить, только пока она пуста; упавший участник считается, пока не истечёт его сессия`,
+  keepsTrying: 'клиент Kafka повторяет попытки, пока не истечёт таймаут',
+  endsPollLoop: (process) => `цикл poll эту ошибку не ловит, и ${process} завершается`,
+  waitsForGroup: (process, duration) => `${process} ждал свою группу ${duration}`,
   deduplicatesRetry: 'брокер уже видел этот sequence number и вторую копию не записывает',
   pollsBatch: (records, count) => `poll возвращает батч (записей: ${count}): ${records}`,
   client: {

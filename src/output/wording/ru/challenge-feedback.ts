@@ -177,7 +177,7 @@ export const challengeFeedback: FeedbackWording = {
       nextPoll: (failure, event) => `${failure}, и событие ${event} снова попало в выборку`,
       afterFailure: (failure, event) => `${failure}, поэтому событие ${event} пришло повторно`,
       afterFailedCommit: (failure, event) =>
-        `${failure}, а неудачный коммит offset не ретраится, поэтому после ближайшего перезапуска событие ${event} пришло повторно`,
+        `${failure}, а неудачный коммит offset код не повторяет, поэтому после ближайшего перезапуска событие ${event} пришло повторно`,
       afterSection: (failure, errorKind, event) =>
         `${failure}; блок «on ${errorKind}» обработал эту ошибку, но не закоммитил offset, поэтому после перезапуска событие ${event} пришло повторно`,
       bothInstances: (event) => `событие ${event} получили оба инстанса`,

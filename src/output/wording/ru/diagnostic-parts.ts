@@ -42,7 +42,7 @@ const plainExpectations = {
   'one-kind-of-fault': 'ровно один из ключей kind, error, delay и late-reply',
   'connection-kept': '"connection: kept" только вместе с lost-reply на commit и без "noticed"',
   'retries-fail':
-    '"retries: fail" только вместе с error, lost-request или lost-reply на fetch, produce или commit-offset',
+    '"retries: fail" только вместе с error, lost-request или lost-reply на fetch, produce, commit-offset или вызове транзакции Kafka',
   'noticed-beside-lost':
     '"noticed" только вместе с lost-request или lost-reply: только эти сбои незаметно рвут соединение',
   step: 'шаг, например "run: history" (с двоеточием)',
@@ -236,7 +236,7 @@ export const parts = {
     'classic-protocol': 'группы здесь работают по классическому протоколу, не по KIP-848',
     'default-only': 'здесь действует значение Kafka по умолчанию',
     fetching: 'fetch возвращает доступные записи независимо от размера',
-    network: 'в симуляции нет сети; чтобы потерять или задержать запрос, задайте сбой',
+    network: 'ретрай в симуляции не занимает времени; чтобы потерять или задержать запрос, задайте сбой',
     'no-client-code': 'клиенты не загружают плагины',
     'no-deletion': 'топики здесь не удаляются',
     'no-files': 'лог не хранится в файлах',
@@ -257,6 +257,7 @@ export const parts = {
     heartbeat: 'heartbeat.interval.ms должен быть меньше session.timeout.ms',
     'session-timeout':
       'session.timeout.ms участника группы должен быть между group.min.session.timeout.ms (6s) и group.max.session.timeout.ms (30min) брокера',
+    'delivery-timeout': 'delivery.timeout.ms должен быть хотя бы на 5ms больше request.timeout.ms (по умолчанию 30s)',
     'without-replicas':
       'для этой настройки нужно несколько брокеров; добавьте топику "replicas: 3" рядом с "partitions"',
     'transactions-idempotence': 'продюсер с transactional.id должен быть идемпотентным; уберите "enable.idempotence"',

@@ -77,6 +77,20 @@ export class Broker implements Endpoint {
     this.#state.replies.flush(request.now);
   }
 
+  /** Takes the broker down. The timers of its groups stand still until `start`. */
+  stop(now: Instant): void {
+    this.outages.isDown = true;
+    this.outages.downSince ??= now;
+  }
+
+  /** Brings the broker back. The session of each member starts again (rule G4). */
+  start(now: Instant): void {
+    const { downSince } = this.outages;
+    this.outages.isDown = false;
+    this.outages.downSince = null;
+    if (downSince !== null) this.#state.coordinator.reload(now - downSince, now);
+  }
+
   /** Cancels the delayed Fetch or Produce with this `respond` callback. Call it when the client disconnects. */
   abandon<A extends Api>(respond: Respond<A>): void {
     this.#state.replies.abandon(respond);
@@ -86,7 +100,7 @@ export class Broker implements Endpoint {
   nextInstant(): Instant | null {
     const { coordinator, replies } = this.#state;
     return earliest([
-      coordinator.nextInstant(),
+      this.outages.downSince === null ? coordinator.nextInstant() : null,
       replies.nextInstant(),
       ...this.#checks.map((check) => check.nextInstant()),
     ]);
@@ -98,7 +112,7 @@ export class Broker implements Endpoint {
    */
   tick(now: Instant): void {
     const { coordinator, replies } = this.#state;
-    coordinator.tick(now);
+    if (this.outages.downSince === null) coordinator.tick(now);
     replies.flush(now);
     for (const check of this.#checks) check.tick(now);
     replies.flush(now);

@@ -64,6 +64,15 @@ export class GroupCoordinator {
     );
   }
 
+  /** Restarts the sessions after an outage, and postpones the rebalances by its duration. */
+  reload(downtime: number, now: Instant): void {
+    for (const group of this.groups()) {
+      for (const member of group.members.values()) member.lastSeen = now;
+      if (group.joinPhase) group.joinPhase = { ...group.joinPhase, deadline: group.joinPhase.deadline + downtime };
+      if (group.syncDeadline !== null) group.syncDeadline += downtime;
+    }
+  }
+
   /** Fires the timers that are due. */
   tick(now: Instant): void {
     for (const group of this.groups()) this.rebalancer.tick(group, now);

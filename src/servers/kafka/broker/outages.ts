@@ -1,3 +1,4 @@
+import type { Instant } from '../../../common/base/time.js';
 import type { LogRecord } from '../../../common/model/record.js';
 import type { InjectedErrorOf } from '../errors.js';
 import type { RecordBatch } from '../protocol/record-batch.js';
@@ -15,6 +16,8 @@ export type EventIdReader = (record: LogRecord) => string | null;
 export class Outages {
   /** While this is set, the broker neither applies nor answers new requests. */
   isDown = false;
+  /** When `Broker.stop` was called; null while the broker runs. */
+  downSince: Instant | null = null;
   readonly #rejections = new Map<string, InjectedErrorOf<'produce'>>();
   /** The keys of the rejections that have rejected a batch. */
   readonly #usedRejections = new Set<string>();

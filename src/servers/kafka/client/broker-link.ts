@@ -13,14 +13,15 @@ export interface BackgroundClient {
 export interface ClientNetwork extends Endpoint {
   /** The time of the latest tick. */
   readonly now: Instant;
+  readonly isBrokerDown: boolean;
   /** Starts ticking the client's background thread. */
   attach(client: BackgroundClient): void;
   detach(client: BackgroundClient): void;
 }
 
 /**
- * A simulated client's connection. Its requests ignore outages: the engine fails the application's call before the
- * client sends anything, and the client's background work continues (see docs/reference/simulation/kafka.md).
+ * A simulated client's connection. Its requests ignore outages, so that lookups keep working. The engine holds back the
+ * application's calls, and a consumer checks `isBrokerDown` before it changes its group or its offsets.
  */
 export class BrokerLink {
   constructor(

@@ -7,8 +7,9 @@ import { configure, type Overrides, type ResolvedConfig, type Settings, type Set
 
 const maxInt32 = 2 ** 31 - 1;
 const maxIdempotentInFlight = 5;
-/** The Java client's default `delivery.timeout.ms`, which is not simulated. */
-export const deliveryTimeoutMilliseconds = 120_000;
+
+/** How long the client waits for the reply to one request (rules P4, C10). */
+const requestTimeout = { type: 'duration-ms', default: 30_000, min: 1, max: maxInt32, trigger: 'late-reply' } as const;
 
 const consumerTable = {
   /** Makes the member static: it keeps its partitions across a restart (rule G7). */
@@ -40,7 +41,7 @@ const consumerTable = {
     needs: ['membership'],
     trigger: 'slow-handler',
   },
-  'max.poll.records': { type: 'int', default: 500, min: 1, max: maxInt32, trigger: 'backlog' },
+  'max.poll.records': { type: 'int', default: 500, min: 1, max: maxInt32, offValue: 1, trigger: 'backlog' },
   'enable.auto.commit': { type: 'bool', default: true, offValue: false, trigger: 'auto-commit' },
   'auto.commit.interval.ms': {
     type: 'duration-ms',
@@ -82,6 +83,9 @@ const consumerTable = {
     contrast: 'read_committed',
     trigger: 'unfinished-transaction',
   },
+  'request.timeout.ms': requestTimeout,
+  /** How long a synchronous commit is retried (rule C10). */
+  'default.api.timeout.ms': { type: 'duration-ms', default: 60_000, min: 1, max: maxInt32, trigger: 'long-wait' },
 } as const satisfies SettingTable;
 
 /** Mirrors Kafka's `ConsumerConfig`. */
@@ -92,7 +96,6 @@ export const consumerSettings: Settings<typeof consumerTable> = {
     'auto.offset.reset': 'said-by-group',
     'bootstrap.servers': 'one-cluster',
     'client.rack': 'one-cluster',
-    'default.api.timeout.ms': 'network',
     'exclude.internal.topics': 'one-topic',
     'fetch.max.bytes': 'fetching',
     'fetch.max.wait.ms': 'fetching',
@@ -101,7 +104,6 @@ export const consumerSettings: Settings<typeof consumerTable> = {
     'group.remote.assignor': 'classic-protocol',
     'interceptor.classes': 'no-client-code',
     'max.partition.fetch.bytes': 'fetching',
-    'request.timeout.ms': 'network',
     'retry.backoff.ms': 'network',
     'share.acknowledgement.mode': 'share-groups',
   },
@@ -168,6 +170,25 @@ const producerTable = {
     offValue: 0,
     trigger: 'lost-send',
   },
+  'request.timeout.ms': { ...requestTimeout, needs: ['sends'] },
+  /** How long a send is retried (rule P4). */
+  'delivery.timeout.ms': {
+    type: 'duration-ms',
+    default: 120_000,
+    min: 1,
+    max: maxInt32,
+    needs: ['sends'],
+    trigger: 'long-wait',
+  },
+  /** How long a send waits for its topic's metadata, and a transactional call for its reply (rules P4, X9). */
+  'max.block.ms': {
+    type: 'duration-ms',
+    default: 60_000,
+    min: 1,
+    max: maxInt32,
+    needs: ['sends'],
+    trigger: 'long-wait',
+  },
   /** Selects the client library whose partitioner is simulated (rule P2). */
   'partitioner.class': {
     type: 'enum',
@@ -198,11 +219,8 @@ export const producerSettings: Settings<typeof producerTable> = {
     'buffer.memory': 'no-size-limit',
     'client.id': 'no-influence',
     'compression.type': 'uncompressed',
-    'delivery.timeout.ms': 'network',
     'linger.ms': 'batch-of-one',
-    'max.block.ms': 'network',
     'partitioner.ignore.keys': 'round-robin',
-    'request.timeout.ms': 'network',
     'retry.backoff.ms': 'network',
   },
 };
@@ -224,13 +242,32 @@ export function findIdempotenceConflict(overrides: ProducerOverrides): SettingCo
   return config['max.in.flight.requests.per.connection'] > maxIdempotentInFlight ? 'idempotence-in-flight' : null;
 }
 
+/** Java's default `linger.ms`. */
+const lingerMilliseconds = 5;
+
+/** The Java client raises `delivery.timeout.ms` to this, or rejects a lower value that is set explicitly. */
+function findMinDeliveryTimeout(config: ProducerConfig): number {
+  return config['request.timeout.ms'] + lingerMilliseconds;
+}
+
+export function findTimeoutConflict(overrides: ProducerOverrides): SettingConflict | null {
+  const timeout = overrides['delivery.timeout.ms'];
+  const isTooLow = timeout !== undefined && timeout < findMinDeliveryTimeout(configure(producerSettings, overrides));
+  return isTooLow ? 'delivery-timeout' : null;
+}
+
 /** @throws KafkaRejection ConfigException for invalid or conflicting settings. */
 export function configureProducer(overrides: ProducerOverrides): ProducerConfig {
   const conflict = findIdempotenceConflict(overrides);
   if (conflict) throw new KafkaRejection('ConfigException', conflict);
   const config = configure(producerSettings, overrides);
   const isIdempotent = config['enable.idempotence'] && config.retries > 0 && awaitsAllReplicas(config);
-  return { ...config, acks: config.acks === '-1' ? 'all' : config.acks, 'enable.idempotence': isIdempotent };
+  return {
+    ...config,
+    acks: config.acks === '-1' ? 'all' : config.acks,
+    'enable.idempotence': isIdempotent,
+    'delivery.timeout.ms': Math.max(config['delivery.timeout.ms'], findMinDeliveryTimeout(config)),
+  };
 }
 
 function awaitsAllReplicas({ acks }: ProducerConfig): boolean {

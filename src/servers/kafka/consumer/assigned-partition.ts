@@ -58,10 +58,11 @@ export class AssignedPartition implements TopicPartition {
     return [partitionName(this), this.isPaused, this.waitsFor, this.#leaderEpoch, this.#position?.epoch];
   }
 
-  /** Starts at the committed offset, or else applies the reset policy. */
-  start(committed: Position | null, now: Instant): void {
+  /** Starts at the committed offset, or else applies the reset policy, unless `resetOffset` is its result. */
+  start(committed: Position | null, now: Instant, resetOffset?: number): void {
     this.waitsFor = null;
     if (committed) this.#move(committed, 'committed');
+    else if (resetOffset !== undefined) this.#move({ offset: resetOffset, epoch: -1 }, 'reset');
     else if (this.reset.to === 'none') this.#position = null;
     else this.#resetPosition(now);
   }

@@ -1,8 +1,10 @@
 import { assertDefined } from '../../../common/base/assert.js';
 import { earliest, type Instant } from '../../../common/base/time.js';
-import { TopicMetadata } from '../client/topic-metadata.js';
+import type { PartitionOffset } from '../../../common/model/record.js';
+import { requireTopic, TopicMetadata } from '../client/topic-metadata.js';
 import { partitionName, partitionNumbers, type TopicPartition } from '../client/topic-partition.js';
 import { KafkaRejection } from '../errors.js';
+import { specialTimestamps } from '../protocol/list-offsets.js';
 import { AssignedPartition } from './assigned-partition.js';
 import type { ConsumerEvent } from './consumer-event.js';
 import type { Fetcher } from './fetcher.js';
@@ -16,6 +18,8 @@ export class Assignment {
   #partitions = new Map<string, AssignedPartition>();
   /** Empty unless the consumer discovers partitions. */
   #metadata: readonly TopicMetadata[] = [];
+  /** What `latest` means for the next assignment, by partition name; see `rememberLogEnds`. */
+  readonly #logEnds = new Map<string, number>();
 
   constructor(
     /** One fetcher per topic, in subscription order. */
@@ -54,6 +58,21 @@ export class Assignment {
       this.emit({ kind: 'partitions-assigned', topic, ...numbers, ...member });
     }
     this.#replace(partitions, now);
+    this.#logEnds.clear();
+  }
+
+  /** If the next assignment resets a position to `latest`, it uses the end that the log has now. Returns those ends. */
+  rememberLogEnds(): PartitionOffset[] {
+    if (this.reset.to !== 'latest') return [];
+    const logEnds = [...this.fetchers.values()].flatMap((fetcher) =>
+      Array.from({ length: requireTopic(fetcher.link, fetcher.topic) }, (_, partition) => ({
+        topic: fetcher.topic,
+        partition,
+        offset: fetcher.offsetFor(partition, specialTimestamps.latest) ?? 0,
+      })),
+    );
+    for (const logEnd of logEnds) this.#logEnds.set(partitionName(logEnd), logEnd.offset);
+    return logEnds;
   }
 
   /** Revokes all partitions except `retainedPartitions`, and returns whether any were revoked. */
@@ -155,7 +174,7 @@ export class Assignment {
     for (const [index, partition] of partitions.entries()) {
       const point = points[index] ?? null;
       if (isPending || point === 'pending') partition.waitForOffset();
-      else partition.start(point, now);
+      else partition.start(point, now, this.#logEnds.get(partitionName(partition)));
     }
   }
 

@@ -7,6 +7,8 @@ export interface ConsumerOptions {
   readonly topics: readonly string[];
   /** Manually assigned partitions (`assign`), in each topic that has them; null subscribes as a group member. */
   readonly partitions: readonly number[] | null;
+  /** Makes a consumer with `partitions` act as the only member of its group; see `ImpliedMembership`. */
+  readonly impliesMembership?: boolean | undefined;
   readonly discoversPartitions?: boolean | undefined;
   /** `auto.offset.reset`. */
   readonly reset: ResetPolicy;

@@ -1,5 +1,5 @@
 import { earliest, type Instant } from '../../../common/base/time.js';
-import type { LogRecord } from '../../../common/model/record.js';
+import type { LogRecord, PartitionOffset } from '../../../common/model/record.js';
 import type { BackgroundClient, ClientNetwork } from '../client/broker-link.js';
 import { commitException } from '../client/exceptions.js';
 import { type GroupMetadata, type SentCommit, sendOffsetCommit } from '../client/offset-commit.js';
@@ -9,6 +9,7 @@ import { noMember } from '../protocol/heartbeat.js';
 import { AsyncCommits } from './async-commits.js';
 import { AutoCommit } from './auto-commit.js';
 import type { ConsumerOptions } from './consumer-options.js';
+import { ImpliedMembership } from './implied-membership.js';
 import { Membership } from './membership.js';
 import { RebalanceListener } from './rebalance-listener.js';
 import { RecordReader } from './record-reader.js';
@@ -19,6 +20,7 @@ import { RecordReader } from './record-reader.js';
  */
 export class Consumer extends RecordReader implements BackgroundClient {
   readonly #membership: Membership | null;
+  readonly #impliedMembership: ImpliedMembership | null;
   readonly #asyncCommits = new AsyncCommits(
     (commit, now, { inBackground }) => this.#send(commit, 'async', now, { inBackground }),
     this.emit,
@@ -41,15 +43,16 @@ export class Consumer extends RecordReader implements BackgroundClient {
         }),
       committed: ({ topic, partition }) => this.committed(partition, topic),
       send: ({ topic, partition, offset, epoch }, now) => {
+        if (network.isBrokerDown) return false;
         const noMetadata = '';
         const prepare = () => ({ ...this.prepareCommit(partition, offset, noMetadata, topic), epoch });
         return this.#asyncCommits.trySend(topic, prepare, now);
       },
     });
     const { group, topics } = options;
-    this.#membership = options.partitions
-      ? null
-      : new Membership(link, { group, topics, config }, new RebalanceListener(partitions, this.#autoCommit));
+    const listener = new RebalanceListener(partitions, this.#autoCommit);
+    this.#membership = options.partitions ? null : new Membership(link, { group, topics, config }, listener);
+    this.#impliedMembership = options.impliesMembership ? new ImpliedMembership(group, config, listener) : null;
   }
 
   /** Looks up provisional positions for manually assigned partitions. A subscriber joins at its first poll. */
@@ -67,6 +70,28 @@ export class Consumer extends RecordReader implements BackgroundClient {
       return numbers.map((partition) => ({ topic, partition }));
     });
     this.partitions.assignProvisionally(assigned, now);
+  }
+
+  /** Lets a member's first assignment resolve `auto.offset.reset` as of now, as if it had joined already. Returns the results. */
+  backdateJoin(): PartitionOffset[] {
+    return this.#membership ? this.partitions.rememberLogEnds() : [];
+  }
+
+  /** Whether it knows that it is out of its group. It rejoins at its next poll. */
+  get isEvicted(): boolean {
+    return this.#impliedMembership?.isEvicted ?? this.#membership?.state === 'unjoined';
+  }
+
+  /** Whether a poll would return nothing, because the member has no partitions until its group's rebalance ends. */
+  get awaitsAssignment(): boolean {
+    const membership = this.#membership;
+    if (!membership || membership.state === 'stable' || membership.failure) return false;
+    return membership.state === 'unjoined' || this.partitions.all.length === 0;
+  }
+
+  /** Does the part of a poll that rejoins the group. Call it while the consumer waits in poll. */
+  rejoinIfNeeded(now: Instant): void {
+    this.#membership?.tick(now);
   }
 
   /** Whether it has a position that no longer follows the committed offset. */
@@ -142,12 +167,15 @@ export class Consumer extends RecordReader implements BackgroundClient {
     this.#isWaitingInPoll = true;
     this.#autoCommit.waitInPoll(this.network.now);
     this.#membership?.waitInPoll();
+    this.#impliedMembership?.waitInPoll();
   }
 
   /** A cooperative member keeps reading during a rebalance, which then waits for its next poll (rule G15). */
   override read(partition: number, topic = this.firstTopic): LogRecord | null {
     const record = super.read(partition, topic);
-    if (record) this.#membership?.leavePoll();
+    if (!record) return null;
+    this.#membership?.leavePoll();
+    this.#impliedMembership?.leavePoll(this.network.now);
     return record;
   }
 
@@ -165,11 +193,13 @@ export class Consumer extends RecordReader implements BackgroundClient {
    */
   prepareCommit(partition: number, offset: number, metadata = '', topic = this.firstTopic): SentCommit {
     if (offset < 0) throw new KafkaRejection('IllegalArgumentException', `Invalid negative offset ${offset}`);
+    this.#impliedMembership?.checkCanCommit();
     return { topic, partition, offset, metadata, member: this.#membership?.identity() ?? noMember };
   }
 
   /** Delivers a prepared commit synchronously; see `commit`. */
   sendCommit(commit: SentCommit, now: Instant): void {
+    this.#impliedMembership?.checkCanCommit();
     this.#asyncCommits.flush(now);
     this.#send(commit, 'sync', now, { inBackground: false });
   }
@@ -202,7 +232,7 @@ export class Consumer extends RecordReader implements BackgroundClient {
    * request is lost.
    */
   close(now: Instant, leaveArrives = true): void {
-    this.#asyncCommits.flush(now);
+    if (!this.network.isBrokerDown) this.#asyncCommits.flush(now);
     this.#autoCommit.commit(now);
     if (leaveArrives) this.#membership?.close(now);
     else this.#membership?.crash(now);
@@ -238,11 +268,13 @@ export class Consumer extends RecordReader implements BackgroundClient {
   nextInstant(): Instant | null {
     const instantsInPoll = [this.#autoCommit.nextInstant(), this.partitions.nextInstant(this.network.now)];
     const instants = this.#isActiveInPoll() ? instantsInPoll : [];
-    return earliest([...instants, this.#membership?.nextInstant() ?? null]);
+    const membership = this.#membership ?? this.#impliedMembership;
+    return earliest([...instants, membership?.nextInstant() ?? null]);
   }
 
   tick(now: Instant): void {
     this.#membership?.tick(now);
+    this.#impliedMembership?.tick(now);
     this.#catchUp(now);
   }
 
@@ -250,8 +282,9 @@ export class Consumer extends RecordReader implements BackgroundClient {
     this.#catchUp(now);
     this.#isWaitingInPoll = false;
     this.#membership?.poll(now);
+    this.#impliedMembership?.poll(now);
     this.partitions.poll(now);
-    if (this.#isInGroup()) this.#autoCommit.poll(now);
+    if (this.#isInGroup() && !this.network.isBrokerDown) this.#autoCommit.poll(now);
   }
 
   #catchUp(now: Instant): void {
@@ -260,9 +293,9 @@ export class Consumer extends RecordReader implements BackgroundClient {
     this.#autoCommit.catchUp(now);
   }
 
-  /** Whether the consumer waits in poll and can work there: it is not frozen, rebalancing or out of its group. */
+  /** Whether the consumer waits in poll and can work there: it is not frozen, rebalancing, out of its group or cut off. */
   #isActiveInPoll(): boolean {
-    return this.#isWaitingInPoll && this.#state === 'alive' && this.#isInGroup();
+    return this.#isWaitingInPoll && this.#state === 'alive' && this.#isInGroup() && !this.network.isBrokerDown;
   }
 
   #isInGroup(): boolean {

@@ -97,10 +97,10 @@ export class GroupRequests {
     this.link.request('ImpliedHeartbeats', { ...this.#sender(), schedule }, now);
   }
 
-  /** A dynamic member leaves the group; a static one only stops its heartbeats (rule G7). */
+  /** A dynamic member leaves the group. A static one, or one that cannot reach the broker, only stops its heartbeats (rule G7). */
   leave(now: Instant): void {
     const { groupId, memberId, groupInstanceId } = this.#sender();
-    if (groupInstanceId !== null) this.implyHeartbeats(null, now);
+    if (groupInstanceId !== null || this.link.network.isBrokerDown) this.implyHeartbeats(null, now);
     else this.link.request('LeaveGroup', { groupId, members: [{ memberId, groupInstanceId }] }, now);
   }
 

@@ -133,7 +133,9 @@ export class Membership {
   /** When the client next needs a tick. Heartbeats that would succeed need no tick. */
   nextInstant(): Instant | null {
     if (this.#heartbeats.isFrozen || this.#isClosed || this.#failure) return null;
-    if (this.#isWaitingInPoll && this.#needsRejoin && !this.#reply.isPending) return this.link.network.now;
+    const { isBrokerDown, now } = this.link.network;
+    if (isBrokerDown) return this.#state === 'stable' && !this.#isWaitingInPoll ? this.#pollDeadline : null;
+    if (this.#isWaitingInPoll && this.#needsRejoin && !this.#reply.isPending) return now;
     if (this.#state !== 'stable') return null;
     const instants = this.#isWaitingInPoll ? [] : [this.#pollDeadline];
     if (!this.#needsRejoin && this.#requests.heartbeatError() !== null) instants.push(this.#nextHeartbeat());
@@ -154,6 +156,7 @@ export class Membership {
       this.#resetMembership('max.poll.interval.ms');
       return;
     }
+    if (this.link.network.isBrokerDown) return;
     if (!this.#needsRejoin && now >= this.#nextHeartbeat()) this.#heartbeat(now);
     this.#heartbeats.runUntil(now);
     if (this.#isWaitingInPoll) this.#maintainMembership(now);
@@ -202,7 +205,7 @@ export class Membership {
   #maintainMembership(now: Instant): void {
     if (this.#failure || this.#isClosed) return;
     this.#lastPoll = now;
-    if (this.#reply.isPending) return;
+    if (this.#reply.isPending || this.link.network.isBrokerDown) return;
     // Poll sends a heartbeat only if one is due (`AbstractCoordinator.pollHeartbeat`).
     if (this.#state === 'stable' && now >= this.#nextHeartbeat()) this.#heartbeat(now);
     // Only the leader starts a rebalance for new partitions, once a metadata refresh shows them (rule L11).

@@ -163,11 +163,16 @@ export class Producer {
     const appended: LogRecord = { topic, partition, offset: baseOffset, key, value, headers, timestamp: storedAt };
     // After REQUEST_TIMED_OUT, the leader has the record, but the follower does not yet.
     if (errorCode) return { enqueued, appended, offset: null, rejection: null };
+    return this.acknowledge(enqueued, appended);
+  }
+
+  /** Handles the broker's reply for a record that it has stored and replicated. */
+  acknowledge(enqueued: EnqueuedRecord, appended: LogRecord): Acknowledgement {
     this.#removeFromInFlight(enqueued);
-    const acknowledgement = {
-      enqueued: acked,
+    const acknowledgement: Acknowledgement = {
+      enqueued: { ...enqueued, state: 'acked' },
       appended,
-      offset: this.config.acks === '0' ? -1 : baseOffset,
+      offset: this.config.acks === '0' ? -1 : appended.offset,
       rejection: null,
     };
     this.#transactionRecords.setOutcome(enqueued.send, acknowledgement);

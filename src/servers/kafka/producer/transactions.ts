@@ -24,7 +24,10 @@ export type TransactionCall = { readonly name: Exclude<TransactionCallName, 'sen
 export interface TransactionRequest {
   /** Whether the transaction never reached the broker, so that ending it sends no request. */
   readonly isLocal: boolean;
-  /** @throws KafkaRejection the broker's error, with the exception that the application gets. */
+  /**
+   * Call it again for a retry after a lost reply.
+   * @throws KafkaRejection the broker's error, with the exception that the application gets.
+   */
   send(now: Instant): void;
   /** Simulates a timeout: the application gets no reply, whether or not the request was sent. */
   timeOut(): void;
@@ -133,6 +136,7 @@ export class Transactions {
       return failure?.exception ?? 'TimeoutException';
     };
     const send = (now: Instant) => {
+      this.#clientState = stateIfReplyLost ?? this.#clientState;
       let isQueueFlushed = this.#sendLateOffsets(now);
       if (isQueueFlushed && isEnd) isQueueFlushed = this.records.flush(now);
       this.#throwIfFailed();

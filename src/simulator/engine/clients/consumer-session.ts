@@ -2,18 +2,31 @@ import type { Instant } from '../../../common/base/time.js';
 import type { Outcome } from '../../../common/model/names.js';
 import type { LogRecord } from '../../../common/model/record.js';
 import type { TopicPartition } from '../../../servers/kafka/client/topic-partition.js';
+import { brokerSettings } from '../../../servers/kafka/config/broker-config.js';
 import { Consumer } from '../../../servers/kafka/consumer/consumer.js';
 import type { ConsumerEvent } from '../../../servers/kafka/consumer/consumer-event.js';
+import type { ConsumedRecord } from '../../programs/ports.js';
 import type { ConsumerSpec, GroupSpec } from '../../scenario/setup.js';
 import type { PartitionSelection } from '../../scenario/steps/consuming.js';
 import type { RecordConcluded, TraceEvent } from '../../trace/event.js';
 import type { OffsetCommitted } from '../../trace/store-event.js';
 import { topicsOf } from '../../trace/world-event.js';
+import type { RetryPolicy } from '../operations/server-call.js';
 import { offsetCommittedEvent } from '../world/broker-events.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 import { PolledRecords } from './polled-records.js';
 
 type HandledRecord = Omit<LogRecord, 'timestamp'>;
+
+export interface StartOptions {
+  /** Whether it runs before the first step. */
+  readonly hasBeenRunning?: boolean;
+  /** When its last member stopped sending heartbeats without leaving the group. */
+  readonly crashedAt?: Instant | null;
+}
+
+/** An implied member has no setting that changes it. */
+export const initialRebalanceDelay = brokerSettings.simulated['group.initial.rebalance.delay.ms'].default;
 
 /**
  * A participant's Kafka consumer, which lasts until the participant crashes or stops. Wraps the client and copies its
@@ -22,6 +35,8 @@ type HandledRecord = Omit<LogRecord, 'timestamp'>;
 export class ConsumerSession {
   /** The partition that a fetch reads first if it has records; null for round robin. */
   firstPartition: number | null = null;
+  /** Set while its process finishes the batch before it exits. */
+  isStopping = false;
   readonly polled = new PolledRecords();
   #client: Consumer;
   /** Whether a `rebalance` step, and not the application, made the last poll. */
@@ -29,6 +44,10 @@ export class ConsumerSession {
   #started = false;
   #frozen = false;
   #hasFailed = false;
+  /** Whether the trace says that the records of the last poll came as a batch. */
+  #isBatchShown = false;
+  /** When a member would get its partitions; null unless an implied member has yet to look up its positions. */
+  #impliedJoinEnd: Instant | null = null;
   /** Client events and the broker's offset commit events that are not in the trace yet. */
   readonly #pendingEvents: (ConsumerEvent | OffsetCommitted)[] = [];
 
@@ -46,10 +65,50 @@ export class ConsumerSession {
     return this.#client;
   }
 
-  /** The scenario's own `max.poll.records`. Without it, a program polls one record at a time. */
-  get batchSize(): number | null {
-    const size = this.spec.config['max.poll.records'];
-    return size === undefined ? null : Number(size);
+  /** The most records that one poll returns. */
+  get batchSize(): number {
+    return this.client.config['max.poll.records'];
+  }
+
+  get autoCommits(): boolean {
+    return this.client.config['enable.auto.commit'];
+  }
+
+  get isBatchShown(): boolean {
+    return this.#isBatchShown;
+  }
+
+  /** Call it when the batch makes a difference to a lone consumer, whose report leaves batches out until then. */
+  showBatch(): void {
+    this.#isBatchShown = true;
+  }
+
+  /** Whether a step may ask for a poll in the middle of a batch, because the scenario does not depend on batches. */
+  get pollsOnRequest(): boolean {
+    const { defaults } = this.spec;
+    return defaults?.isLone === true && this.batchSize === defaults.batchSize;
+  }
+
+  /** Makes the next poll return these waiting records again, as if the last one had returned fewer. */
+  returnWaiting(isReturned: (record: ConsumedRecord) => boolean): void {
+    this.recordEvents();
+    for (const { topic, partition, offset, gapStart } of this.polled.firstWaiting.filter(isReturned)) {
+      this.client.seek(partition, gapStart ?? offset, topic);
+      this.polled.dropWaiting({ topic, partition });
+    }
+    if (this.#isBatchShown) this.recordEvents();
+    else this.client.takeEvents();
+  }
+
+  /** A synchronous commit is retried until it times out (rule C10). */
+  get commitRetryPolicy(): RetryPolicy {
+    const { config } = this.client;
+    return {
+      retries: Number.POSITIVE_INFINITY,
+      requestTimeout: config['request.timeout.ms'],
+      callTimeout: config['default.api.timeout.ms'],
+      duplicates: false,
+    };
   }
 
   /** The state that can affect later steps but is not in the trace, as plain data. */
@@ -68,14 +127,33 @@ export class ConsumerSession {
   }
 
   /** Subscribes and polls. A consumer whose partitions can change then waits in poll, to learn of the changes. */
-  start(): void {
-    const isFixed = this.spec.partitions !== null && !this.spec.discoversPartitions;
-    this.subscribe((now) => (isFixed ? this.client.poll(now) : this.client.pollAndWait(now)));
+  start({ hasBeenRunning = false, crashedAt = null }: StartOptions = {}): void {
+    const { client, spec, group, world } = this;
+    // Only `latest` depends on when a member gets its partitions.
+    if (!hasBeenRunning && spec.defaults?.impliesMembership && group.reset === 'latest') {
+      const sessionEnd = (crashedAt ?? 0) + client.config['session.timeout.ms'];
+      this.#impliedJoinEnd = Math.max(world.now() + initialRebalanceDelay, sessionEnd);
+      this.subscribe();
+      return;
+    }
+    const isFixed = spec.partitions !== null && !spec.discoversPartitions;
+    this.subscribe((now) => (isFixed ? client.poll(now) : client.pollAndWait(now)));
+  }
+
+  /** Lets an implied member take its partitions, if a real one would have them by `instant`. */
+  finishImpliedJoin(instant: Instant): void {
+    if (this.#frozen || this.world.broker.outages.isDown || !this.spec.defaults?.impliesMembership) return;
+    if (this.client.isEvicted && this.polled.isEmpty) this.#impliedJoinEnd ??= this.world.now() + initialRebalanceDelay;
+    if (this.#impliedJoinEnd === null || this.#impliedJoinEnd > instant) return;
+    this.#impliedJoinEnd = null;
+    this.subscribe((now) => this.client.poll(now));
   }
 
   /** @throws KafkaRejection if the client's poll fails. The consumer then stays inactive until the next fetch. */
   poll(): void {
     this.polled.reset([]);
+    this.#isBatchShown = !this.spec.defaults?.isLone || 'max.poll.records' in this.spec.config;
+    this.#impliedJoinEnd = null;
     this.#isPollForced = false;
     this.#hasFailed = true;
     this.client.poll(this.world.now());
@@ -138,6 +216,9 @@ export class ConsumerSession {
   /** @throws KafkaRejection if the partition is not assigned or the offset is negative. */
   seek(partition: number, offset: number, topic: string | null = null): void {
     const hadBatch = this.polled.next !== undefined;
+    const isSought = (record: TopicPartition) =>
+      record.topic === (topic ?? this.group.topic) && record.partition === partition;
+    if (!this.#isBatchShown) this.returnWaiting(isSought);
     this.client.seek(partition, offset, topic ?? this.group.topic);
     this.polled.dropWaiting({ topic: topic ?? this.group.topic, partition });
     if (hadBatch && this.polled.isEmpty) this.client.waitInPoll();
@@ -186,8 +267,14 @@ export class ConsumerSession {
 
   #createClient(): Consumer {
     const { world, spec, group, owner } = this;
-    // Participants commit offsets explicitly unless the scenario enables auto-commit.
-    const config = { 'client.id': owner, 'enable.auto.commit': false, ...spec.config };
+    const { defaults } = spec;
+    // An actor commits only where its steps say so.
+    const config = {
+      'client.id': owner,
+      'enable.auto.commit': defaults?.autoCommit ?? false,
+      ...(defaults && { 'max.poll.records': defaults.batchSize }),
+      ...spec.config,
+    };
     const { name, reset } = group;
     const { partitions, discoversPartitions } = spec;
     const onCommit = (inBackground: boolean) => this.#queueCommit(inBackground);
@@ -195,6 +282,7 @@ export class ConsumerSession {
       group: name,
       topics: topicsOf(group),
       partitions,
+      impliesMembership: defaults?.impliesMembership,
       discoversPartitions,
       reset,
       config,

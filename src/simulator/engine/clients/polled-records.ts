@@ -21,6 +21,11 @@ export class PolledRecords {
     return this.#waiting.toReversed();
   }
 
+  /** The oldest waiting record of each partition. */
+  get firstWaiting(): ConsumedRecord[] {
+    return [...new Map(this.#waiting.map((record) => [partitionName(record), record])).values()];
+  }
+
   /** Oldest first. */
   get unfinished(): readonly PartitionOffset[] {
     const isUncommitted = (record: PartitionOffset) => record.offset >= (this.#commits.get(partitionName(record)) ?? 0);

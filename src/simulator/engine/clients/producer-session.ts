@@ -1,11 +1,14 @@
+import { assertDefined } from '../../../common/base/assert.js';
 import type { Instant } from '../../../common/base/time.js';
 import { numberedRecord } from '../../../common/model/numbered-record.js';
 import type { NewRecord } from '../../../common/model/record.js';
+import { partitionName } from '../../../servers/kafka/client/topic-partition.js';
 import { findIdempotenceConflict } from '../../../servers/kafka/config/client-config.js';
 import { type EnqueuedRecord, Producer } from '../../../servers/kafka/producer/producer.js';
 import type { RecordTemplate } from '../../scenario/link/record.js';
 import type { ConfigValues } from '../../scenario/setup.js';
 import type { ProducerState } from '../../trace/transaction-event.js';
+import type { RetryPolicy } from '../operations/server-call.js';
 import { evaluate, evaluateNumber, evaluatePayload, type Scope } from '../participants/memory.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 import { withSpreadPartition } from './spread.js';
@@ -15,9 +18,16 @@ export interface PreparedRecord {
   readonly timestamp: Instant | null;
 }
 
+/** The Java client discards its metadata at the latest after it has reached no broker for this long. */
+const metadataSurvivalMilliseconds = 5000;
+
 /** A participant's Kafka producer, which lasts until the participant crashes or stops. */
 export class ProducerSession {
   #client: Producer | null = null;
+  /** The topics that it has sent to while the broker was up. */
+  readonly #knownTopics = new Set<string>();
+  /** The delayed sends and those behind them, by partition and in order. */
+  readonly #heldSends = new Map<string, Set<EnqueuedRecord>>();
 
   constructor(
     readonly world: KafkaWorld,
@@ -40,9 +50,46 @@ export class ProducerSession {
     return this.config.acks === '0';
   }
 
-  /** The producer retries a lost request or reply only if the scenario sets `retries` itself (rule P4). */
-  get retriesLosses(): boolean {
-    return Number(this.config.retries) > 0 && !this.isOneWay;
+  /** Undefined if the settings conflict, so that nothing can be sent. */
+  get retryPolicy(): RetryPolicy | undefined {
+    const config = this.#client?.config;
+    return (
+      config && {
+        retries: this.isOneWay ? 0 : config.retries,
+        requestTimeout: config['request.timeout.ms'],
+        callTimeout: config['delivery.timeout.ms'],
+        duplicates: !config['enable.idempotence'],
+      }
+    );
+  }
+
+  /** Returns the policy for one send. Without the topic's metadata, it blocks only for `max.block.ms` (rule P4). */
+  beginSend({ record }: EnqueuedRecord): RetryPolicy {
+    const policy = { ...assertDefined(this.retryPolicy, 'retry policy'), request: record };
+    const { downSince } = this.world.broker.outages;
+    if (downSince === null) {
+      this.#knownTopics.add(record.topic);
+      return policy;
+    }
+    const hasMetadata =
+      this.#knownTopics.has(record.topic) && this.world.now() - downSince < metadataSurvivalMilliseconds;
+    return hasMetadata ? policy : { ...policy, callTimeout: this.client.config['max.block.ms'] };
+  }
+
+  /** An idempotent client keeps the order of a partition, so later sends wait for this one (rule P5). */
+  hold(enqueued: EnqueuedRecord): void {
+    if (!this.client.config['enable.idempotence'] || this.transactionState) return;
+    const name = partitionName(enqueued.record);
+    this.#heldSends.set(name, (this.#heldSends.get(name) ?? new Set()).add(enqueued));
+  }
+
+  isBehindHeldSend({ record, send }: EnqueuedRecord): boolean {
+    const [first] = this.#heldSends.get(partitionName(record)) ?? [];
+    return first !== undefined && first.send < send;
+  }
+
+  release(enqueued: EnqueuedRecord): void {
+    this.#heldSends.get(partitionName(enqueued.record))?.delete(enqueued);
   }
 
   get keylessPositions(): readonly string[] {

@@ -136,6 +136,8 @@ export function findStepOperations(
   for (const event of events) {
     if (event.kind === 'step-ended') withinStep = false;
     if (event.kind !== 'operation' || !('actor' in step) || event.actor !== step.actor) continue;
+    // The application has got the result of a later attempt.
+    if (event.attempt === 'lost' && event.arrived) continue;
     // With `each`, a step that has waited for a reply may send requests while a later step runs.
     const wasSentDuringStep = (withinStep && !event.arrived) || byId.has(event.id);
     const belongsToStep = sentIds.has(event.id) || (step.action !== 'sql' && wasSentDuringStep);

@@ -2,19 +2,26 @@ import { assertDefined } from '../../../common/base/assert.js';
 import type { LogRecord, PartitionOffset } from '../../../common/model/record.js';
 import { pollException } from '../../../servers/kafka/client/exceptions.js';
 import type { SentCommit } from '../../../servers/kafka/client/offset-commit.js';
+import { partitionName } from '../../../servers/kafka/client/topic-partition.js';
 import type { ConsumedRecord } from '../../programs/ports.js';
 import type { PartitionSelection } from '../../scenario/steps/consuming.js';
-import type { RecordRef } from '../../trace/event.js';
+import type { OperationResult, RecordRef } from '../../trace/event.js';
 import type { EmptyFetchReason } from '../../trace/group-event.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { estimateRebalance } from '../world/group-waits.js';
 import { kafkaClient, silentKafkaClient } from './client-library.js';
 import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.js';
-import { type ClientLibrary, type ServerCall, type ServerResult, successResult } from './server-call.js';
+import {
+  type ClientLibrary,
+  type RetryPolicy,
+  type ServerCall,
+  type ServerResult,
+  successResult,
+} from './server-call.js';
 
 /** Programs get one record at a time. They poll again when their batch is used up. */
 export function fetchOne(consumer: ConsumerSession): ServerCall {
-  return new FetchCall(consumer, consumer.batchSize ?? 1, { topic: null, partition: null }, 'one');
+  return new FetchCall(consumer, consumer.batchSize, { topic: null, partition: null }, 'one');
 }
 
 /** Programs commit one offset at a time, synchronously. */
@@ -25,9 +32,11 @@ export function commitOne(consumer: ConsumerSession, partitionOffset: PartitionO
 /** Fetches the next records. The consumer's positions advance only when it receives the reply. */
 export class FetchCall extends KafkaCall {
   readonly name = 'fetch';
+  /** The trace's view of a record that comes from the last poll; null if it shows a request. */
+  #fromBatch: Pick<OperationResult & { kind: 'record' }, 'isFromBatch' | 'batch'> | null = null;
   override readonly client: ClientLibrary = {
     ...kafkaClient,
-    sendsNothing: () => this.consumer.polled.next !== undefined,
+    sendsNothing: (hasFault) => this.#takesFromBatch(hasFault),
     receive: (fetched: readonly RecordRef[]) => {
       const { client, polled } = this.consumer;
       if (this.shape === 'many') {
@@ -57,7 +66,7 @@ export class FetchCall extends KafkaCall {
   execute(): ServerResult {
     const { client, firstPartition, polled } = this.consumer;
     const { world, maxRecords } = this;
-    if (polled.next) return successResult({ kind: 'record', record: this.#toRef(polled.next), isFromBatch: true });
+    if (polled.next) return successResult({ kind: 'record', record: this.#toRef(polled.next), ...this.#fromBatch });
     const now = world.now();
     this.consumer.poll();
     const ready = this.consumer.selectPartitions(this.selection, client.readyPartitions(now));
@@ -73,11 +82,36 @@ export class FetchCall extends KafkaCall {
       for (const record of client.peek(partition, maxRecords - records.length, topic))
         records.push(this.#toRef(record));
     }
+    if (!isRoundRobin(records)) this.consumer.showBatch();
     return this.#resultFor(records);
   }
 
   async refuse(code: string): Promise<ServerResult> {
     return injectedFailure(code, pollException('fetch', code), this.#resultFor([]));
+  }
+
+  /** The trace shows a lone consumer's records as separate fetches, as long as a fetch would return the same record. */
+  #takesFromBatch(hasFault: boolean): boolean {
+    const { consumer } = this;
+    const { polled, firstPartition } = consumer;
+    if (consumer.pollsOnRequest && firstPartition !== null && polled.next?.partition !== firstPartition) {
+      if (!consumer.client.isEvicted) consumer.returnWaiting(() => true);
+    }
+    const { next } = polled;
+    if (!next || (hasFault && consumer.pollsOnRequest)) return false;
+    if (consumer.isBatchShown) this.#fromBatch = { isFromBatch: true };
+    else if (this.#isBatchNeeded(next)) {
+      this.#fromBatch = { isFromBatch: true, batch: polled.waiting.map((record) => this.#toRef(record)) };
+      consumer.showBatch();
+    }
+    return this.#fromBatch !== null;
+  }
+
+  #isBatchNeeded(next: ConsumedRecord): boolean {
+    const { client, isStopping } = this.consumer;
+    const { broker, recorder } = this.world;
+    const isPaused = client.paused(next.topic).includes(next.partition);
+    return isStopping || isPaused || client.isEvicted || broker.outages.isDown || !recorder.monitor.world.isInLog(next);
   }
 
   /** Explains why a fetch returned nothing. Returns null if the consumer is simply caught up. */
@@ -104,7 +138,7 @@ export class FetchCall extends KafkaCall {
     // Stored traces call the reason for an empty fetch `obstacle`.
     const explanation = emptyReason ? { obstacle: emptyReason } : {};
     if (this.shape === 'many') return successResult({ kind: 'records', records, ...explanation }, records);
-    const batch = records.length > 1 && { batch: records };
+    const batch = records.length > 1 && this.consumer.isBatchShown && { batch: records };
     return successResult({ kind: 'record', record: records[0] ?? null, ...batch, ...explanation }, records);
   }
 
@@ -116,7 +150,8 @@ export class FetchCall extends KafkaCall {
   /** Moves the positions past the fetched records. */
   #read<Read>(fetched: readonly RecordRef[], readOne: (record: RecordRef) => Read | null): Read[] {
     const records = fetched.map(readOne).filter((record) => record !== null);
-    if (records.length > 0 && records.length < this.maxRecords) this.consumer.client.skipUnreadable();
+    const isFull = records.length >= this.maxRecords || !this.consumer.isBatchShown;
+    if (records.length > 0 && !isFull) this.consumer.client.skipUnreadable();
     return records;
   }
 
@@ -128,6 +163,12 @@ export class FetchCall extends KafkaCall {
     const { offset, key, value, headers } = record;
     return { topic, partition, offset, key, value, headers, logStart: client.logStart(partition, topic), gapStart };
   }
+}
+
+/** Whether single polls would return the records in this order: only the last partition has several. */
+function isRoundRobin(records: readonly RecordRef[]): boolean {
+  const names = records.map((record) => partitionName(record));
+  return names.every((name, index) => name === names.at(-1) || name !== names[index + 1]);
 }
 
 /** Overwrites the group's committed offset. */
@@ -153,6 +194,10 @@ export class CommitOffsetCall extends KafkaCall {
     readonly options: { readonly metadata: string; readonly async: boolean },
   ) {
     super(consumer.world);
+  }
+
+  get retryPolicy(): RetryPolicy | undefined {
+    return this.options.async ? undefined : { ...this.consumer.commitRetryPolicy, request: this.partitionOffset };
   }
 
   override async loseConnection(): Promise<void> {

@@ -36,7 +36,7 @@ export abstract class KafkaCall implements ServerCall {
 
   async loseConnection(): Promise<void> {}
 
-  async setInFlight(): Promise<void> {}
+  async setInFlight(_isInFlight: boolean): Promise<void> {}
 }
 
 /** Creates a Kafka client that runs `work` before sending. `work` may reject the request. */
@@ -53,7 +53,7 @@ export function clientWithPrepare(work: () => void): ClientLibrary {
   return { ...kafkaClient, prepare };
 }
 
-function toFailure({ code, exception, message }: KafkaRejection): Failure {
+export function toFailure({ code, exception, message }: KafkaRejection): Failure {
   return { code, constraint: null, position: null, exception, message, sent: !clientSideExceptions.includes(code) };
 }
 

@@ -6,8 +6,8 @@ import { injectedMessage, KafkaRejection } from '../../../servers/kafka/errors.j
 import type { Acknowledgement, EnqueuedRecord } from '../../../servers/kafka/producer/producer.js';
 import type { ProducerSession } from '../clients/producer-session.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
-import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.js';
-import { type ServerResult, successResult } from './server-call.js';
+import { clientWithPrepare, injectedFailure, KafkaCall, toFailure } from './kafka-call.js';
+import { failureResult, type RetryPolicy, type ServerResult, successResult, unsentResult } from './server-call.js';
 
 /** The offset that a producer reports with acks=0. */
 const unknownOffset = -1;
@@ -19,9 +19,11 @@ export class ProduceCall extends KafkaCall {
   /** Whether an unacknowledged record stays in the buffer for a retry. Otherwise the producer drops it. */
   readonly #staysQueued: boolean;
   #enqueued: EnqueuedRecord | null = null;
+  retryPolicy: RetryPolicy | undefined;
   override readonly client = clientWithPrepare(() => {
     this.#enqueued = this.enqueue();
     this.producer.client.checkUsable();
+    if (this.retryPolicy) this.retryPolicy = this.producer.beginSend(this.#enqueued);
   });
 
   constructor(
@@ -35,6 +37,8 @@ export class ProduceCall extends KafkaCall {
     super(world);
     this.subject = eventId;
     this.#staysQueued = staysQueued;
+    // An `ack` step is a single attempt.
+    this.retryPolicy = staysQueued ? undefined : producer.retryPolicy;
   }
 
   get values(): readonly SqlValue[] {
@@ -45,17 +49,35 @@ export class ProduceCall extends KafkaCall {
     return this.producer.transactionState;
   }
 
-  /** An `ack` step is a single attempt. */
-  get retriesLosses(): boolean {
-    return this.producer.retriesLosses && !this.#staysQueued;
-  }
-
   get assumeSuccess() {
     return this.producer.isOneWay ? () => this.#resultWithoutAck() : undefined;
   }
 
   execute(): ServerResult {
-    const { rejection, appended, offset } = this.#send(this.#record());
+    const { client } = this.producer;
+    const enqueued = this.#record();
+    if (!this.#staysQueued && this.producer.isBehindHeldSend(enqueued)) {
+      this.producer.hold(enqueued);
+      return { ...unsentResult, isPending: true, isRetriable: true };
+    }
+    this.producer.release(enqueued);
+    try {
+      return this.#toResult(client.deliverRecord(enqueued, this.world.now()));
+    } catch (error) {
+      if (!(error instanceof KafkaRejection)) throw error;
+      if (error.message === injectedMessage) {
+        // As with an injected fault, one rejection represents all of the client's retries.
+        client.handleSendError(enqueued, error.code);
+        throw new KafkaRejection(error.code, error.message, this.#exceptionFor(error.code));
+      }
+      if (this.#staysQueued) throw error;
+      if (error.exception === 'TimeoutException') return { ...failureResult(toFailure(error)), isRetriable: true };
+      client.abandonRecord(enqueued);
+      throw error;
+    }
+  }
+
+  #toResult({ rejection, appended, offset }: Acknowledgement): ServerResult {
     if (rejection) {
       if (rejection.message === injectedMessage) this.producer.client.handleSendError(this.#record(), rejection.code);
       return this.#resultWithoutAck();
@@ -67,27 +89,21 @@ export class ProduceCall extends KafkaCall {
       offset: reportedRecord.offset,
       event: this.eventId,
     };
+    const result = successResult({ kind: 'record', record }, reportedRecord);
     // With acks=all the broker does not reply until the followers have the record.
-    const awaitsReplication = appended !== null && offset === null;
-    return { ...successResult({ kind: 'record', record }, reportedRecord), unanswered: awaitsReplication };
+    if (appended === null || offset !== null) return result;
+    if (this.#staysQueued) return { ...result, unanswered: true };
+    return { ...result, unanswered: true, isRetriable: true, checkReply: this.#watchReplication(appended) };
   }
 
-  /** Unless `staysQueued` is set, a rejected or unreplicated record is dropped with its sequence number. */
-  #send(enqueued: EnqueuedRecord): Acknowledgement {
-    const { client } = this.producer;
-    try {
-      const acknowledgement = client.deliverRecord(enqueued, this.world.now());
-      if (acknowledgement.offset === null && !this.#staysQueued) client.abandonRecord(enqueued);
-      return acknowledgement;
-    } catch (error) {
-      if (error instanceof KafkaRejection && error.message === injectedMessage) {
-        // As with an injected fault, one rejection represents all of the client's retries.
-        client.handleSendError(enqueued, error.code);
-        throw new KafkaRejection(error.code, error.message, this.#exceptionFor(error.code));
-      }
-      if (!this.#staysQueued) client.abandonRecord(enqueued);
-      throw error;
-    }
+  #watchReplication(appended: LogRecord): NonNullable<ServerResult['checkReply']> {
+    const log = this.world.broker.partition(appended.topic, appended.partition);
+    const leaderEpoch = log.epochs.current;
+    return () => {
+      if (log.isOffline || log.epochs.current !== leaderEpoch) return 'lost';
+      if (appended.offset >= log.highWatermark) return 'pending';
+      return this.#toResult(this.producer.client.acknowledge(this.#record(), appended));
+    };
   }
 
   async refuse(code: string): Promise<ServerResult> {
@@ -113,11 +129,13 @@ export class ProduceCall extends KafkaCall {
   }
 
   override async loseConnection(): Promise<void> {
+    this.producer.release(this.#record());
     if (!this.#staysQueued || this.producer.isOneWay) this.producer.client.abandonRecord(this.#record());
     else if (!this.isServerDown()) this.producer.client.markSent(this.#record());
   }
 
-  override async setInFlight(): Promise<void> {
+  override async setInFlight(isInFlight: boolean): Promise<void> {
+    if (isInFlight && !this.#staysQueued) this.producer.hold(this.#record());
     this.producer.client.markSent(this.#record());
   }
 

@@ -1,42 +1,28 @@
-import { effectOnRequest, type Fault, isCrash, isDelay, isLoss, outlastsRetries } from '../../../common/model/fault.js';
+import {
+  type Arrival,
+  effectOnRequest,
+  type Fault,
+  isCrash,
+  isDelay,
+  isError,
+  isLoss,
+  outlastsRetries,
+} from '../../../common/model/fault.js';
 import type { ClientView } from '../../trace/event.js';
-import type { ModuleWork } from '../../trace/module-work.js';
-import { eventsOf } from '../../trace/steps.js';
-import type { Recorder } from '../recorder.js';
-import type { InFlightMessages } from '../world/in-flight.js';
-import type { LockWaits } from '../world/lock-waits.js';
 import type { FaultPlan } from './fault-plan.js';
-import { operationEvent, type ResultTiming, type SentOperation } from './operation-event.js';
+import type { ResultTiming } from './operation-event.js';
+import {
+  type ClientResult,
+  errorOf,
+  type OperationWorld,
+  type PendingOperation,
+  receiveNothing,
+  receiveReply,
+  recordOperation,
+} from './pending-operation.js';
+import { receiveOrRetry, watchDelay } from './retrying-call.js';
 import type { Sender } from './sender.js';
-import type { NoReply, ServerCall, ServerResult } from './server-call.js';
-
-/** What the sender gets from an operation. After `waiting`, the final result comes through `resume`. */
-export type ClientResult =
-  | { readonly kind: 'value'; readonly value: unknown }
-  | { readonly kind: 'error'; readonly error: Error }
-  | { readonly kind: 'dead' }
-  | { readonly kind: 'waiting' };
-
-export type FaultChooser = (call: ServerCall) => Fault | null;
-
-export interface OperationWorld {
-  /** Set during an outage, whose faults depend on what the code sends. */
-  readonly chooseFault?: FaultChooser | null;
-  readonly recorder: Recorder;
-  readonly inFlight: InFlightMessages;
-  readonly lockWaits: LockWaits;
-  now(): number;
-  /** Called before a request can change the rows that the previous one committed. */
-  checkCommits?(): Promise<void>;
-  checkMemory?(): void;
-  /** Adds the notifications that have arrived to the trace, and wakes their pollers. */
-  deliverNotifications?(): void;
-}
-
-interface PendingOperation extends SentOperation {
-  readonly world: OperationWorld;
-  resume(result: ClientResult): Promise<void>;
-}
+import { retriesLosses, type ServerCall, type ServerResult, unsentResult } from './server-call.js';
 
 /**
  * Runs one operation: the client sends the request, the server executes it, the client receives the reply. A fault from
@@ -55,10 +41,10 @@ export async function sendWithFault(
   plan.operationIds.add(id);
   if (call.connection) world.recorder.sessions?.addOperation(id, call.connection);
   const clientError = call.client.prepare?.();
-  const isLocal = !clientError && call.client.sendsNothing?.() === true;
+  const isLocal = !clientError && call.client.sendsNothing?.(plan.hasFaultFor(call.name, sender.codeLine)) === true;
   const fault =
     clientError || isLocal ? null : (plan.take(call.name, sender.codeLine) ?? world.chooseFault?.(call) ?? null);
-  const operation: PendingOperation = { world, id, sender, call, fault, resume };
+  const operation: PendingOperation = { world, id, sentAt: world.now(), sender, call, fault, resume };
   if (clientError) {
     recordOperation(operation, 'at-once', 'not-sent', null, clientError);
     return { kind: 'error', error: clientError };
@@ -67,6 +53,8 @@ export async function sendWithFault(
   // An outage does not matter to a request that is not sent, and a delayed one may find the server up again.
   const requestEffect = effectOnRequest(fault?.kind);
   if (call.isServerDown() && requestEffect !== 'unsent' && requestEffect !== 'delayed') {
+    const endsCall = isCrash(fault?.kind) || isError(fault?.kind) || outlastsRetries(fault);
+    if (!endsCall) return receiveOrRetry(operation, 'at-once', null);
     await call.loseConnection(undefined);
     if (isCrash(fault?.kind)) return crashSender(operation, null, errorOf(call.client.noReply()));
     return receiveNothing(operation, 'at-once', null);
@@ -84,9 +72,7 @@ export async function sendWithFault(
     case 'lost-request':
     case 'lost-reply': {
       const result = requestEffect === 'executed' ? await call.apply() : null;
-      // A retry would meet the same rejection, or the same lagging follower.
-      const mayRetry = call.retriesLosses && !outlastsRetries(fault) && !result?.failure && !result?.unanswered;
-      if (mayRetry) return retry(operation, result);
+      if (retriesLosses(call) && !outlastsRetries(fault)) return retry(operation, result);
       traceWhenReleased(operation, 'no-reply', result);
       if (fault.connection !== 'kept' || result?.blocked) await call.loseConnection(fault.noticed);
       return receiveNothing(operation, 'at-once', result);
@@ -96,33 +82,34 @@ export async function sendWithFault(
     case 'delay':
       recordOperation(operation, 'at-once', 'waiting', null);
       await call.setInFlight(true);
-      world.inFlight.add(sender.name, fault.until, world.now(), () => deliverLateRequest(operation));
+      delayRequest(operation, fault.until);
       return { kind: 'waiting' };
     case 'late-reply': {
       const result = await call.apply();
       if (result.blocked) return waitForLock(operation, 'at-once', result);
       recordOperation(operation, 'at-once', 'waiting', result);
-      world.inFlight.add(sender.name, fault.until, world.now(), () => deliverLateReply(operation, 'late', result));
+      delayReply(operation, fault.until, result);
       return { kind: 'waiting' };
     }
     case undefined: {
       const result = await call.apply();
-      return result.blocked ? waitForLock(operation, 'at-once', result) : receiveReply(operation, 'at-once', result);
+      return result.blocked ? waitForLock(operation, 'at-once', result) : receiveOrRetry(operation, 'at-once', result);
     }
   }
 }
 
 /** The client library sends the request again at once. The fault is over, so one retry is enough. */
 async function retry(operation: PendingOperation, firstResult: ServerResult | null): Promise<ClientResult> {
-  const lostRequest: ServerResult = { failure: null, summary: null, isLocal: true };
-  recordOperation({ ...operation, attempt: 'lost' }, 'at-once', 'waiting', firstResult ?? lostRequest);
-  return receiveReply({ ...operation, attempt: 'retry' }, 'late', await operation.call.apply());
+  recordOperation({ ...operation, attempt: 'lost' }, 'at-once', 'waiting', firstResult ?? unsentResult);
+  // A retry would meet the same rejection, to which the client has already reacted.
+  const result = firstResult?.failure ? firstResult : await operation.call.apply();
+  return receiveOrRetry({ ...operation, attempt: 'retry' }, 'late', result);
 }
 
 /** A client that expects no reply cannot lose one, and does not learn what happens to its request. */
 async function sendOneWay(operation: PendingOperation, fault: Fault, assumed: ServerResult): Promise<ClientResult> {
   const { world, sender, call } = operation;
-  if (effectOnRequest(fault.kind) === 'executed') return receiveReply(operation, 'at-once', await call.apply());
+  if (effectOnRequest(fault.kind) === 'executed') return receiveOrRetry(operation, 'at-once', await call.apply());
   const lose = async (): Promise<ServerResult> => {
     await call.loseConnection(undefined);
     return { ...assumed, isLocal: true };
@@ -130,6 +117,7 @@ async function sendOneWay(operation: PendingOperation, fault: Fault, assumed: Se
   if (!('until' in fault)) return receiveReply(operation, 'at-once', await lose());
   const arrive = async () => {
     const result = call.isServerDown() ? await lose() : await call.apply();
+    if (result.isRetriable) await call.loseConnection(undefined);
     const failure = result.failure && { ...result.failure, exception: null };
     recordOperation(operation, 'late', 'ok', { ...assumed, ...result, failure });
   };
@@ -170,16 +158,38 @@ function waitForLock(operation: PendingOperation, timing: ResultTiming, result: 
   return { kind: 'waiting' };
 }
 
+function delayRequest(operation: PendingOperation, arrival: Arrival): void {
+  const { world, sender, call } = operation;
+  const isStillAwaited = watchDelay(operation, { ...unsentResult, isPending: true });
+  const arrive = () => (isStillAwaited() ? deliverLateRequest(operation) : deliverAbandonedRequest(operation));
+  world.inFlight.add(sender.name, arrival, world.now(), arrive, call.retryPolicy?.request);
+}
+
+function delayReply(operation: PendingOperation, arrival: Arrival, result: ServerResult): void {
+  const { world, sender } = operation;
+  const isStillAwaited = watchDelay(operation, result);
+  world.inFlight.add(sender.name, arrival, world.now(), async () => {
+    if (isStillAwaited()) await deliverLateReply(operation, 'late', result);
+  });
+}
+
+/** The server still executes a request whose client has timed out, and has retried or given up. */
+async function deliverAbandonedRequest(operation: PendingOperation): Promise<void> {
+  const { call } = operation;
+  if (!call.isServerDown()) recordOperation({ ...operation, attempt: 'lost' }, 'late', 'no-reply', await call.apply());
+}
+
 /** Delivers a delayed request. By now the sender may be dead or frozen, and the server may be down. */
 async function deliverLateRequest(operation: PendingOperation): Promise<void> {
-  const { world, sender, call, resume } = operation;
+  const { world, sender, call } = operation;
   await world.checkCommits?.();
   if (call.isServerDown()) {
-    await call.loseConnection(undefined);
+    if (!call.retryPolicy) await call.loseConnection(undefined);
     await call.setInFlight(false);
     return sender.gate.deliver(async () => {
-      if (sender.isAlive()) await resume(receiveNothing(operation, 'late', null));
-      else recordOperation(operation, 'late', 'crashed', null, errorOf(call.client.noReply()));
+      if (!sender.isAlive()) recordOperation(operation, 'late', 'crashed', null, errorOf(call.client.noReply()));
+      else if (call.retryPolicy) await resumeOrRetry(operation, 'late', null);
+      else await operation.resume(receiveNothing(operation, 'late', null));
     });
   }
   const result = await call.apply();
@@ -192,69 +202,18 @@ async function deliverLateRequest(operation: PendingOperation): Promise<void> {
 
 /** A frozen sender receives the reply when it thaws. A dead one never does. */
 function deliverLateReply(operation: PendingOperation, timing: ResultTiming, result: ServerResult): Promise<void> {
-  const { sender, resume } = operation;
+  const { sender } = operation;
   return sender.gate.deliver(async () => {
-    if (sender.isAlive()) await resume(receiveReply(operation, timing, result));
+    if (sender.isAlive()) await resumeOrRetry(operation, timing, result);
     else recordOperation(operation, timing, 'crashed', result);
   });
 }
 
-/** Turns the server's result into the value or error that the client library gives the application. */
-function receiveReply(operation: PendingOperation, timing: ResultTiming, result: ServerResult): ClientResult {
-  const { failure, reply } = result;
-  const { client } = operation.call;
-  const clientThrows = failure && failure.exception !== null;
-  if (clientThrows) {
-    const error = client.errorFor(failure);
-    recordOperation(operation, timing, failure.sent === false ? 'not-sent' : 'error', result, error);
-    return { kind: 'error', error };
-  }
-  if (result.unanswered) return receiveNothing(operation, timing, result);
-  const value = client.receive ? client.receive(reply) : reply;
-  if (value instanceof Error) {
-    recordOperation(operation, timing, 'error', result, value);
-    return { kind: 'error', error: value };
-  }
-  recordOperation(operation, timing, 'ok', result);
-  client.afterReply?.();
-  return { kind: 'value', value };
-}
-
-function receiveNothing(operation: PendingOperation, timing: ResultTiming, result: ServerResult | null): ClientResult {
-  const noReply = operation.call.client.noReply();
-  recordOperation(operation, timing, 'no-reply', result, errorOf(noReply));
-  return 'error' in noReply ? { kind: 'error', error: noReply.error } : { kind: 'value', value: noReply.value };
-}
-
-function errorOf(noReply: NoReply): Error | undefined {
-  return 'error' in noReply ? noReply.error : noReply.swallowed;
-}
-
-/** Adds the operation's current state to the trace. `result` is null if the request has not reached the server. */
-function recordOperation(
+async function resumeOrRetry(
   operation: PendingOperation,
   timing: ResultTiming,
-  client: ClientView,
   result: ServerResult | null,
-  error?: Error,
-): void {
-  const { world, sender, id } = operation;
-  const event = operationEvent(operation, timing, client, result, error);
-  if (sender.codeLine) Object.defineProperty(event, 'codeLine', { value: sender.codeLine });
-  if (sender.source) Object.defineProperty(event, 'source', { value: sender.source });
-  if (sender.isInHandler !== undefined)
-    Object.defineProperty(event, 'moduleWork', { value: describeModuleWork(world.recorder, sender.isInHandler) });
-  world.recorder.emit(event);
-  if (result?.failure) world.recorder.serverMessages.set(id, result.failure.message);
-  if (result?.failure?.isRaised) world.recorder.raisedErrors.add(id);
-  if (error) sender.onError?.(error, id);
-  // Statements that this request unblocked follow it directly in the trace.
-  world.lockWaits.recordResults();
-  world.deliverNotifications?.();
-}
-
-/** An operation follows its commit in the trace. */
-function describeModuleWork({ events }: Recorder, isInHandler: boolean): ModuleWork {
-  const start = events.findLastIndex(({ kind }) => kind === 'operation' || kind === 'process' || kind === 'step-began');
-  return { isInHandler, commits: eventsOf(events.slice(start + 1), 'rows-committed') };
+): Promise<void> {
+  const received = await receiveOrRetry(operation, timing, result);
+  if (received.kind !== 'waiting') await operation.resume(received);
 }

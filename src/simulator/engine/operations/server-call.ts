@@ -28,6 +28,10 @@ export interface ServerResult {
   readonly inTransaction?: boolean;
   /** The server executed the request but sends no reply. */
   readonly unanswered?: boolean;
+  /** For an `unanswered` request: returns its reply once the server sends one, or `lost` if it never will. */
+  readonly checkReply?: () => ServerResult | 'pending' | 'lost';
+  /** Set if the client keeps the request to send it again. `ServerCall.loseConnection` makes it give up. */
+  readonly isRetriable?: true;
   /** Set if the client completed the call without reaching the server. */
   readonly isLocal?: true;
   /** Set if the client completed the call while its request is still in flight. */
@@ -61,11 +65,28 @@ export interface ClientLibrary {
   receive?(reply: unknown): unknown;
   /** Called after the reply is recorded in the trace. */
   afterReply?(): void;
-  /** Whether the prepared call turned out to need no request. If so, faults and outages cannot affect it. */
-  sendsNothing?(): boolean;
+  /**
+   * Whether the prepared call turned out to need no request. If so, faults and outages cannot affect it. `hasFault` says
+   * whether the step injects a fault into it.
+   */
+  sendsNothing?(hasFault: boolean): boolean;
   /** The error that the client library throws for a failure. */
   errorFor(failure: Failure): Error;
   noReply(): NoReply;
+}
+
+/** How a simulated Kafka client handles a call that gets no reply. The times are in milliseconds. */
+export interface RetryPolicy {
+  /** How often it sends the request again. Waiting for a broker that is down takes no retry. */
+  readonly retries: number;
+  /** How long it waits for the reply to one attempt; null if it waits for a delayed message as long as that takes. */
+  readonly requestTimeout: number | null;
+  /** When the whole call times out. */
+  readonly callTimeout: number;
+  /** Whether a retry after a lost reply does the work twice. Otherwise, a retry that succeeds leaves no trace. */
+  readonly duplicates: boolean;
+  /** The content of the request, as plain data. */
+  readonly request?: unknown;
 }
 
 /**
@@ -88,8 +109,8 @@ export interface ServerCall {
   readonly producerState?: ProducerState | undefined;
   /** The topic of a send that an entry's own Kafka client retries. */
   readonly retriedTopic?: string;
-  /** Whether the simulated client library sends the request again after it or its reply is lost. */
-  readonly retriesLosses?: boolean;
+  /** Present if the simulated Kafka client waits for the broker, and retries. Otherwise the call is a single attempt. */
+  readonly retryPolicy?: RetryPolicy | undefined;
   /** Present if the client expects no reply, as with acks=0. Returns what the application gets in any case. */
   readonly assumeSuccess?: (() => ServerResult) | undefined;
   readonly client: ClientLibrary;
@@ -110,4 +131,12 @@ export function successResult(summary: OperationResult, reply?: unknown): Server
 
 export function failureResult(failure: Failure): ServerResult {
   return { failure, summary: null };
+}
+
+/** The result of a request that has not reached the server. */
+export const unsentResult: ServerResult = { failure: null, summary: null, isLocal: true };
+
+/** Whether the client library sends the request again after it or its reply is lost. */
+export function retriesLosses({ retryPolicy }: ServerCall): boolean {
+  return retryPolicy !== undefined && retryPolicy.retries > 0;
 }

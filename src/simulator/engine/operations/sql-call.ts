@@ -8,7 +8,7 @@ import type { Connection } from '../clients/connection.js';
 import type { DriverSessions } from '../external-handler/driver-sessions.js';
 import type { Replication } from '../world/replication.js';
 import { postgresDriver } from './client-library.js';
-import type { OperationWorld } from './send-with-fault.js';
+import type { OperationWorld } from './pending-operation.js';
 import {
   type ClientLibrary,
   type Failure,

@@ -5,7 +5,7 @@ import type { OperationResult } from '../../trace/event.js';
 import type { ProducerSession } from '../clients/producer-session.js';
 import { kafkaClient } from './client-library.js';
 import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.js';
-import { type ClientLibrary, type ServerResult, successResult } from './server-call.js';
+import { type ClientLibrary, type RetryPolicy, type ServerResult, successResult } from './server-call.js';
 
 /** A transactional producer's blocking call to a coordinator. */
 export class TransactionCall extends KafkaCall {
@@ -32,6 +32,16 @@ export class TransactionCall extends KafkaCall {
 
   get producerState() {
     return this.producer.transactionState;
+  }
+
+  /** The setting `retries` applies only to records. */
+  get retryPolicy(): RetryPolicy {
+    return {
+      retries: Number.POSITIVE_INFINITY,
+      requestTimeout: null,
+      callTimeout: this.producer.client.config['max.block.ms'],
+      duplicates: false,
+    };
   }
 
   execute(): ServerResult {

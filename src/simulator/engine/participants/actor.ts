@@ -12,7 +12,8 @@ import { ProducerSession } from '../clients/producer-session.js';
 import { expectsErrors } from '../expectations/step-expectations.js';
 import type { FaultPlan } from '../operations/fault-plan.js';
 import { evaluateItemAccess, type ItemAccess, missingColumn } from '../operations/item-access.js';
-import { type ClientResult, sendWithFault } from '../operations/send-with-fault.js';
+import type { ClientResult } from '../operations/pending-operation.js';
+import { sendWithFault } from '../operations/send-with-fault.js';
 import { type ActorRequest, runActorStep } from '../steps/actor-steps.js';
 import { currentStepOrigin, type StepOrigin, skipStep } from '../steps/skip-step.js';
 import type { ActorIncarnation } from './actor-life.js';
@@ -27,6 +28,16 @@ import {
 } from './memory.js';
 import { type Incarnation, Participant, type ParticipantStatus, type ParticipantWorld } from './participant.js';
 
+/** The requests for one item of `each`, or those of a step without it. */
+interface Iteration {
+  /** Whether one has failed without a fault, at once or after a wait. */
+  hasFailed: boolean;
+  /** The number of Kafka calls that wait for the broker, while the actor goes on. */
+  waitingCalls: number;
+  /** Applies `concludes`; null until all requests are sent. */
+  conclude: (() => void) | null;
+}
+
 interface StepInProgress {
   readonly step: Step & ActorAction;
   readonly origin: StepOrigin;
@@ -35,8 +46,7 @@ interface StepInProgress {
   readonly onFaultError: (() => void) | undefined;
   /** The step's `writes` and `reads`, evaluated for the current iteration of `each`. */
   items: ItemAccess | undefined;
-  /** Whether a request of the current iteration has failed without a fault, at once or after a lock wait. */
-  hasFailed: boolean;
+  iteration: Iteration;
   /** Whether the step has already stored a value under its `as` name. */
   hasStored: boolean;
 }
@@ -162,7 +172,7 @@ export class Actor extends Participant<ActorIncarnation> {
       incarnation,
       onFaultError,
       items: undefined,
-      hasFailed: false,
+      iteration: newIteration(),
       hasStored: false,
     };
     await this.#sendAll(progress, this.#generateRequests(progress));
@@ -174,11 +184,15 @@ export class Actor extends Participant<ActorIncarnation> {
     const remember = (value: MemoryValue) => storeResult(progress, value);
     for (const item of incarnation.memory.iterationsOf(step)) {
       const scope = createScope(this.world, incarnation, item);
-      progress.hasFailed = false;
+      const iteration = newIteration();
+      progress.iteration = iteration;
       progress.items = step.writes || step.reads ? evaluateItemAccess(step, scope) : undefined;
       yield* runActorStep(step.action, step, { world: this.world, incarnation, scope, remember });
-      // `concludes` does not apply to a failed iteration, unless the step expects errors.
-      if (!progress.hasFailed || expectsErrors(step)) reportStepOutcome(progress, scope);
+      iteration.conclude = () => {
+        // `concludes` does not apply to a failed iteration, unless the step expects errors.
+        if (!iteration.hasFailed || expectsErrors(step)) reportStepOutcome(progress, scope);
+      };
+      if (iteration.waitingCalls === 0) iteration.conclude();
     }
   }
 
@@ -190,13 +204,15 @@ export class Actor extends Participant<ActorIncarnation> {
       await yieldIfDue();
       const request = next.value;
       if (!request) continue;
+      const { iteration } = progress;
       const unfiredBefore = plan.unfiredFaults().length;
+      let waitsForBroker = false;
       const receive = (result: ClientResult) => {
         if (result.kind === 'error') {
           // An error is expected if a fault hit the request.
           const hasFaultFired = plan.unfiredFaults().length !== unfiredBefore;
           if (hasFaultFired) progress.onFaultError?.();
-          else progress.hasFailed = true;
+          else iteration.hasFailed = true;
         }
         this.#handleResult(progress, request, result);
       };
@@ -205,21 +221,25 @@ export class Actor extends Participant<ActorIncarnation> {
         if (sessionToBlock !== null) incarnation.waitingSessions.delete(sessionToBlock);
         if (this.incarnation !== incarnation) return;
         receive(lateResult);
-        if (sessionToBlock !== null) await this.#resume(progress, requests);
+        if (sessionToBlock !== null) await this.#resume(progress, () => this.#sendAll(progress, requests));
+        else if (waitsForBroker && --iteration.waitingCalls === 0)
+          await this.#resume(progress, () => iteration.conclude?.());
       });
       if (result.kind === 'dead') return;
       if (result.kind === 'waiting' && sessionToBlock !== null) {
         incarnation.waitingSessions.add(sessionToBlock);
         return;
       }
+      waitsForBroker = result.kind === 'waiting' && result.isRetrying === true;
+      if (waitsForBroker) iteration.waitingCalls++;
       receive(result);
     }
   }
 
   /** Resumes a waiting step while a later step runs. A missing value is reported against the original step. */
-  async #resume(progress: StepInProgress, requests: Requests): Promise<void> {
+  async #resume(progress: StepInProgress, proceed: () => Promise<void> | void): Promise<void> {
     try {
-      await this.#sendAll(progress, requests);
+      await proceed();
     } catch (error) {
       if (!(error instanceof NoValue)) throw error;
       this.world.recorder.emit({ ...error.skipEvent, of: progress.origin });
@@ -259,6 +279,10 @@ const producerSteps: readonly ActorStep[] = ['produce', 'enqueue', 'ack', 'nack'
 function sessionBlockedBy(action: ActorAction): string | null {
   if (action.action === 'sql') return action.session;
   return TRANSACTION_OPERATIONS.some((name) => name === action.action) ? producerSession : null;
+}
+
+function newIteration(): Iteration {
+  return { hasFailed: false, waitingCalls: 0, conclude: null };
 }
 
 function createScope(

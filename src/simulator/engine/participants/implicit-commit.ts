@@ -2,7 +2,7 @@
 // there, the engine wraps the statement in a transaction that the program does not see.
 
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
-import type { ClientResult } from '../operations/send-with-fault.js';
+import type { ClientResult } from '../operations/pending-operation.js';
 import type { ClientLibrary } from '../operations/server-call.js';
 import { SqlCall, transactionRequest } from '../operations/sql-call.js';
 import type { CallSignal } from './unit-of-work.js';

@@ -3,7 +3,7 @@ import type { Instant } from '../../../common/base/time.js';
 import type { Connection } from '../clients/connection.js';
 import type { Connections } from '../clients/connections.js';
 import { replicationDriver } from '../operations/client-library.js';
-import type { OperationWorld } from '../operations/send-with-fault.js';
+import type { OperationWorld } from '../operations/pending-operation.js';
 import { type ServerCall, type ServerResult, successResult } from '../operations/server-call.js';
 
 /**

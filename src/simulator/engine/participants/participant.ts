@@ -1,8 +1,9 @@
 import { assertDefined } from '../../../common/base/assert.js';
+import type { Instant } from '../../../common/base/time.js';
 import type { Database } from '../../../servers/postgres/database.js';
 import type { ActorSpec, ConsumerSpec, GroupSpec, ProcessSpec } from '../../scenario/setup.js';
 import { Connections } from '../clients/connections.js';
-import { ConsumerSession } from '../clients/consumer-session.js';
+import { ConsumerSession, type StartOptions } from '../clients/consumer-session.js';
 import type { ProducerSession } from '../clients/producer-session.js';
 import type { Sender } from '../operations/sender.js';
 import type { SqlWorld } from '../operations/sql-call.js';
@@ -32,6 +33,7 @@ export abstract class Participant<State extends Incarnation> {
   isShutDown = false;
   readonly #consumerSpec: ConsumerSpec | null;
   #incarnation: State | null = null;
+  #crashedAt: Instant | null = null;
 
   constructor(
     readonly world: ParticipantWorld,
@@ -49,7 +51,7 @@ export abstract class Participant<State extends Incarnation> {
 
   protected abstract createIncarnation(common: Incarnation): State;
 
-  protected abstract startConsumer(consumer: ConsumerSession): void;
+  protected abstract startConsumer(consumer: ConsumerSession, options: StartOptions): void;
 
   get state(): ParticipantStatus {
     if (!this.#incarnation) return 'dead';
@@ -69,18 +71,19 @@ export abstract class Participant<State extends Incarnation> {
   /** Whether closing the Kafka clients now does more than a crash: it commits offsets, or aborts a transaction. */
   get closesGracefully(): boolean {
     const { consumer, producer } = this.#incarnation ?? {};
-    return consumer?.spec.config['enable.auto.commit'] === true || producer?.transactionState === 'in-transaction';
+    return consumer?.autoCommits === true || producer?.transactionState === 'in-transaction';
   }
 
   /** Starts the participant with the initial memory and new clients, including a new producer session (rule P7). */
-  start(): void {
+  start({ hasBeenRunning = false } = {}): void {
     const { world, name, group, databases } = this;
     this.isShutDown = false;
     const consumer = this.#consumerSpec && group && new ConsumerSession(world, name, this.#consumerSpec, group);
     const connections = new Connections(world, name, databases);
     this.#incarnation = this.createIncarnation({ consumer, connections, gate: new FreezeGate() });
-    world.recorder.emit({ kind: 'process', name, state: 'started' });
-    if (consumer) this.startConsumer(consumer);
+    const startOffsets = (hasBeenRunning && consumer?.client.backdateJoin()) || [];
+    world.recorder.emit({ kind: 'process', name, state: 'started', ...(startOffsets.length > 0 && { startOffsets }) });
+    if (consumer) this.startConsumer(consumer, { hasBeenRunning, crashedAt: this.#crashedAt });
   }
 
   /** Drops the memory and disconnects, which rolls back open transactions. Does nothing if already dead. */
@@ -90,6 +93,7 @@ export abstract class Participant<State extends Incarnation> {
     const event = { kind: 'process', name: this.name, state } as const;
     if (this.pausedLine) Object.defineProperty(event, 'codeLine', { value: this.pausedLine });
     this.#incarnation = null;
+    if (state === 'crashed' || incarnation.gate.frozen) this.#crashedAt = this.world.now();
     this.world.recorder.emit(event);
     if (state === 'stopped' && !incarnation.gate.frozen) incarnation.producer?.close();
     incarnation.consumer?.end(state);

@@ -9,22 +9,24 @@ import type { ConsumedRecord, Ports, Request } from '../../programs/ports.js';
 import type { WorkResult } from '../../programs/program.js';
 import { programOf } from '../../programs/registry.js';
 import type { ResolvedVariant } from '../../programs/resolve-variant.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { GroupSpec, ProcessSpec } from '../../scenario/setup.js';
 import type { Connection } from '../clients/connection.js';
-import type { ConsumerSession } from '../clients/consumer-session.js';
+import type { ConsumerSession, StartOptions } from '../clients/consumer-session.js';
 import { ProducerSession } from '../clients/producer-session.js';
 import { DriverCall } from '../external-handler/driver-call.js';
 import { ProgramHost } from '../external-handler/program-host.js';
 import { canDeferCommit } from '../operations/autocommit-writes.js';
 import { FaultPlan } from '../operations/fault-plan.js';
-import { type ClientResult, sendWithFault } from '../operations/send-with-fault.js';
+import type { ClientResult } from '../operations/pending-operation.js';
+import { sendWithFault } from '../operations/send-with-fault.js';
 import type { ServerCall } from '../operations/server-call.js';
 import { SqlCall } from '../operations/sql-call.js';
 import { settleOrDeferCommit } from './implicit-commit.js';
 import { NotificationWait } from './notification-wait.js';
 import { type Incarnation, Participant } from './participant.js';
 import { type Pause, PauseCounter } from './pause.js';
+import { endsPollLoop } from './poll-errors.js';
 import { type Clients, createPorts, type ProcessWorld } from './process-ports.js';
 import { RequestQueue } from './request-queue.js';
 import { type CallSignal, type ProgramSignal, UnitOfWork } from './unit-of-work.js';
@@ -64,12 +66,16 @@ export class Process extends Participant<ProcessIncarnation> {
   readonly reachedLines = new Set<number>();
   /** Set while a `start` step waits for the group. A module loads afterwards, so that an entry joins with its partitions. */
   isJoining = false;
+  /** Whether it has ended by itself, after which its supervisor restarts it. */
+  hasExited = false;
   #lastUnit = 0;
   /** The id of the operation that caused each error, for errors that the program passes to `conclude`. */
   readonly #errorSources = new WeakMap<object, number>();
 
   constructor(
-    override readonly world: ProcessWorld & { readonly options: { readonly scenario: Scenario } },
+    override readonly world: ProcessWorld & {
+      readonly options: { readonly scenario: Scenario; readonly branch: BranchSpec };
+    },
     readonly spec: ProcessSpec,
     readonly program: ResolvedVariant,
     group: GroupSpec | null,
@@ -80,6 +86,7 @@ export class Process extends Participant<ProcessIncarnation> {
 
   protected createIncarnation({ consumer, connections, gate }: Incarnation): ProcessIncarnation {
     const { spec, world } = this;
+    this.hasExited = false;
     const database = this.databases.get(defaultSession);
     const sends = spec.topic !== null || spec.sendsTo.length > 0 || spec.module !== undefined;
     const needsProducer = sends || this.group?.deadLetter !== undefined;
@@ -107,8 +114,8 @@ export class Process extends Participant<ProcessIncarnation> {
     };
   }
 
-  protected startConsumer(consumer: ConsumerSession): void {
-    consumer.start();
+  protected startConsumer(consumer: ConsumerSession, options: StartOptions): void {
+    consumer.start(options);
   }
 
   /** The external handler's host; null if the process is dead or runs a built-in program. */
@@ -151,11 +158,6 @@ export class Process extends Participant<ProcessIncarnation> {
 
   /** Call it before `isLeftRunning`. Lets an idle entry close the connections that would not keep it running for long. */
   async expireIdleHandles(): Promise<void> {}
-
-  /** Whether a module has ended its own process, after which its supervisor restarts it. */
-  get hasExited(): boolean {
-    return false;
-  }
 
   /** Takes the notifications of one commit. Returns whether they end a `wait`. */
   receiveNotifications(connection: Connection, _notifications: readonly ChannelNotification[]): boolean {
@@ -213,6 +215,13 @@ export class Process extends Participant<ProcessIncarnation> {
   /** Whether the program is in the middle of a unit of work. */
   get isInUnit(): boolean {
     return Boolean(this.incarnation?.unit);
+  }
+
+  /** Where auto-commit is only the default, the process finishes its batch before it closes its consumer. */
+  override get closesGracefully(): boolean {
+    const { consumer } = this;
+    const finishesBatchFirst = consumer?.spec.defaults?.autoCommit && !consumer.polled.isEmpty;
+    return !finishesBatchFirst && super.closesGracefully;
   }
 
   /** Whether a graceful shutdown has something to finish: a unit of work, the rest of a batch, or a request. */
@@ -284,7 +293,7 @@ export class Process extends Participant<ProcessIncarnation> {
       const result = await sendWithFault(this.world, sender, signal.call, faults, async (lateResult) => {
         if (!keepsRunning) await this.#resume(incarnation, unit, signal, lateResult, plan);
       });
-      if (result.kind === 'dead') return 'dead';
+      if (result.kind === 'dead' || (await this.exitIfPollFailed(signal.call, result))) return 'dead';
       // Only the program itself can release a lock that one of its connections holds.
       keepsRunning = result.kind === 'waiting' && driverCall?.isBlockedByOwnProgram === true;
       if (result.kind === 'waiting' && !keepsRunning) {
@@ -297,6 +306,14 @@ export class Process extends Participant<ProcessIncarnation> {
       );
       if (incarnation.pausedCall) return 'paused';
     }
+  }
+
+  /** Closes the consumer and ends the process, if the result is an error that ends its poll loop. */
+  protected async exitIfPollFailed(call: ServerCall, result: ClientResult): Promise<boolean> {
+    if (!endsPollLoop(call, result, this.spec, this.world.options.branch)) return false;
+    this.hasExited = true;
+    await this.end('stopped');
+    return true;
   }
 
   /** Continues the program after a late reply. */

@@ -1,5 +1,5 @@
 import type { WorkResult } from '../../programs/program.js';
-import type { ClientResult } from '../operations/send-with-fault.js';
+import type { ClientResult } from '../operations/pending-operation.js';
 import type { ServerCall } from '../operations/server-call.js';
 
 export interface CallSignal {

@@ -92,7 +92,10 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
 
   *fetch({ max, topic, partition }, { incarnation, remember }) {
     const consumer = requireConsumer(incarnation);
-    const limit = Math.min(max ?? consumer.client.config['max.poll.records'], consumer.batchSize ?? Infinity);
+    const limit =
+      'max.poll.records' in consumer.spec.config
+        ? Math.min(max ?? Infinity, consumer.batchSize)
+        : (max ?? consumer.batchSize);
     yield {
       call: new FetchCall(consumer, limit, { topic, partition }, 'many'),
       onReply(records: LogRecord[]) {

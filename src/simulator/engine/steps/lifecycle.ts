@@ -2,6 +2,8 @@
 
 import { limits } from '../../../common/base/limits.js';
 import { isRebalancing } from '../../trace/group-event.js';
+import type { AbsentMember } from '../../trace/wait-event.js';
+import { initialRebalanceDelay } from '../clients/consumer-session.js';
 import { FaultPlan } from '../operations/fault-plan.js';
 import type { Process } from '../participants/process.js';
 import { listAbsentMembers } from '../world/group-waits.js';
@@ -15,8 +17,9 @@ export async function startProcess(process: Process, world: World): Promise<void
     return skipStep(world.recorder, { why: 'running', subject: process.name, details });
   }
   process.start();
+  process.consumer?.finishImpliedJoin(world.now() + initialRebalanceDelay);
   const group = process.consumer?.spec.partitions === null ? process.group : null;
-  if (!group) return;
+  if (!group || world.broker.outages.isDown) return;
   process.isJoining = true;
   await recordWait(world, () => awaitStableGroup(group.name, world));
   process.isJoining = false;
@@ -40,6 +43,28 @@ async function awaitStableGroup(group: string, world: World): Promise<void> {
   }
 }
 
+/**
+ * Lets a member that is about to poll wait for its partitions, and returns whether it has got them. Like `start`, it does
+ * not wait for an absent member, unless that is the one that it left behind when it crashed.
+ */
+export async function awaitAssignment(process: Process, world: World): Promise<boolean> {
+  const { consumer, name } = process;
+  const isAboutToPoll = process.state === 'ready' && !process.isWorking && consumer?.polled.isEmpty;
+  if (!isAboutToPoll || consumer.client.membershipState === null || world.broker.outages.isDown) return false;
+  const { client, group } = consumer;
+  client.rejoinIfNeeded(world.now());
+  world.recordKafkaEvents();
+  if (!client.awaitsAssignment) return false;
+  const limit = world.now() + limits.settlingMilliseconds;
+  const isOwnMember = (member: AbsentMember) =>
+    member.why === 'dead' && [name, client.config['client.id']].includes(member.name);
+  await recordWait(world, async () => {
+    while (client.awaitsAssignment && listAbsentMembers(world, group.name).every(isOwnMember))
+      if (!(await advanceToKafkaTimer(world, limit))) return;
+  });
+  return !client.awaitsAssignment;
+}
+
 /** Returns false if no timer of the broker or a client fires by `limit`. */
 export async function advanceToKafkaTimer(world: World, limit: number): Promise<boolean> {
   const due = world.network.nextInstant(limit);
@@ -54,6 +79,7 @@ export async function stopProcess(process: Process, world: World): Promise<void>
   const { state } = process;
   if (state === 'dead' || state === 'frozen') return skipParticipant(process, state);
   process.isShutDown = true;
+  if (process.consumer) process.consumer.isStopping = true;
   await finishAndExit(process, world);
 }
 

@@ -80,6 +80,7 @@ class Turns {
 
   #findUnsettledGroup(): string | undefined {
     const { world } = this;
+    if (world.broker.outages.isDown) return undefined;
     const groups = [...world.recorder.monitor.world.memberships.values()];
     return groups.find((state) => isRebalancing(state) || listAbsentMembers(world, state.group).length > 0)?.group;
   }

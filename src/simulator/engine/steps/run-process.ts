@@ -33,7 +33,11 @@ export async function runOneUnit(
  */
 export async function runUntilIdle(process: Process, plan: FaultPlan, origin: StepOrigin): Promise<void> {
   const result = await runUnits(process, plan);
-  if (process.state === 'waiting') process.whenResumed(() => runUntilIdle(process, plan, origin));
+  if (process.state === 'waiting')
+    process.whenResumed(async (end) => {
+      // A poller whose send has timed out would otherwise try again for as long as the outage lasts.
+      if (end !== 'idle' || !process.world.broker.outages.isDown) await runUntilIdle(process, plan, origin);
+    });
   if (result === 'endless') skipStep(process.world.recorder, { why: 'endless', subject: process.name }, origin);
 }
 

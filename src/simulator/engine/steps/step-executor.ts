@@ -10,6 +10,7 @@ import { ActorMemory, evaluateNumber, type Scope } from '../participants/memory.
 import type { Process } from '../participants/process.js';
 import type { World } from '../world/world.js';
 import { isActorStep } from './actor-steps.js';
+import { awaitAssignment } from './lifecycle.js';
 import { runUnits } from './run-process.js';
 import { skipParticipant } from './skip-step.js';
 import { runWorldStep } from './world-steps.js';
@@ -43,7 +44,11 @@ export class StepExecutor {
     this.world.recorder.emit({ kind: 'drain-began' });
     for (const { name } of processes) this.setFirstPartition(name, null);
     // A live consumer first continues from its position in memory, which the restart discards.
-    for (const process of processes) await runUnits(process, new FaultPlan([]));
+    for (const process of processes) {
+      // With `latest`, a member that is still joining would skip its first records.
+      if (process.group?.reset === 'latest') await awaitAssignment(process, this.world);
+      await runUnits(process, new FaultPlan([]));
+    }
     await this.#finishModules();
     for (const process of processes) await this.#restartUnlessAsleep(process);
     await this.world.settleGroups();
@@ -76,7 +81,7 @@ export class StepExecutor {
     const state = participant instanceof Actor ? participant.stateFor(step) : participant.state;
     if (state !== 'ready') skipParticipant(participant, state);
     else if (participant instanceof Actor) await participant.runStep(step, plan);
-    else if (isProcessStep(step)) runProcessStep(participant, step);
+    else if (isProcessStep(step)) await runProcessStep(participant, step, this.world);
     else throw new Bug(`process ${step.actor} cannot take the actor step ${step.action}`);
   }
 }
@@ -85,7 +90,13 @@ function isProcessStep(step: ActorAction): step is ActorAction & { readonly acti
   return acceptsProcess(step.action);
 }
 
-function runProcessStep(process: Process, step: ActorAction & { readonly action: ProcessStep }): void {
+async function runProcessStep(
+  process: Process,
+  step: ActorAction & { readonly action: ProcessStep },
+  world: World,
+): Promise<void> {
+  await awaitAssignment(process, world);
+  process.consumer?.finishImpliedJoin(Number.POSITIVE_INFINITY);
   switch (step.action) {
     case 'seek':
       process.seek(step.partition, evaluateNumber(step.offset, emptyScope), step.topic);

@@ -1,4 +1,5 @@
 import { assertDefined } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
 import type { WorldStep } from '../../../common/model/names.js';
 import { sessionName } from '../../../common/model/session-name.js';
 import { Admin } from '../../../servers/kafka/client/admin.js';
@@ -8,7 +9,7 @@ import type { BrokerChanged } from '../../trace/store-event.js';
 import type { ExpectationChecker } from '../expectations/expectation-checker.js';
 import type { FaultPlan } from '../operations/fault-plan.js';
 import type { World } from '../world/world.js';
-import { startProcess, stopProcess } from './lifecycle.js';
+import { awaitAssignment, startProcess, stopProcess } from './lifecycle.js';
 import { resetOffsets } from './reset-offsets.js';
 import { runAllUntilIdle } from './run-all.js';
 import { runOneUnit, runUntilIdle } from './run-process.js';
@@ -31,9 +32,17 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
     if (world.options.branch.recoveryMilliseconds !== undefined) process.keepPolling();
     if (process.isAsleep) world.recorder.emit({ kind: 'still-asleep', actor: step.actor });
     process.submitRequest(step.request);
-    if (process.spec.module) await world.modules?.runStep(process, step, plan, origin);
-    else if (step.until === 'idle') await runUntilIdle(process, plan, origin);
-    else await runOneUnit(process, plan, step.until, origin);
+    const { until } = step;
+    const stopsBeforePoll =
+      until !== 'idle' && until?.operation === 'fetch' && until.occurrence === 1 && !process.isInUnit;
+    if (!stopsBeforePoll) await awaitAssignment(process, world);
+    for (let round = 0; round < limits.drainRounds; round++) {
+      if (process.spec.module) await world.modules?.runStep(process, step, plan, origin);
+      else if (until === 'idle') await runUntilIdle(process, plan, origin);
+      else await runOneUnit(process, plan, until, origin);
+      // A member that had to rejoin after its batch is not idle yet.
+      if (until !== 'idle' || !(await awaitAssignment(process, world))) return;
+    }
   },
 
   'run-all': (_, { world }) => runAllUntilIdle(world),
@@ -152,8 +161,12 @@ function changeBroker(world: World, change: BrokerChange): BrokerChanged['replic
       broker.failOver(change.topic, world.now());
       return { topic: change.topic, isPaused: false };
     case 'down':
+      broker.stop(world.now());
+      return null;
     case 'up':
-      broker.outages.isDown = change.kind === 'down';
+      broker.start(world.now());
+      // The members that could not join during the outage do it now.
+      world.network.tick(world.now());
       return null;
     case 'refuse':
       broker.outages.refuse(change, change.error);

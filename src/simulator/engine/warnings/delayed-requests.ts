@@ -1,8 +1,6 @@
-import { formatDuration } from '../../../common/base/time.js';
 import { isDelay } from '../../../common/model/fault.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import type { LocalText } from '../../../common/model/text.js';
-import { deliveryTimeoutMilliseconds } from '../../../servers/kafka/config/client-config.js';
 import type { ConfigValues } from '../../scenario/setup.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../trace/event.js';
 import { isOneWay } from '../../trace/step-facts.js';
@@ -10,10 +8,6 @@ import type { World } from '../world/world.js';
 import { findProducerConfig, type WatchedStep, type Watcher } from './run-warning.js';
 
 const texts = {
-  noDeliveryTimeout: (duration: string): LocalText => ({
-    en: `the send succeeds after ${duration}, but a real client would give up after 2min (delivery.timeout.ms); shorten the delay, or use lost-reply`,
-    ru: `отправка завершается успехом через ${duration}, а настоящий клиент сдался бы через 2min (delivery.timeout.ms); сократите задержку или используйте lost-reply`,
-  }),
   noStatementTimeout: {
     en: 'this fault delays a message in the network, so statement_timeout does not count that time; to time out, let the statement wait for a lock, or inject {error: "57014"}',
     ru: 'этот сбой задерживает сообщение в сети, а statement_timeout это время не считает; чтобы он сработал, заставьте запрос ждать блокировку или внесите {error: "57014"}',
@@ -95,8 +89,6 @@ export class DelayedRequests implements Watcher {
     if (succeeds && statementTimeout !== undefined && elapsed > statementTimeout)
       watched.warn(texts.noStatementTimeout);
     if (sent.name !== 'produce') return;
-    if (succeeds && elapsed > deliveryTimeoutMilliseconds)
-      watched.warn(texts.noDeliveryTimeout(formatDuration(elapsed)));
     if (!laterPartitions?.size) return;
     const config = findProducerConfig(world, sent.actor);
     const isReordered = laterPartitions.has(partitionOf(arrival)) && !mayReorder(config);

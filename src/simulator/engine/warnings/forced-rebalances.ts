@@ -39,7 +39,5 @@ function isBusy(watched: WatchedStep, name: string): boolean {
   if (process) return process.isWorking || !consumer.polled.isEmpty;
   if (consumer.polled.unfinished.length === 0) return false;
   // An actor need not say when it has finished its records. Without auto-commit, only its next step can tell.
-  return (
-    consumer.spec.config['enable.auto.commit'] === true || !endsBatch.includes(findNextStep(watched, name)?.action)
-  );
+  return consumer.autoCommits || !endsBatch.includes(findNextStep(watched, name)?.action);
 }

@@ -8,7 +8,7 @@ const texts = {
     ru: `${name} ещё в начале попросился в группу и всё равно получит партиции. Чтобы он не входил в группу, уберите этот шаг, а первым шагом для него сделайте "start: ${name}"`,
   }),
   keepsPosition: (name: string): LocalText => ({
-    en: `Kafka allows the reset, because ${name} is not a member, but ${name} keeps its position in memory; restart it after this step, or add "subscribe: true"`,
+    en: `Kafka allows the reset, because ${name} is not a member, but ${name} keeps its position in memory; restart it after this step, or give it "subscribe: true"`,
     ru: `Kafka разрешает сброс, потому что ${name} не входит в группу, но ${name} хранит позицию в памяти; перезапустите его после этого шага или добавьте "subscribe: true"`,
   }),
 };

@@ -17,10 +17,6 @@ function findsNothing(name: string, { en, ru }: LocalText): LocalText {
 }
 
 const texts = {
-  forming: (rebalance: LocalText, name: string, time: string): LocalText => ({
-    en: `${rebalance.en} (group.initial.rebalance.delay.ms). Begin with "start: ${name}" and the same for each member, or put "advance: ${time}" before this step`,
-    ru: `${rebalance.ru} (group.initial.rebalance.delay.ms). Начните сценарий со "start: ${name}" и таких же шагов для других участников или добавьте перед этим шагом "advance: ${time}"`,
-  }),
   waits: (wait: LocalText, time: string): LocalText => ({
     en: `${wait.en}. Put "advance: ${time}" before this step, or let all processes go on with "run: { until: idle }"`,
     ru: `${wait.ru}. Добавьте перед этим шагом "advance: ${time}" или дайте поработать всем процессам: "run: { until: idle }"`,
@@ -54,8 +50,6 @@ export function explainIdleMember(watched: WatchedStep, events: readonly TraceEv
     const time = estimateRebalance(world, group.name);
     const rebalance = describeRebalance(group.name, time);
     const duration = formatDuration(time.milliseconds);
-    if (world.broker.initialRebalanceEnd(group.name) !== null)
-      return findsNothing(step.actor, texts.forming(rebalance, step.actor, duration));
     const wait = absentMembers.length > 0 ? describeGroupWait(group.name, absentMembers) : rebalance;
     return findsNothing(step.actor, texts.waits(wait, duration));
   }
@@ -76,7 +70,7 @@ export function explainIdleMember(watched: WatchedStep, events: readonly TraceEv
 
 const skippedActions: readonly Step['action'][] = ['run', 'join', 'say'];
 
-/** Authors often write one `run` for each member to show that it joins, and then let the group form. */
+/** Authors often write a `run` to show that a member gets nothing, and then let the group settle. */
 function isFollowedByWait({ laterSteps }: WatchedStep): boolean {
   for (const { action } of laterSteps())
     if (!skippedActions.includes(action)) return action === 'advance' || action === 'run-all';

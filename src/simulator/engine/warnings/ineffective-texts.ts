@@ -66,8 +66,8 @@ export const ineffectiveTexts = {
     }),
   noMembers: (group: string) =>
     changesNothing({
-      en: `group ${group} has no members; a consumer joins its group only with "subscribe: true"`,
-      ru: `в группе ${group} нет участников; консьюмер входит в группу только с "subscribe: true"`,
+      en: `group ${group} has no members; an actor joins its group only with "subscribe: true", and a process unless it has "partitions" or "subscribe: false"`,
+      ru: `в группе ${group} нет участников; актор входит в группу только с "subscribe: true", а процесс — если у него нет "partitions" и "subscribe: false"`,
     }),
   nobodyRejoins: (group: string) =>
     changesNothing({

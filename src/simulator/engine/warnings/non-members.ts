@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../trace/event.js';
 import { polledRecords } from '../../trace/fetched-records.js';
 import { topicsOf } from '../../trace/world-event.js';
 import type { World } from '../world/world.js';
-import { findNextStep, isEntry, isRunning, listParticipants, type WatchedStep, type Watcher } from './run-warning.js';
+import { findNextStep, listParticipants, type WatchedStep, type Watcher } from './run-warning.js';
 
 function isNoMember(name: string, group: string, { en, ru }: LocalText): LocalText {
   return {
@@ -21,32 +21,20 @@ const texts = {
     }),
   missesPartitions: (name: string, group: string) =>
     isNoMember(name, group, { en: 'it never reads the added partitions', ru: 'новые партиции он читать не будет' }),
-  losesOffsets: (name: string, group: string) =>
-    isNoMember(name, group, {
-      en: 'the committed offsets expire although it is running',
-      ru: 'закоммиченные offset истекают, хотя он работает',
-    }),
 };
 
-/** Finds the results that a member would not have, for consumers that are no members only because a key is missing. */
+/** Finds the results that a member would not have, for actors that are no members only because a key is missing. */
 export class NonMembers implements Watcher {
   /** The consumers that have read a partition since they started, by group and partition. */
   readonly #readers = new Map<string, Set<string>>();
   readonly #warnedGroups = new Set<string>();
 
   afterStep(watched: WatchedStep, events: readonly TraceEvent[]): void {
-    const { world } = watched;
     for (const event of events) {
       if (event.kind === 'process') this.#forget(event.name);
       else if (event.kind === 'operation' && event.name === 'leave') this.#forget(event.actor);
       else if (event.kind === 'operation') this.#checkReaders(watched, event.actor, event);
       else if (event.kind === 'partitions-added') warnOfAddedPartitions(watched, event.topic);
-      else if (event.kind === 'offset-expired') {
-        const process = [...world.processes.values()].find(
-          ({ name, group }) => group?.name === event.group && isImplicit(world, name) && isRunning(world, name),
-        );
-        if (process) watched.warn(texts.losesOffsets(process.name, event.group));
-      }
     }
   }
 
@@ -57,8 +45,6 @@ export class NonMembers implements Watcher {
   #checkReaders({ world, warn }: WatchedStep, name: string, fetch: TraceEvent): void {
     const group = world.participant(name).group?.name;
     if (group === undefined || this.#warnedGroups.has(group)) return;
-    // With `interleave`, the author asks for two instances that hold the same record.
-    if (world.options.scenario.challenge?.kind === 'schedule') return;
     for (const { topic, partition } of polledRecords(fetch)) {
       const key = partitionKey(group, topic, partition);
       const readers = this.#readers.get(key) ?? new Set();
@@ -74,15 +60,13 @@ export class NonMembers implements Watcher {
 
 function warnOfAddedPartitions(watched: WatchedStep, topic: string): void {
   const { world } = watched;
-  const drains = world.options.branch.invariants.includes('drained');
   for (const { name } of listParticipants(world)) {
     const { group } = world.participant(name);
     if (!group || !topicsOf(group).includes(topic) || !isImplicit(world, name)) continue;
-    if ((drains && world.processes.has(name)) || findNextStep(watched, name))
-      watched.warn(texts.missesPartitions(name, group.name));
+    if (findNextStep(watched, name)) watched.warn(texts.missesPartitions(name, group.name));
   }
 }
 
 function isImplicit(world: World, name: string): boolean {
-  return world.participant(name).consumer?.spec.isImplicit === true && !isEntry(world, name);
+  return world.participant(name).consumer?.spec.isImplicit === true && !world.processes.has(name);
 }

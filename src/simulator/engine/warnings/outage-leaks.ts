@@ -15,8 +15,8 @@ const leaks = {
 
 const texts = {
   down: ({ en, ru }: LocalText): LocalText => ({
-    en: `${en} although the broker is down, which a real one would not allow: "broker: down" fails only the requests of steps and programs. Let this happen before or after the outage`,
-    ru: `${ru}, хотя брокер недоступен; с настоящим так не бывает: "broker: down" действует только на запросы шагов и программ. Перенесите это на время до или после простоя`,
+    en: `${en} although the broker is down, which a real one would not allow: "broker: down" does not affect this step. Let this happen before or after the outage`,
+    ru: `${ru}, хотя брокер недоступен; с настоящим так не бывает: "broker: down" на этот шаг не действует. Перенесите это на время до или после простоя`,
   }),
   stopped: ({ en, ru }: LocalText): LocalText => ({
     en: `${en} although every broker is stopped, which a real cluster would not allow: "stop" affects only the records of topics with "replicas". Add "broker: down"`,

@@ -8,7 +8,7 @@ import { abandonedWork } from './abandoned-work.js';
 import { BufferedRecords } from './buffered-records.js';
 import { ClusterChanges } from './cluster-changes.js';
 import { DelayedRequests } from './delayed-requests.js';
-import { FailedSends } from './failed-sends.js';
+import { failedSends } from './failed-sends.js';
 import { forcedRebalances } from './forced-rebalances.js';
 import { groupChanges } from './group-changes.js';
 import { IdleProcesses } from './idle-processes.js';
@@ -17,6 +17,7 @@ import { NonMembers } from './non-members.js';
 import { OutageLeaks } from './outage-leaks.js';
 import type { RunWarning, WatchedStep, Watcher } from './run-warning.js';
 import { explainMissingIds, explainSends } from './surprises.js';
+import { UnreadRecords } from './unread-records.js';
 
 /** Shows each step of a run to the watchers, and keeps the first warning of each kind for a written step. */
 export class WarningCollector {
@@ -32,7 +33,8 @@ export class WarningCollector {
     new BufferedRecords(),
     new ClusterChanges(),
     new IdleProcesses(),
-    new FailedSends(),
+    new UnreadRecords(),
+    failedSends,
     new DelayedRequests(),
     new OutageLeaks(),
   ];

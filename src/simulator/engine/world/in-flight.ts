@@ -15,6 +15,8 @@ interface Message {
 export class InFlightMessages {
   #messages: Message[] = [];
 
+  constructor(readonly afterArrival: () => Promise<void>) {}
+
   add(sender: string, arrival: Arrival, now: Instant, arrive: () => Promise<void>, content?: unknown): void {
     const instant = arrival.at === 'after' ? now + arrival.milliseconds : null;
     this.#messages.push({ sender, arrival, instant, arrive, content });
@@ -62,6 +64,9 @@ export class InFlightMessages {
   async #deliver(isDue: (message: Message) => boolean): Promise<void> {
     const due = this.#messages.filter(isDue);
     this.#messages = this.#messages.filter((message) => !due.includes(message));
-    for (const message of due) await message.arrive();
+    for (const message of due) {
+      await message.arrive();
+      await this.afterArrival();
+    }
   }
 }

@@ -35,7 +35,7 @@ export class LockWaits {
     }
   }
 
-  /** Queues the continuation of a sender whose wait ended because its session was killed. */
+  /** Queues the continuation of a sender whose wait ended otherwise: its session was killed, or its Kafka call is over. */
   addContinuation(continuation: () => Promise<void>): void {
     this.#continuations.push(continuation);
   }

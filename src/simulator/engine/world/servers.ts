@@ -24,6 +24,7 @@ import { ReplicaEvents } from './replica-events.js';
 import { Replication } from './replication.js';
 import { Slots } from './slots.js';
 import { fireTimeouts, nextTimeout } from './timeouts.js';
+import { WaitingCalls } from './waiting-calls.js';
 
 /** Measuring the memory costs a system call. */
 const eventsPerMemoryCheck = 500;
@@ -50,8 +51,9 @@ export class Servers implements ProcessWorld {
   readonly recorder: Recorder;
   readonly broker: Broker;
   readonly network: Network;
-  readonly inFlight = new InFlightMessages();
+  readonly inFlight: InFlightMessages = new InFlightMessages(() => this.waitingCalls.proceed());
   readonly lockWaits = new LockWaits(() => this.now());
+  readonly waitingCalls = new WaitingCalls();
   readonly driverSessions: DriverSessions = new DriverSessions(this);
   readonly replication: Replication;
   readonly slots: Slots;
@@ -109,6 +111,7 @@ export class Servers implements ProcessWorld {
       this.recordKafkaEvents();
       await this.replication.replayDue();
       await this.inFlight.deliverDue(due);
+      await this.waitingCalls.proceed();
       await fireTimeouts(this, this.#connections);
     }
     // A program that has continued meanwhile may have slept past the end.
@@ -126,6 +129,13 @@ export class Servers implements ProcessWorld {
     if (length - this.#eventsAtMemoryCheck < eventsPerMemoryCheck) return;
     this.#eventsAtMemoryCheck = length;
     this.#setup.postgres?.checkMemory?.();
+  }
+
+  /** Delivers the messages in flight. No step can end an outage after this, so the calls that wait for one time out. */
+  async finishRequests(): Promise<void> {
+    await this.inFlight.deliverAll();
+    await this.waitingCalls.giveUp();
+    await this.lockWaits.resumeSenders();
   }
 
   get idCount(): number {
@@ -258,6 +268,7 @@ export class Servers implements ProcessWorld {
     const finders = [
       (until: Instant) => this.replication.nextInstant(until),
       (until: Instant) => this.inFlight.nextInstant(until),
+      (until: Instant) => this.waitingCalls.nextInstant(until),
       (until: Instant) => nextTimeout(this.#connections, until),
       (until: Instant) => this.network.nextInstant(until),
     ];

@@ -1,6 +1,6 @@
 import type { Instant } from '../../../common/base/time.js';
 import type { Connection } from '../clients/connection.js';
-import type { OperationWorld } from '../operations/send-with-fault.js';
+import type { OperationWorld } from '../operations/pending-operation.js';
 
 /** When the next session timeout expires; null if none does by `limit`. */
 export function nextTimeout(connections: Iterable<Connection>, limit: Instant): Instant | null {

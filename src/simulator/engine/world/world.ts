@@ -2,7 +2,8 @@ import { assertDefined } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { programOf } from '../../programs/registry.js';
-import { type BranchSpec, type Scenario, withBranchCode } from '../../scenario/scenario.js';
+import { resolveBranch } from '../../scenario/consumer-defaults.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { CustomInvariantSpec, GroupSpec } from '../../scenario/setup.js';
 import type { RunEnded } from '../../trace/end-event.js';
 import type { QueryAnswered } from '../../trace/store-event.js';
@@ -10,7 +11,7 @@ import { OBSERVATIONS } from '../../trace/world-event.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { queryInvariant } from '../expectations/custom-invariants.js';
 import { checkInvariantColumns } from '../expectations/data-invariants.js';
-import type { FaultChooser } from '../operations/send-with-fault.js';
+import type { FaultChooser } from '../operations/pending-operation.js';
 import { Actor } from '../participants/actor.js';
 import type { ModuleRuntime, RunnableModule } from '../participants/module-runtime.js';
 import { Process } from '../participants/process.js';
@@ -55,7 +56,7 @@ export class World extends Servers {
 
   /** @throws ScenarioFailed if PostgreSQL rejects a database definition. */
   static async create(options: WorldOptions): Promise<World> {
-    const world = new World({ ...options, scenario: withBranchCode(options.scenario, options.branch) });
+    const world = new World({ ...options, scenario: resolveBranch(options.scenario, options.branch) });
     await world.#build();
     return world;
   }
@@ -70,6 +71,7 @@ export class World extends Servers {
   /** The timers of a module fire at the end, so a long advance is like a pause of its process. */
   override async advance(milliseconds: number): Promise<void> {
     await this.modules?.settle();
+    for (const consumer of this.consumers()) consumer.finishImpliedJoin(this.now() + milliseconds);
     await super.advance(milliseconds);
     await this.modules?.settle();
   }
@@ -188,7 +190,7 @@ export class World extends Servers {
     for (;;) {
       const due = this.network.nextInstant(limit);
       const isSettled = memberStates().every((state) => state === 'stable');
-      if (isSettled || due === null) return;
+      if (isSettled || due === null || this.broker.outages.isDown) return;
       await this.advance(Math.max(0, due - this.now()));
     }
   }
@@ -230,7 +232,7 @@ export class World extends Servers {
     }
     for (const process of this.processes.values()) {
       if (process.spec.isAbsent) process.isShutDown = true;
-      else process.start();
+      else process.start({ hasBeenRunning: true });
     }
     for (const actor of this.#actors.values()) actor.start();
   }

@@ -20,6 +20,7 @@ import { listViolatedWithoutTies } from './clock-ties.js';
 import { type Description, describeRun } from './description.js';
 import { describeFinalState } from './final-state.js';
 import { type GeneratedRun, runGenerated } from './generated-run.js';
+import { interruptsBatch } from './interrupted-batch.js';
 import { hidesFault, isAdvance, isSlowStep, jumpsOverWork, mergeTicks, omitsInput } from './shrink-rules.js';
 
 /** A schedule as an ordinary scenario, together with its run. */
@@ -107,6 +108,7 @@ export async function shrink(
       (commitsInDrain(executed.run) || fallsAsleepInDrain(executed.run) || hidesFault(executed.run, smaller))
     )
       return false;
+    if (smaller !== schedule && interruptsBatch(executed.run, setup.scenario)) return false;
     if (original && jumpsOverWork(original, { schedule: smaller, run: executed.run })) return false;
     if (violation.isTieFree) {
       const violatedAnyway = await listViolatedWithoutTies(executed.scenario, serverFor(executed.scenario));
@@ -285,7 +287,12 @@ export async function toScenario(
       : firstRun;
   const violated = listViolated(run);
   const end = { ...describeFinalState(firstRun.run.world, run.world), violates: violated };
-  const text = scheduleToYaml(base, { steps, without }, end, describeRun(base, firstRun.scenario, run));
+  const text = scheduleToYaml(
+    { ...base, writesAutoCommit: !base.asWritten },
+    { steps, without },
+    end,
+    describeRun(base, firstRun.scenario, run),
+  );
   const confirmationRun = await rerun(text, server);
   // An uncaught error in a module fails the run, but it is reported separately.
   const isAsExpected = runVerdict(confirmationRun.run.trace, confirmationRun.run.invariants) === 'as-expected';

@@ -262,7 +262,11 @@ export class ScheduleRecorder {
     if (sender.isAutocommitWrite(sender.nextCall)) turn.autocommitWrites++;
     if (kind === null) return;
     const occurrence = countAtSite({ operation }, turn.operations);
-    const fault = { operation, occurrence, fault: createFault(kind, operation, form) };
+    const fault = {
+      operation,
+      occurrence,
+      fault: createFault(kind, operation, { form, retryPolicy: sender.nextCall?.retryPolicy }),
+    };
     turn.faults.push(fault);
     if (isDelay(kind)) this.#addDelay(process, turn.faults, kind);
   }

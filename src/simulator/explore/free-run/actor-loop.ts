@@ -1,7 +1,8 @@
 import { assertDefined } from '../../../common/base/assert.js';
-import { type FaultKind, isCrash, isDelay, isLoss, LOSS_KINDS } from '../../../common/model/fault.js';
+import { type FaultKind, isCrash, isDelay } from '../../../common/model/fault.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import { FaultPlan } from '../../engine/operations/fault-plan.js';
+import type { RetryPolicy } from '../../engine/operations/server-call.js';
 import type { Actor } from '../../engine/participants/actor.js';
 import { NoValue } from '../../engine/participants/memory.js';
 import { isActorStep } from '../../engine/steps/actor-steps.js';
@@ -13,7 +14,7 @@ import type { WorldState } from '../../trace/world-state.js';
 import type { ActorPlan, ActorUnit } from './actor-plan.js';
 import { isRacingWrite, type SqlStep, trackUncommitted, transactionStep } from './explicit-transaction.js';
 import { hasSuccessor, isRetryableConflict, isStaleEpoch, isTimeout } from './failures.js';
-import { createFault, type Move } from './move.js';
+import { createFault, listRetriedFaults, type Move } from './move.js';
 import { consumerPositions, hasPaused, type Position } from './positions.js';
 import type { RepliesSeen } from './replies-seen.js';
 import type { LocalState } from './run-state.js';
@@ -95,25 +96,30 @@ export class ActorLoop {
     }
     const { step, index } = scripted;
     const operation = this.plan.role && faultableOperation(step);
+    const retriedFaults = listRetriedFaults(this.#retryPolicy);
     return {
       next: 'step',
       ...(operation && isActorStep(step)
         ? { sends: { step: index, operation, count: this.actor.countRequests(step) } }
         : {}),
-      ...(this.#retriesLosses && { retriedFaults: LOSS_KINDS }),
+      ...(retriedFaults && { retriedFaults }),
       fetchPositions: this.#awaitedPositions(scripted),
       fetchesAnyPartition: step.action === 'fetch' && step.partition === null,
     };
   }
 
-  get #retriesLosses(): boolean {
-    return this.nextStep?.step.action === 'produce' && this.actor.producer?.retriesLosses === true;
+  /** That of the next step's requests. */
+  get #retryPolicy(): RetryPolicy | undefined {
+    const step = this.nextStep?.step;
+    if (step?.action === 'produce') return this.actor.producer?.retryPolicy;
+    return step?.action === 'commit-offset' && !step.async ? this.actor.consumer?.commitRetryPolicy : undefined;
   }
 
   /** Whether the producer hides this fault of the next step from the actor, which then finishes the step as usual. */
   hidesFault({ site, fault, form }: Move): boolean {
     if (site?.operation !== 'produce') return false;
-    return this.actor.producer?.isOneWay ? !isCrash(fault) : this.#retriesLosses && isLoss(fault) && !form;
+    if (this.actor.producer?.isOneWay) return !isCrash(fault);
+    return !form && (listRetriedFaults(this.#retryPolicy)?.some((kind) => kind === fault) ?? false);
   }
 
   /** Takes the next step. Returns the faults that fire in it; see {@link StepFault.fired}. */
@@ -123,9 +129,10 @@ export class ActorLoop {
     const { actor, executor } = this;
     const scripted = assertDefined(this.nextStep, `step of ${actor.name}`);
     const step = { ...scripted.step, firstPartition: firstPartition ?? null };
+    const target = { form, retryPolicy: this.#retryPolicy, isActor: true };
     const fault =
       kind && site
-        ? new StepFault({ operation: site.operation, occurrence, fault: createFault(kind, site.operation, form) })
+        ? new StepFault({ operation: site.operation, occurrence, fault: createFault(kind, site.operation, target) })
         : null;
     this.#round.queue = this.#round.queue.slice(1);
     this.#round.emptyNames = this.#round.emptyNames.filter((name) => name !== step.as);

@@ -1,5 +1,5 @@
 import { assertDefined } from '../../../common/base/assert.js';
-import { type FaultKind, LOSS_KINDS, REBALANCE, SHUTDOWN } from '../../../common/model/fault.js';
+import { type FaultKind, REBALANCE, SHUTDOWN } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 import { isEntryConsumer } from '../../../common/model/program-module.js';
 import { sessionName } from '../../../common/model/session-name.js';
@@ -22,7 +22,7 @@ import { ErrorTracker } from './error-tracker.js';
 import { hasTrait } from './event-traits.js';
 import type { KafkaLosses } from './kafka-losses.js';
 import type { ExplorableModule, ModuleLoop } from './module-loop.js';
-import { clockName, extendsSlowStatement, type Move } from './move.js';
+import { clockName, extendsSlowStatement, listRetriedFaults, type Move } from './move.js';
 import { ModulePause } from './pause.js';
 import { collectLogEnds, consumerPositions, mayStartAtOtherOffset } from './positions.js';
 import { ProcessLoop } from './process-loop.js';
@@ -164,6 +164,7 @@ export class FreeRun {
         this.clock.sharedFingerprint,
         this.losses.fingerprint,
         inFlight.fingerprint,
+        this.world.waitingCalls.fingerprint(time.isClockRead),
       ],
       clock: dependsOnTime ? world.clock : null,
       logEnds: collectLogEnds(world),
@@ -187,7 +188,8 @@ export class FreeRun {
     else if (changedBy === 'nothing' && this.#processLoops.get(name)?.awaitsNotifications) changedBy = 'unblocking';
     const clientFingerprint = consumer?.fingerprint ?? null;
     const commonFingerprint = [state.fingerprintOf(name), clock.fingerprintOf(name), clientFingerprint];
-    const hasTimer = clock.time.timedClients.includes(name);
+    const hasTimer =
+      clock.time.timedClients.includes(name) || (clock.time.isClockRead && this.world.waitingCalls.hasSender(name));
     const errors = this.errors?.errorsOf(name) ?? [];
     if (actor) {
       const mayStartElsewhere =
@@ -199,8 +201,10 @@ export class FreeRun {
     const { choices, awaitsTimer = false, mayRebalance = false } = this.moduleLoops.get(name) ?? {};
     const isStandby = this.#standbys.has(name);
     const group = isStandby ? undefined : this.#sharingReaders.get(name);
-    const next = isStandby ? null : (choices?.[0]?.action ?? nextActionOf(loop.process));
+    const staysDown = isStandby || (isIdle && loop.process.hasExited && !this.moduleLoops.has(name));
+    const next = staysDown ? null : (choices?.[0]?.action ?? nextActionOf(loop.process));
     const hasBatch = consumer?.polled.next !== undefined;
+    const retriedFaults = !choices && listRetriedFaults(loop.process.nextCall?.retryPolicy);
     const mayFetch = !hasBatch && (next === 'fetch' || choices?.at(-1)?.action === 'fetch');
     return {
       fingerprint: [loop.fingerprint, commonFingerprint],
@@ -212,7 +216,7 @@ export class FreeRun {
       ...(clock.pause?.mayStraggle(name) && { mayStraggle: true }),
       occurrence: choices ? 1 : this.#replies.count(name, loop.process.unit, next) + 1,
       codeLine: loop.process.codeLine,
-      ...(!choices && loop.process.nextCall?.retriesLosses && { retriedFaults: LOSS_KINDS }),
+      ...(retriedFaults && { retriedFaults }),
       ...(hasBatch && { hasBatch }),
       closesGracefully,
       fetchPositions: mayFetch ? consumerPositions(state, name) : null,
@@ -305,8 +309,7 @@ export class FreeRun {
   /** Delivers all requests in flight, restarts every process once and runs until all are idle. */
   async drain(): Promise<void> {
     const { world } = this;
-    await world.inFlight.deliverAll();
-    await world.lockWaits.resumeSenders();
+    await world.finishRequests();
     await this.#executor.drain(this.moves[0]?.absent);
     await world.lockWaits.resumeSenders();
     await world.checkCommits();

@@ -1,5 +1,7 @@
 import { type Fault, type FaultKind, isDelay, isError, isLoss, type SearchFault } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
+import { TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
+import type { RetryPolicy } from '../../engine/operations/server-call.js';
 
 /**
  * A process's next operation, an actor's next step, a restart after a crash, the arrival of a delayed message, the
@@ -68,7 +70,7 @@ export interface Move {
 /** One representative error per operation. Other codes would give the program no more information. */
 const errorCodes: Readonly<Partial<Record<Operation, string>>> = {
   rollback: '57P01',
-  fetch: 'TOPIC_AUTHORIZATION_FAILED',
+  fetch: 'KAFKA_STORAGE_ERROR',
   'commit-offset': 'COORDINATOR_NOT_AVAILABLE',
   join: 'COORDINATOR_NOT_AVAILABLE',
   leave: 'COORDINATOR_NOT_AVAILABLE',
@@ -83,10 +85,42 @@ const errorCodes: Readonly<Partial<Record<Operation, string>>> = {
 /** Out of memory, which can hit any SQL statement. */
 const statementErrorCode = '53200';
 
-/** The concrete fault that a free run injects. A delay lasts until an `arrival` move or the end of the run. */
-export function createFault(kind: FaultKind, operation: Operation, form?: Move['form']): Fault {
-  const retries = form === 'lasting' && ({ retries: 'fail' } as const);
-  if (isError(kind)) return { kind, code: errorCodes[operation] ?? statementErrorCode, ...retries };
+/** A poll throws this one. That would end a process, as a crash does, so only an actor gets it. */
+const actorFetchErrorCode = 'TOPIC_AUTHORIZATION_FAILED';
+
+interface FaultTarget {
+  readonly form?: Move['form'] | undefined;
+  /** How the simulated Kafka client retries the operation. */
+  readonly retryPolicy?: RetryPolicy | undefined;
+  readonly isActor?: boolean;
+}
+
+/** The faults that a search injects in both forms, because even a retry that succeeds leaves a trace. */
+export function listRetriedFaults(policy: RetryPolicy | undefined): readonly FaultKind[] | null {
+  return policy?.duplicates && policy.retries > 0 ? ['lost-reply'] : null;
+}
+
+const retriedCalls: ReadonlySet<Operation> = new Set(['commit-offset', ...TRANSACTION_OPERATIONS]);
+
+/** Whether the client would retry after the fault. A commit's error is final even without `retries: fail`. */
+export function causesRetry(kind: FaultKind, operation: Operation): boolean {
+  return operation === 'produce' ? isLoss(kind) || isError(kind) : retriedCalls.has(operation) && isLoss(kind);
+}
+
+/**
+ * The concrete fault that a free run injects. A delay lasts until an `arrival` move or the end of the run. A fault that
+ * a retry would hide completely outlasts the retries.
+ */
+export function createFault(
+  kind: FaultKind,
+  operation: Operation,
+  { form, retryPolicy, isActor }: FaultTarget = {},
+): Fault {
+  const isRetried = retryPolicy !== undefined && retryPolicy.retries > 0 && causesRetry(kind, operation);
+  const isLasting = form === 'lasting' || (isRetried && !listRetriedFaults(retryPolicy)?.includes(kind));
+  const retries = isLasting && ({ retries: 'fail' } as const);
+  const code = isActor && operation === 'fetch' ? actorFetchErrorCode : (errorCodes[operation] ?? statementErrorCode);
+  if (isError(kind)) return { kind, code, ...retries };
   if (isDelay(kind)) return { kind, until: { at: 'end' } };
   return isLoss(kind) ? { kind, ...retries } : { kind };
 }

@@ -113,8 +113,8 @@ export class ProcessLoop {
   /** Sends the next operation, with the fault if one is given. */
   async sendNextOperation(kind: FaultKind | null, move?: Move): Promise<void> {
     const { process } = this;
-    const { name } = assertDefined(process.nextCall, `operation of ${process.name}`);
-    const fault = kind && createFault(kind, name, move?.form);
+    const { name, retryPolicy } = assertDefined(process.nextCall, `operation of ${process.name}`);
+    const fault = kind && createFault(kind, name, { form: move?.form, retryPolicy });
     const faults = fault ? [{ line: 0, operation: name, fault, occurrence: 1 }] : [];
     const firstEventIndex = process.world.recorder.events.length;
     this.#hadFault ||= kind !== null;
@@ -148,7 +148,8 @@ export class ProcessLoop {
     if (result === 'paused' || result === 'waiting') return;
     const hadFault = this.#hadFault;
     this.#hadFault = false;
-    this.isIdle = result === 'idle' && !hadFault;
+    // After a failed poll, a restart makes sense only once something has changed.
+    this.isIdle = (result === 'idle' || this.process.hasExited) && !hadFault;
     const failedRecord = result === 'handled' && !hadFault ? this.#unknownRecord : '';
     if (failedRecord === '') this.#failedAttempts.clear();
     else this.#failedAttempts.add(failedRecord, this.#hadSerializationFailure ? 'conflict' : 'error');

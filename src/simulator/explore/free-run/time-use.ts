@@ -4,6 +4,7 @@
 import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
 import { configure } from '../../../servers/kafka/config/settings.js';
 import { hasBuiltInClock, mayReadClock } from '../../scenario/clock-use.js';
+import { usesAutoCommit } from '../../scenario/consumer-defaults.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { ActorSpec, ProcessSpec } from '../../scenario/setup.js';
 
@@ -38,13 +39,12 @@ export function analyzeTimeDependence(
   const hasAdvances = advances.length > 0;
   const totalMilliseconds = advances.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
   const groupsResetByTime = groups.filter(({ reset }) => reset.startsWith('by_duration')).map(({ name }) => name);
-  const hasTimers = ({ consumer, producer }: ActorSpec | ProcessSpec) => {
+  const hasTimers = (spec: ActorSpec | ProcessSpec) => {
+    const { consumer, producer } = spec;
     if (producer['partitioner.class'] === 'crc32') return true;
     if (consumer === null) return false;
     const isGroupMember = !consumer.partitions;
-    return (
-      isGroupMember || consumer.config['enable.auto.commit'] === true || groupsResetByTime.includes(consumer.group)
-    );
+    return isGroupMember || usesAutoCommit(scenario, spec) || groupsResetByTime.includes(consumer.group);
   };
   const timedClients = hasAdvances
     ? [...scenario.actors, ...scenario.processes].filter(hasTimers).map(({ name }) => name)

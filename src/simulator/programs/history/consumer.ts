@@ -1,5 +1,6 @@
 // The consumer loop: fetch, handle, commit the offset. Billing and inventory use it too.
 
+import { fetchNext } from '../fetch-next.js';
 import type { ConsumedRecord, ConsumerPorts, Ports, SqlClient } from '../ports.js';
 import type { WorkResult } from '../program.js';
 import { requireEventId } from '../require-event-id.js';
@@ -90,15 +91,6 @@ export async function consume(
     if (onUnknown === 'stop') memory.stopped = true;
   }
   return 'handled';
-}
-
-/** Treats a failed fetch as an empty one. The next unit of work tries again. */
-async function fetchNext(ports: Pick<Ports, 'consumer'>): Promise<ConsumedRecord | null> {
-  try {
-    return await ports.consumer.fetch();
-  } catch {
-    return null;
-  }
 }
 
 async function decodeAndHandle(

@@ -5,6 +5,7 @@ import { limits } from '../../../common/base/limits.js';
 import { parseJson } from '../../../common/model/json.js';
 import type { Response } from '../../../common/model/response.js';
 import type { LocalText } from '../../../common/model/text.js';
+import { fetchNext } from '../fetch-next.js';
 import type { OptionValues } from '../option.js';
 import type { ConsumedRecord, Ports } from '../ports.js';
 import { asVariant, type Program, type WorkResult } from '../program.js';
@@ -27,13 +28,13 @@ interface Memory {
 const maxBusyIterations = 20;
 
 /**
- * Handles one record, which is redelivered after an error. A failed offset commit is not retried, because the next
+ * Handles one record, which is redelivered after an error. The loop ignores a failed offset commit, because the next
  * commit covers it.
  */
 async function handleRecord(ports: Ports, code: Code, memory: Memory): Promise<WorkResult> {
   if (memory.busyIterations >= limits.requeues) return 'stopped';
   const { consumer } = ports;
-  const record = await consumer.fetch().catch(() => null);
+  const record = await fetchNext(ports);
   if (!record) return 'idle';
   const { topic, partition, offset } = record;
   let hasConcluded = false;

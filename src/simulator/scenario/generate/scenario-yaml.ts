@@ -2,7 +2,6 @@ import { Document, isMap, isScalar, isSeq, type Node, type Pair, Scalar, visit, 
 import { assertDefined } from '../../../common/base/assert.js';
 import { formatDuration } from '../../../common/base/time.js';
 import { declaredName, listDeclared } from '../../../common/model/instance-name.js';
-import type { SettingNeed } from '../../../common/model/kafka-setting.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { keepNumberText } from '../../../common/yaml/number-text.js';
@@ -19,9 +18,9 @@ import {
 import { topicsOf } from '../../trace/world-event.js';
 import { invalidStatementCodes, listDeclaredErrors } from '../declared-errors.js';
 import { invariantNameOf } from '../expand/shared-setup.js';
-import { findSetting } from '../link/config.js';
-import type { Scenario } from '../scenario.js';
+import { type Scenario, withBranchCode } from '../scenario.js';
 import type { ProcessSpec, SchemaFile } from '../setup.js';
+import { writeConsumerSettings } from './consumer-settings.js';
 import type { Derivation, PartitionSplit } from './derivation.js';
 import { expandedSteps } from './expanded-steps.js';
 import { joinInstances, overrideKeys, splitInstances } from './instance-entries.js';
@@ -47,6 +46,8 @@ export interface BaseScenario extends InstanceCounts {
    * participants can act in any order while no time passes. Replay tokens store this key.
    */
   readonly asWritten?: boolean;
+  /** Writes out an auto-commit that is only the default, for a file that a user keeps. */
+  readonly writesAutoCommit?: boolean;
   /** The database of the actor `guest`, if it has one. */
   readonly guest?: string | undefined;
   /** The group in which `guest` fetches and commits offsets. */
@@ -228,8 +229,9 @@ function setProcesses(
   document: Document<Node>,
 ): void {
   const { scenario, variant, useCorrectVariants = false, asWritten = false } = base;
-  const steps = scenario.branches.find(({ name }) => name === base.branch)?.steps ?? [];
-  for (const spec of scenario.processes) {
+  const branch = scenario.branches.find(({ name }) => name === base.branch);
+  const steps = branch?.steps ?? [];
+  for (const spec of withBranchCode(scenario, branch).processes) {
     const node = processes.get(spec.name);
     if (!isMap(node)) continue;
     const program = programOf(spec);
@@ -237,6 +239,7 @@ function setProcesses(
     const targetVariant = useCorrectVariants && !current.variant.correct ? program.defaultVariant : variant;
     writeVariant(node, spec, targetVariant, document);
     if (!asWritten) removeWaits(node, spec, targetVariant);
+    writeConsumerSettings(node, spec, base, document);
     // The new steps have no `expect`, so the process itself must list the errors that the author expected.
     const declaredErrors = listDeclaredErrors(spec.name, steps).filter((code) => invalidStatementCodes.test(code));
     if (declaredErrors.length > 0)
@@ -255,8 +258,8 @@ function setProcesses(
     const partitions = base.split?.process === process ? base.split.partitions : base.partitions;
     if (consumer && partitions) assignPartitions(entries, partitions, document);
     else if (readsSpreadTopic(consumer?.group, base)) for (const entry of entries) entry.delete('partitions');
-    // The added instances read the same partitions on purpose.
-    if (consumer && extraInstances.length > 0)
+    // The instances read the same partitions on purpose.
+    if (consumer && (extraInstances.length > 0 || !asWritten))
       for (const entry of entries)
         if (!entry.has('subscribe') && !entry.has('partitions')) entry.set('subscribe', false);
     return instanceOf ? joinInstances(instanceOf, instances) : instances;
@@ -285,26 +288,14 @@ function writeVariant(node: YAMLMap, spec: ProcessSpec, variant: string | null, 
   node.set('variant', document.createNode(switched.variant.name));
 }
 
-/** Lets a process work while no time passes: it assigns its partitions instead of subscribing, and never sleeps. */
+/** Lets a process work while no time passes: it never sleeps. */
 function removeWaits(node: YAMLMap, spec: ProcessSpec, variant: string | null): void {
   const program = programOf(spec);
-  if (node.has('subscribe')) removeMembership(node, spec);
   const { programOptions } = resolveRunningVariant(spec, variant);
   for (const { name, range } of program.programOptions) {
     const isActiveDuration = range.kind === 'duration' && name in programOptions;
     if (isActiveDuration && !program.conflict?.(programOptions, [name])) node.set(name, new Scalar('0ms'));
   }
-}
-
-/** Also removes the settings that need it, so that a saved scenario gets no warning about them. */
-function removeMembership(node: YAMLMap, { consumer }: ProcessSpec): void {
-  node.set('subscribe', false);
-  if (consumer?.partitions !== null) return;
-  const settings = asMap(node.get('consumer'));
-  const needsMembership = (need: SettingNeed) => need === 'membership' || need === 'partition-discovery';
-  for (const name of settings.items.map(({ key }) => String(key)))
-    if (findSetting('consumer', name)?.needs?.some(needsMembership)) settings.delete(name);
-  if (settings.items.length === 0) node.delete('consumer');
 }
 
 /** Puts each table or group on one line. */

@@ -20,6 +20,7 @@ import {
   isKafkaOperation,
   type Operation,
   SLOT_OPERATIONS,
+  TRANSACTION_OPERATIONS,
 } from '../../../common/model/names.js';
 import type { OperationSite } from '../../../common/model/operation-site.js';
 import { closesSession } from '../../../common/model/sql.js';
@@ -249,7 +250,7 @@ function readFault(
 }
 
 function readRetries(retries: Located<string>, fault: Fault, operation: Operation, reader: Reader): Fault | undefined {
-  const isRetried = ['fetch', 'produce', 'commit-offset'].includes(operation);
+  const isRetried = ['fetch', 'produce', 'commit-offset', ...TRANSACTION_OPERATIONS].includes(operation);
   if (retries.value === 'fail' && isRetried) {
     if (fault.kind === 'error') return { ...fault, retries: 'fail' };
     if (isLoss(fault.kind)) return { ...fault, kind: fault.kind, retries: 'fail' };

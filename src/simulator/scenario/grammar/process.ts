@@ -36,7 +36,7 @@ export const consumerFields = {
   subscribe: optional(trueOrFalse),
   'discover-partitions': optional(
     described(
-      'Makes a consumer without "subscribe" read added partitions too, within metadata.max.age.ms or at a restart.',
+      'The consumer is not a member, but reads added partitions too, within metadata.max.age.ms or after a restart.',
       trueOrFalse,
     ),
   ),

@@ -80,12 +80,13 @@ type ParsedConsumer = Pick<ParsedProcess, 'partitions' | 'subscribe' | 'discover
 };
 
 /**
- * Resolves a consumer's settings. Without `partitions` or `subscribe`, it is manually assigned all partitions of the
- * topic.
+ * Resolves a consumer's settings. Without `partitions` or `subscribe`, it gets all partitions of the topic; a run then
+ * decides whether a process joins its group instead.
  */
 export function linkConsumer(
   { group: name, partitions, subscribe, 'discover-partitions': discoverPartitions, consumer }: ParsedConsumer,
   symbols: SymbolTable,
+  isProcess = false,
 ): ConsumerSpec | undefined {
   const { reader } = symbols;
   const group = symbols.group(name);
@@ -107,13 +108,14 @@ export function linkConsumer(
     reader.wrongValue(discoverPartitions.span, 'discovery-alone');
   const allPartitions = Array.from({ length: symbols.partitionCount(largestTopic) }, (_, index) => index);
   const assignedPartitions = partitions?.map((partition) => partition.value) ?? allPartitions;
+  const isImplicit = !subscribe && !partitions && !discoverPartitions?.value;
+  const mayJoin = isSubscriber || (isProcess && isImplicit);
   const spec: ConsumerSpec = {
     group: group.name,
     partitions: isSubscriber ? null : assignedPartitions,
     ...(discoverPartitions?.value && { discoversPartitions: true }),
-    config: isSubscriber ? linkSubscriberConfig(name, consumer, symbols) : linkConfig('consumer', consumer, reader),
+    config: mayJoin ? linkSubscriberConfig(name, consumer, symbols) : linkConfig('consumer', consumer, reader),
   };
-  const isImplicit = !subscribe && !partitions && !discoverPartitions;
   return Object.defineProperties(spec, {
     listsPartitions: { value: partitions !== undefined },
     isImplicit: { value: isImplicit },

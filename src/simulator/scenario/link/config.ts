@@ -8,6 +8,7 @@ import {
   consumerSettings,
   findConsumerConflict,
   findIdempotenceConflict,
+  findTimeoutConflict,
   producerSettings,
 } from '../../../servers/kafka/config/client-config.js';
 import {
@@ -132,7 +133,8 @@ function reportInvalidValue({ value, span }: Located<string>, setting: Setting, 
 function findConflict(owner: ConfigOwner, values: ConfigValues): SettingConflict | null {
   if (owner === 'consumer') return findConsumerConflict(configure(consumerSettings, values));
   const needsIdempotence = values['enable.idempotence'] === true || 'transactional.id' in values;
-  return owner === 'producer' && needsIdempotence ? findIdempotenceConflict(values) : null;
+  if (owner !== 'producer') return null;
+  return (needsIdempotence ? findIdempotenceConflict(values) : null) ?? findTimeoutConflict(values);
 }
 
 /** Whether the consumer's session timeout is within the broker's bounds. Missing settings have Kafka's defaults. */

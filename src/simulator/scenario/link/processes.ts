@@ -65,7 +65,7 @@ export function linkProcess({ name, value }: Entry<ParsedProcess>, symbols: Symb
   }
   if (value.variant) checkVariant(value.variant, program, symbols);
   if (value.database) symbols.database(value.database);
-  const consumer = value.group && linkConsumer({ ...value, group: value.group }, symbols);
+  const consumer = value.group && linkConsumer({ ...value, group: value.group }, symbols, true);
   const topic = value.topic && symbols.topic(value.topic);
   if (value.group && !consumer) return reader.markBroken(name.value);
   if (value.topic && !topic) return reader.markBroken(name.value);

@@ -125,7 +125,8 @@ export class SymbolTable {
   membersOf(group: string): string[] {
     return [...this.processes, ...this.actors].flatMap((participant) => {
       const { name, consumer } = participant;
-      return consumer?.group === group && (consumer.partitions === null || isEntryConsumer(participant)) ? [name] : [];
+      const subscribes = consumer?.partitions === null || (consumer?.isImplicit && 'program' in participant);
+      return consumer?.group === group && (subscribes || isEntryConsumer(participant)) ? [name] : [];
     });
   }
 

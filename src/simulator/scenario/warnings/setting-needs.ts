@@ -3,6 +3,7 @@
 import type { SettingNeed } from '../../../common/model/kafka-setting.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { findIdempotenceConflict } from '../../../servers/kafka/config/client-config.js';
+import { isGroupMember, usesAutoCommit } from '../consumer-defaults.js';
 import { constantPayload } from '../grammar/values.js';
 import { findByName } from '../link/symbol-table.js';
 import type { Scenario, Step } from '../scenario.js';
@@ -35,7 +36,7 @@ export const settingNeeds: Readonly<Record<SettingNeed, Need>> = {
       en: 'only a member of a group uses it, and this consumer is not one; add "subscribe: true"',
       ru: 'настройка действует только на участника группы, а этот консьюмер в неё не входит; добавьте "subscribe: true"',
     },
-    isMet: ({ participant }) => participant?.consumer?.partitions === null,
+    isMet: isMember,
   },
   'partition-discovery': {
     isLocal: true,
@@ -43,16 +44,15 @@ export const settingNeeds: Readonly<Record<SettingNeed, Need>> = {
       en: 'this consumer keeps the partitions that it starts with; add "subscribe: true" or "discover-partitions: true"',
       ru: 'этот консьюмер читает только партиции, с которыми стартовал; добавьте "subscribe: true" или "discover-partitions: true"',
     },
-    isMet: ({ participant }) =>
-      participant?.consumer?.partitions === null || participant?.consumer?.discoversPartitions === true,
+    isMet: (place) => isMember(place) || place.participant?.consumer?.discoversPartitions === true,
   },
   'auto-commit': {
     isLocal: true,
     text: {
-      en: 'unlike in Kafka, auto-commit is off by default in a scenario; set "enable.auto.commit: true"',
-      ru: 'в сценарии, в отличие от Kafka, автокоммит по умолчанию выключен; задайте "enable.auto.commit: true"',
+      en: 'auto-commit is on by default only for inline code without "commit offset"; set "enable.auto.commit: true"',
+      ru: 'автокоммит включён по умолчанию только для кода без "commit offset"; задайте "enable.auto.commit: true"',
     },
-    isMet: ({ config }) => config['enable.auto.commit'] === true,
+    isMet: ({ participant, setup }) => participant !== undefined && usesAutoCommit(setup, participant),
   },
   sends: {
     text: {
@@ -140,7 +140,8 @@ export const settingNeeds: Readonly<Record<SettingNeed, Need>> = {
       en: 'no consumer is a member of its group; give one "subscribe: true"',
       ru: 'ни один консьюмер не входит в группу; добавьте консьюмеру "subscribe: true"',
     },
-    isMet: ({ setup }) => [...setup.processes, ...setup.actors].some(({ consumer }) => consumer?.partitions === null),
+    isMet: ({ setup }) =>
+      [...setup.processes, ...setup.actors].some((participant) => isGroupMember(setup, participant)),
   },
   'some-deleting-topic': {
     text: {
@@ -162,6 +163,10 @@ export const settingNeeds: Readonly<Record<SettingNeed, Need>> = {
     isMet: ({ setup }) => setup.actors.some(({ producer }) => 'transactional.id' in producer),
   },
 };
+
+function isMember({ participant, setup }: SettingPlace): boolean {
+  return participant !== undefined && isGroupMember(setup, participant);
+}
 
 function deletesSegments({ config }: Pick<TopicSpec, 'config'>): boolean {
   return config['cleanup.policy'] !== 'compact';

@@ -102,7 +102,7 @@ describe('an edited run', () => {
       - publisher: { produce: event-ticket-900 }
       - publisher: { produce: event-ticket-900 }
       - run: { process: history, until: idle }
-        fault: { commit-offset: [{ kind: lost-reply }, { kind: lost-reply, occurrence: 2 }] }`);
+        fault: { commit-offset: [{ kind: lost-reply }, { kind: lost-reply, retries: fail, occurrence: 2 }] }`);
     const edits: Edit[] = [
       { kind: 'wait', at: point(3, 'tryInbox', 2) },
       { kind: 'fault', at: point(3, 'commit-offset'), fault: null },

@@ -41,7 +41,7 @@ const slowHandler: Handler =
   };
 
 test.each([
-  ['stop', { old: 2, new: 2 }],
+  ['stop', { old: 4, new: 0 }],
   ['crash', { old: 1, new: 4 }],
 ])('a function in a rolling deploy with %s', async (step, statements) => {
   expect(await summarize(step, { programs: { old: slowHandler, new: slowHandler } })).toEqual({

@@ -76,7 +76,7 @@ export function judge(code: string, yaml: string, options: ExploreOptions = {}):
     return exploreScenario({ yaml }, { entries, depth: 1, ...options }).then(
       ({ verdict, violated, counterexample }) =>
         verdict === 'violated' ? compare(violated.join(), counterexample?.token) : verdict,
-      (error: Error) => compare(toSentence(error), /\b1\.\w{12}\.[\w-]+/.exec(error.message)?.[0]),
+      (error: Error) => compare(toSentence(error), /\b\d\.\w{12}\.[\w-]+/.exec(error.message)?.[0]),
     );
   });
 }

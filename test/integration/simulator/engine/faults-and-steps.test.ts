@@ -253,7 +253,7 @@ describe('steps', () => {
     const run = await play(
       server,
       smallWorld(
-        '  - publisher: {produce: e1}\n  - run: p\n    fault: {commit-offset: lost-request}\n  - run: p\n  - restart: p\n  - run: p',
+        '  - publisher: {produce: e1}\n  - run: p\n    fault: {commit-offset: {kind: lost-request, retries: fail}}\n  - run: p\n  - restart: p\n  - run: p',
       ),
     );
     expect(outcomes(run)).toEqual(['applied', 'already-applied']);

@@ -55,7 +55,8 @@ test('the set-up has settings, offsets, and records that keep their age', async 
 
 test.each([
   ['a lost reply stores the record', send('a', ', fault: { produce: lost-reply }') + send('b'), 2, 'old a b'],
-  ['a lost request does not', send('a', ', fault: { produce: lost-request }') + send('b'), 2, 'old b'],
+  ['a lost request is retried', send('a', ', fault: { produce: lost-request }') + send('b'), 2, 'old a b'],
+  ['a failed send stores nothing', send('a', ', fault: { kind: lost-request, retries: fail }') + send('b'), 2, 'old b'],
   ['a delay ends the steps', send('a') + send('b', ', fault: { produce: { delay: 1s } }'), 1, 'old a'],
   ['SQL ends them', `${send('a')}  - { p: SELECT 1 AS n, as: row }\n${send('${row.n}')}`, 1, 'old a'],
   ['the clock ends them', `  - advance: 1s\n${send('a')}`, 0, 'old'],

@@ -138,7 +138,7 @@ test('retention does not finish the record that a consumer is stuck on', async (
   const source = queue(0, '0s', {
     topics: { t: { partitions: 1, config: { 'retention.ms': 60_000 }, records: [{ value: { event_id: 'e1' } }] } },
     groups: { g: { topic: 't', reset: 'earliest' } },
-    processes: { worker: { program: 'handler', database: 'q', group: 'g', code: 'SELECT 1' } },
+    processes: { worker: { program: 'handler', database: 'q', group: 'g', code: 'fail\ncommit offset' } },
     invariants: ['drained'],
     recovery: '1d',
   });

@@ -18,7 +18,14 @@ export const recordingsOf: Readonly<Record<string, readonly string[] | string>> 
   C7: ['reset-out-of-range'],
   C8: ['commit-overwrites'],
   C9: ['commit-of-another-member'],
-  C10: ['commit-errors-sync', 'commit-errors-async', 'commit-errors-member', 'late-commit', 'commit-without-answer'],
+  C10: [
+    'commit-errors-sync',
+    'commit-errors-async',
+    'commit-errors-member',
+    'late-commit',
+    'commit-without-answer',
+    'retries-default',
+  ],
   C11: [
     'auto-commit',
     'auto-commit-on-close',
@@ -80,6 +87,7 @@ export const recordingsOf: Readonly<Record<string, readonly string[] | string>> 
     'produce-without-answer',
     'produce-errors',
     'produce-errors-without-retries',
+    'retries-default',
     'retries-plain',
     'retries-fail',
     'retries-fail-plain',
@@ -132,5 +140,11 @@ export const recordingsOf: Readonly<Record<string, readonly string[] | string>> 
     'transaction-errors-commit',
     'transaction-errors-abort',
   ],
-  X9: ['transaction-without-answer', 'transaction-offsets-without-answer', 'transaction-crash', 'transaction-close'],
+  X9: [
+    'transaction-without-answer',
+    'transaction-offsets-without-answer',
+    'transaction-crash',
+    'transaction-close',
+    'retries-default',
+  ],
 };

@@ -27,7 +27,7 @@ define:
     WHERE event_id = ${batch.event_id}
   fail:
     - poll
-    - { do: send, expect: { error: REQUEST_TIMED_OUT } }
+    - { do: send, fault: { kind: lost-request, retries: fail }, expect: { error: REQUEST_TIMED_OUT } }
     - count-attempt
     - advance: 5s
 variants:

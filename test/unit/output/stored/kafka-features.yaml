@@ -27,7 +27,7 @@ branches:
       - T1: { send-offsets: 1 }
       - R: fetch
       - T1: commit-transaction
-        fault: lost-reply
+        fault: { kind: lost-reply, retries: fail }
       - T1: begin-transaction
         expect: { error: IllegalStateException }
       - T1: commit-transaction
@@ -57,7 +57,7 @@ branches:
       - P: { produce: { topic: state, key: k, value: new } }
       - broker: { stall: 2 }
       - P: { produce: { topic: safe, value: lost } }
-        expect: { client: no-reply }
+        expect: { client: ok }
       - advance: 2m
       - P: { produce: { topic: state, key: other, value: ~ } }
       - advance: 15s

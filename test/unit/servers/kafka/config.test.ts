@@ -71,6 +71,8 @@ test("the defaults are Kafka's", () => {
     'partition.assignment.strategy': 'range,cooperative-sticky',
     'group.protocol': 'classic',
     'isolation.level': 'read_uncommitted',
+    'request.timeout.ms': 30_000,
+    'default.api.timeout.ms': 60_000,
   });
   expect(configureProducer({})).toEqual({
     acks: 'all',
@@ -79,6 +81,9 @@ test("the defaults are Kafka's", () => {
     'batch.size': 16_384,
     'metadata.max.age.ms': 300_000,
     retries: 2_147_483_647,
+    'request.timeout.ms': 30_000,
+    'delivery.timeout.ms': 120_000,
+    'max.block.ms': 60_000,
     'partitioner.class': 'murmur2',
     'transactional.id': null,
     'transaction.timeout.ms': 60_000,

@@ -64,8 +64,8 @@ describe.each([
   test.each<[string, string[], string[]]>([
     ['is resolved once it is parked', [park, commit], holds],
     ['may be concluded as rejected', [rejects(), commit], holds],
-    ['is parked although the ack is lost', [rejects('lost-reply'), commit], holds],
-    ['is lost if the send never arrives', [rejects('lost-request'), commit], lost],
+    ['is parked although the ack is lost', [rejects('{ kind: lost-reply, retries: fail }'), commit], holds],
+    ['is lost if the send never arrives', [rejects('{ kind: lost-request, retries: fail }'), commit], lost],
     ['is lost if it is only called rejected', ['{ C: SELECT 1, concludes: rejected }', commit], lost],
     ['must be parked before the commit', [commit, park], ['holds', 'violated', unhandled, 'holds']],
     [
@@ -92,7 +92,7 @@ describe.each([
       'is lost when a new leader lacks the copy',
       [
         'broker: { pause-replication: dlq }',
-        `{ C: ${copy}, concludes: rejected, expect: { client: no-reply } }`,
+        `{ C: ${copy}, concludes: rejected, fault: { kind: lost-reply, retries: fail } }`,
         'broker: { fail-over: dlq }',
         commit,
       ],
@@ -213,10 +213,13 @@ steps: ${steps}`;
     expect([outcomes(run), run.verdict]).toEqual([['rejected', 'applied'], 'as-expected']);
   });
 
-  test.each(['lost-request', 'lost-reply', 'crash-after'])('keeps the offset after %s', async (fault) => {
-    const step = `{ run: p, fault: { produce: ${fault} }, expect: { offsets: { g: { t: { 0: "-" } } } } }`;
-    expect((await play(server, history(`[${step}]`))).verdict).toBe('as-expected');
-  });
+  test.each(['{ kind: lost-request, retries: fail }', '{ kind: lost-reply, retries: fail }', 'crash-after'])(
+    'keeps the offset after %s',
+    async (fault) => {
+      const step = `{ run: p, fault: { produce: ${fault} }, expect: { offsets: { g: { t: { 0: "-" } } } } }`;
+      expect((await play(server, history(`[${step}]`))).verdict).toBe('as-expected');
+    },
+  );
 
   test.each(['continue', 'seek-back', 'stop'])(
     'with on-unknown: %s, names the error that blocks it',

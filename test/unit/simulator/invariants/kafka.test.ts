@@ -333,7 +333,13 @@ describe('an unclean election', () => {
     [
       'loses no record without an acknowledgement',
       'no-lost-event',
-      [produce(2), 'broker: { stop: 2 }', `{ ${produce(1)}, fault: lost-reply }`, ...elect, 'C: fetch'],
+      [
+        produce(2),
+        'broker: { stop: 2 }',
+        `{ ${produce(1)}, fault: { kind: lost-reply, retries: fail } }`,
+        ...elect,
+        'C: fetch',
+      ],
       ['holds'],
       { topic },
     ],

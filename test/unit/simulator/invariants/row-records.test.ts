@@ -26,7 +26,7 @@ steps: [${[...steps, 'restart: relay', 'run: { process: relay, until: idle }'].j
 
 const fault = (text: string) => `{ run: relay, fault: { ${text} } }`;
 const crashAfterMark = fault('mark: crash-after');
-const secondSendFails = fault('produce: { kind: lost-request, occurrence: 2 }');
+const secondSendFails = fault('produce: { kind: lost-request, retries: fail, occurrence: 2 }');
 
 describe.each([
   ['a tombstone', 'with-tombstone', deleted, noTombstone('e1')],

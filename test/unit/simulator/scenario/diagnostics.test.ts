@@ -573,7 +573,7 @@ const cases: Case[] = [
   [
     'conflicting-settings',
     'database: history}',
-    'database: history, consumer: {session.timeout.ms: 2s}}',
+    'database: history, consumer: {heartbeat.interval.ms: 50s}}',
     '11:65 error conflicting-settings: heartbeat.interval.ms must be lower than session.timeout.ms',
   ],
   [

@@ -21,7 +21,7 @@ test('a heading has the values of expressions, or leaves them out, even if nothi
     '{ C: fetch, as: r }',
     begin,
     keyed,
-    `{ ${send}, fault: lost-request }`,
+    `{ ${send}, fault: { kind: lost-request, retries: fail } }`,
     `{ ${commit}, fault: crash-before }`,
     commit,
     send,

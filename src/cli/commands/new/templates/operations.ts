@@ -45,7 +45,8 @@ steps:
     expect: { rows: [[event-1, order-1]] }
   - relay:
       produce: { topic: orders.v1, key: "\${pending.first.order_id}", value: { event_id: "\${pending.first.event_id}" } }
-    fault: lost-reply
+    # ${t({ en: 'Without "retries: fail", the Kafka client would retry, and the relay would notice nothing.', ru: 'Без "retries: fail" клиент Kafka сам сделал бы ретрай, и relay ничего бы не заметил.' })}
+    fault: { kind: lost-reply, retries: fail }
     say: ${t({ en: 'The broker stored the record, but the relay does not know that.', ru: 'Запись у брокера есть, а паблишер этого не знает.' })}
     expect: { client: no-reply, server: done }
   - relay:

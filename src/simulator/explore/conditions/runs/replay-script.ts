@@ -9,6 +9,7 @@ import { declaredName } from '../../../../common/model/instance-name.js';
 import type { Run } from '../../../engine/run.js';
 import type { World } from '../../../engine/world/world.js';
 import { groupLogs } from '../../../invariants/read-offsets.js';
+import { usesAutoCommit } from '../../../scenario/consumer-defaults.js';
 import type { ScheduledStep } from '../../../scenario/generate/schedule.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { TraceEvent } from '../../../trace/event.js';
@@ -62,9 +63,7 @@ export class ReplayScript {
     this.#recordCount = eventsOf(plainRun.trace, 'record-appended').length;
     this.#pollerRestarts = workers.flatMap(({ name, consumer }) => (consumer ? [] : { restart: name }));
     // A clean shutdown with auto-commit would overwrite the reset.
-    this.#crashes = workers.flatMap(({ name, consumer }) =>
-      consumer?.config['enable.auto.commit'] ? { crash: name } : [],
-    );
+    this.#crashes = workers.flatMap((worker) => (usesAutoCommit(scenario, worker) ? { crash: worker.name } : []));
     this.#restarts = workers.flatMap(({ name, consumer }) => (consumer ? { restart: name } : []));
     this.#resets = listResets(plainRun, groups).map((reset) => {
       const { group, ...position } = reset;

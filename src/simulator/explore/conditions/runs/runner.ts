@@ -169,7 +169,7 @@ export class Runner {
     const violated = listAllViolated(run);
     const text = this.isConfigured
       ? writeScript(base, schedule.steps)
-      : scheduleToYaml(base, schedule, { violates: violated });
+      : scheduleToYaml({ ...base, writesAutoCommit: true }, schedule, { violates: violated });
     const rerun = await runGenerated(loadScript(text).scenario, server);
     const example: Counterexample = { ...rerun, schedule, violated, faults: 0, text };
     return { base, example };

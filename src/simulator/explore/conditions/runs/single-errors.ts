@@ -32,7 +32,7 @@ async function trySingleErrors(runner: Runner): Promise<SubtestOutcome> {
     const interruption = traffic.interruptAt(baseline, index + 1);
     const { before, laterInputs } = interruption;
     if (laterInputs.length === 0) continue;
-    const fault = { ...createFault('error', name), ...(name === 'produce' && { retries: 'fail' as const }) };
+    const fault = createFault('error', name, { form: name === 'produce' ? 'lasting' : undefined });
     const script = traffic.toScript(before, function* (world) {
       yield* before.slice(0, -1);
       world.chooseFault = () => fault;

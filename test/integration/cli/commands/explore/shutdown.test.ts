@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { consumer, exploreJson, exploreText, idempotentInsert } from '../../../../support/explore-file.js';
 
 const autoCommit = consumer(idempotentInsert, { settings: '{ enable.auto.commit: true }' });
@@ -29,6 +30,21 @@ test('the report names the assumption, and the option that excludes it', async (
   expect(text).toMatchSnapshot();
   expect(text).toContain(`--faults ${otherFaults}\n`);
   expect((await exploreJson(autoCommit, '--faults', otherFaults)).code).toBe(0);
+});
+
+test('where auto-commit is only the default, it finishes the batch, so an idempotent handler passes', async () => {
+  expect((await exploreJson(consumer(idempotentInsert))).code).toBe(0);
+});
+
+test('a counterexample keeps the settings of the search', async () => {
+  const plainInsert = consumer('INSERT INTO workflows VALUES (:event_id)').replace(' PRIMARY KEY', '');
+  const { code, counterexample } = await exploreJson(plainInsert);
+  const { subscribe, consumer: settings } = parse(counterexample?.scenario ?? '').processes.starter;
+  expect({ code, subscribe, settings }).toEqual({
+    code: 1,
+    subscribe: false,
+    settings: { 'max.poll.records': 1, 'enable.auto.commit': true },
+  });
 });
 
 test('it is not injected where it equals a crash', async () => {

@@ -122,9 +122,14 @@ function saved(lines: readonly string[]) {
 }
 
 test('an offset committed by hand loses the event, and the saved file says so', async () => {
-  const { teaches, end } = await saved(['send', 'kill history', 'commit offset 1']);
+  const { teaches, end } = await saved(['send', 'kill history', 'wait 1 minute', 'commit offset 1']);
   expect(end.offsets).toEqual({ history: { 'tickets.status.v1': { 1: 1 } } });
   expect(teaches.en).toContain('Faults: crash history (step 2). Violated: no-lost-event');
+});
+
+test('an offset committed by hand is rejected while the group has a member, and the report says why', async () => {
+  const { out } = await cli(['play'], { input: 'send\nkill history\ncommit offset 1\n' });
+  expect(out.replace(/\s+/g, ' ')).toContain('guest is not a member, so it may commit only while the group has none');
 });
 
 test('a saved file keeps a step whose fault never fired, without that fault or an unused guest', async () => {

@@ -52,7 +52,7 @@ describe('play', () => {
         '4  old reads o2 at offset 1',
         '5  old shuts down (SIGTERM)',
         '6  new starts, which takes 3 s',
-        '7  all processes run until idle',
+        '7  no process finds anything to do',
       ]);
       expect((await cli(['run', 'mine.yaml'], { cwd })).code).toBe(0);
     });

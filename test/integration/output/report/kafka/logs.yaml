@@ -42,16 +42,16 @@ branches:
     steps:
       - broker: { stall: 3 }
       - P: { produce: o1 }
-        expect: { error: REQUEST_TIMED_OUT }
       - C: fetch
       - advance: 1m
       - broker: { stall: 2 }
       - advance: 1m
       - P: { produce: o2 }
-        expect: { error: REQUEST_TIMED_OUT }
-      - advance: 1m
+        expect: { error: TimeoutException }
+      - advance: 2m
       - P: { produce: o2 }
         expect: { error: NOT_ENOUGH_REPLICAS }
+      - advance: 2m
       - check: { replicas: { orders: { 0: { leader: 1 } } } }
       - broker: { catch-up: 2 }
       - broker: { stop: 1 }

@@ -58,14 +58,14 @@ branches:
   lost-reply:
     steps:
       - C1: commit-transaction
-        fault: lost-reply
+        fault: { kind: lost-reply, retries: fail }
       - C1: abort-transaction
         expect: { error: IllegalStateException }
       - C1: commit-transaction
   lost-request:
     steps:
       - C1: commit-transaction
-        fault: lost-request
+        fault: { kind: lost-request, retries: fail }
       - advance: 2m
       - C1: commit-transaction
         expect: { error: INVALID_TXN_STATE }
@@ -97,5 +97,5 @@ branches:
       - advance: 10s
       - C1: begin-transaction
       - C1: { send-offsets: { partition: 0, offset: 1 } }
-        fault: lost-reply
+        fault: { kind: lost-reply, retries: fail }
       - check: { transactions: { copier: open } }

@@ -73,6 +73,7 @@ steps:
   - broker: down
   - M: { commit-offset: { partition: 0, offset: 2 } }
     expect: { error: REQUEST_TIMED_OUT }
+  - advance: 1m
   - broker: up
   - check:
       ledger: [[mail, shipped-1], [mail, paid-1], [mail, paid-1]]

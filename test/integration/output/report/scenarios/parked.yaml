@@ -10,6 +10,6 @@ processes:
 invariants: [no-lost-event, contiguous-checkpoint]
 steps:
   - run: history
-    fault: { produce: lost-request }
+    fault: { produce: { kind: lost-request, retries: fail } }
   - run: history
     expect: { outcome: rejected }

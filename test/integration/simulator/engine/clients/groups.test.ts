@@ -73,8 +73,6 @@ describe('a restart after a crash', () => {
     fault: {commit: crash-before}
   - restart: c1
   - advance: 44s
-  - run: c1
-  - advance: 1m
   - run: c1`;
 
   test('gets its partitions only after the session timeout of the dead member', async () => {
@@ -84,15 +82,12 @@ describe('a restart after a crash', () => {
       'PreparingRebalance 1 c1-1[] c2-2[] c1-3[]',
       '5 advance',
       '6 run c1',
-      'c1: fetch ok/done',
-      '7 advance',
       'c1-1 removed: session-timeout',
       'CompletingRebalance 2 c2-2[] c1-3[]',
       'Stable 2 c2-2[] c1-3[0]',
       'c1 has [0]',
       'c1 at 0: reset',
       'c2 has []',
-      '8 run c1',
       'c1: fetch ok/done',
       'c1: begin ok/done',
       'c1: tryInbox ok/done',
@@ -122,9 +117,6 @@ describe('a restart after a crash', () => {
       'c1: applied',
       'committed 1 by c1',
       'c1: commit-offset ok/done',
-      '7 advance',
-      '8 run c1',
-      'c1: fetch ok/done',
     ]);
   });
 });

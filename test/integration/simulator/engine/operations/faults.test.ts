@@ -171,6 +171,13 @@ const rows: Row[] = [
   [
     'commit-offset',
     'lost-request',
+    ['commit-offset waiting/nothing', 'commit-offset ok/done late'],
+    [],
+    { inbox: 1, rows: 1, committed: 1, end: 1 },
+  ],
+  [
+    'commit-offset',
+    '{kind: lost-request, retries: fail}',
     ['commit-offset no-reply/nothing REQUEST_TIMED_OUT'],
     [],
     { inbox: 1, rows: 1, committed: 0, end: 1 },
@@ -178,6 +185,13 @@ const rows: Row[] = [
   [
     'commit-offset',
     'lost-reply',
+    ['commit-offset waiting/done', 'commit-offset ok/done late'],
+    [],
+    { inbox: 1, rows: 1, committed: 1, end: 1 },
+  ],
+  [
+    'commit-offset',
+    '{kind: lost-reply, retries: fail}',
     ['commit-offset no-reply/done REQUEST_TIMED_OUT'],
     [],
     { inbox: 1, rows: 1, committed: 1, end: 1 },
@@ -201,6 +215,13 @@ const rows: Row[] = [
   [
     'produce',
     'lost-request',
+    ['produce waiting/nothing', 'produce ok/done late'],
+    [],
+    { inbox: 0, rows: 0, committed: 0, end: 1 },
+  ],
+  [
+    'produce',
+    '{kind: lost-request, retries: fail}',
     ['produce no-reply/nothing REQUEST_TIMED_OUT'],
     [],
     { inbox: 0, rows: 0, committed: 0, end: 0 },
@@ -208,6 +229,13 @@ const rows: Row[] = [
   [
     'produce',
     'lost-reply',
+    ['produce waiting/done', 'produce ok/done late'],
+    [],
+    { inbox: 0, rows: 0, committed: 0, end: 1 },
+  ],
+  [
+    'produce',
+    '{kind: lost-reply, retries: fail}',
     ['produce no-reply/done REQUEST_TIMED_OUT'],
     [],
     { inbox: 0, rows: 0, committed: 0, end: 1 },

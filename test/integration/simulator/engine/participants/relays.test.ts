@@ -177,7 +177,7 @@ describe('a relay that streams', () => {
     ['read-changes: lost-reply', ['e1', 'e2']],
     ['read-changes: {error: "57P01"}', ['e1', 'e2']],
     ['produce: {error: NOT_ENOUGH_REPLICAS, occurrence: 2}', ['e1', 'e1', 'e2']],
-    ['produce: {kind: lost-reply, occurrence: 2}', ['e1', 'e2', 'e1', 'e2']],
+    ['produce: {kind: lost-reply, retries: fail, occurrence: 2}', ['e1', 'e2', 'e1', 'e2']],
     ['confirm: lost-request', ['e1', 'e2', 'e1', 'e2']],
     ['confirm: lost-reply', ['e1', 'e2']],
     ['confirm: crash-after', ['e1', 'e2']],

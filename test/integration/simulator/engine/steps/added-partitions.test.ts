@@ -8,7 +8,8 @@ test.each([
   ['discover-partitions: true', 'earliest', 'restart: p', '[{event_id: e1}]', '[]'],
   ['subscribe: true', 'latest', 'advance: 5m', '[]', '[no-lost-event]'],
   ['subscribe: true', 'earliest', 'advance: 5m', '[{event_id: e1}]', '[]'],
-  ['discover-partitions: false', 'earliest', 'advance: 5m', '[]', '[]'],
+  ['discover-partitions: false', 'earliest', 'advance: 5m', '[{event_id: e1}]', '[]'],
+  ['subscribe: false', 'earliest', 'advance: 5m', '[]', '[]'],
 ])('%s, reset %s, %s: applies %s', async (process, reset, step, inbox, violates) => {
   const text = `${historySetup({ process, group: `reset: ${reset}` })}invariants: [no-lost-event]
 steps:

@@ -44,8 +44,10 @@ async function passes(steps: readonly string[], more = ''): Promise<Run> {
 const faults = [
   ['crash-before', 'crashed/nothing'],
   ['crash-after', 'crashed/done'],
-  ['lost-request', 'no-reply/nothing REQUEST_TIMED_OUT'],
-  ['lost-reply', 'no-reply/done REQUEST_TIMED_OUT'],
+  ['lost-request', 'ok/done late'],
+  ['lost-reply', 'ok/done late'],
+  ['{kind: lost-request, retries: fail}', 'no-reply/nothing REQUEST_TIMED_OUT'],
+  ['{kind: lost-reply, retries: fail}', 'no-reply/done REQUEST_TIMED_OUT'],
   ['{error: COORDINATOR_NOT_AVAILABLE}', 'error/refused COORDINATOR_NOT_AVAILABLE'],
   ['{delay: 1s}', 'ok/done late'],
   ['{late-reply: 1s}', 'ok/done late'],

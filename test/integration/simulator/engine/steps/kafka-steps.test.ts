@@ -112,8 +112,17 @@ describe('produce', () => {
   test.each([
     ['crash-before', ['ok/done t-0@0 e1-1', 'crashed/nothing'], 1],
     ['crash-after', ['ok/done t-0@0 e1-1', 'crashed/done'], 2],
-    ['lost-request', ['ok/done t-0@0 e1-1', 'no-reply/nothing REQUEST_TIMED_OUT', 'ok/done t-0@1 e1-3'], 2],
-    ['lost-reply', ['ok/done t-0@0 e1-1', 'no-reply/done REQUEST_TIMED_OUT', 'ok/done t-0@2 e1-3'], 3],
+    ['lost-request', ['ok/done t-0@0 e1-1', 'waiting/nothing', 'ok/done late t-0@1 e1-2', 'ok/done t-0@2 e1-3'], 3],
+    [
+      'kind: lost-request, retries: fail',
+      ['ok/done t-0@0 e1-1', 'no-reply/nothing REQUEST_TIMED_OUT', 'ok/done t-0@1 e1-3'],
+      2,
+    ],
+    [
+      'kind: lost-reply, retries: fail',
+      ['ok/done t-0@0 e1-1', 'no-reply/done REQUEST_TIMED_OUT', 'ok/done t-0@2 e1-3'],
+      3,
+    ],
     [
       'error: NOT_ENOUGH_REPLICAS',
       ['ok/done t-0@0 e1-1', 'error/refused NOT_ENOUGH_REPLICAS', 'ok/done t-0@1 e1-3'],
@@ -203,10 +212,10 @@ describe('an idempotent producer', () => {
     const { actions } = await played(`
   - A: {produce: e1}
   - A: {produce: e2}
-    fault: lost-request
+    fault: {kind: lost-request, retries: fail}
   - A: {produce: e2}
   - A: {produce: e1}
-    fault: lost-reply
+    fault: {kind: lost-reply, retries: fail}
   - A: {produce: e2}`);
     expect(actions).toEqual([
       'A produce ok/done t-0@0 e1',
@@ -217,22 +226,24 @@ describe('an idempotent producer', () => {
     ]);
   });
 
-  test('continues after an overtaken request is rejected', async () => {
-    const { actions } = await played(`
+  test('lets no record overtake a delayed one', async () => {
+    const { actions, unmet } = await played(`
   - A: {produce: e1}
   - A: {produce: e1}
     fault: {delay: late}
   - A: {produce: e2}
-    expect: {error: OUT_OF_ORDER_SEQUENCE_NUMBER}
+    expect: {client: ok}
   - say: now
     label: late
   - A: {produce: e2}`);
     expect(actions.slice(1)).toEqual([
       'A produce waiting/pending',
-      'A produce error/refused OUT_OF_ORDER_SEQUENCE_NUMBER',
+      'A produce waiting/pending',
       'A produce ok/done late t-0@1 e1',
-      'A produce ok/done t-0@2 e2',
+      'A produce ok/done late t-0@2 e2',
+      'A produce ok/done t-0@3 e2',
     ]);
+    expect(unmet).toEqual([]);
   });
 
   test('continues after a broker outage', async () => {
@@ -241,11 +252,13 @@ describe('an idempotent producer', () => {
   - broker: down
   - A: {produce: e2}
     expect: {error: REQUEST_TIMED_OUT}
+  - advance: 2m
   - broker: up
   - A: {produce: e2}`);
     expect(actions).toEqual([
       'A produce ok/done t-0@0 e1',
-      'A produce no-reply/nothing REQUEST_TIMED_OUT',
+      'A produce waiting/nothing',
+      'A produce no-reply/nothing REQUEST_TIMED_OUT late',
       'A produce ok/done t-0@1 e2',
     ]);
   });
@@ -271,14 +284,15 @@ describe('a topic whose replication is paused', () => {
 
   test('does not answer acks=all or serve the record until replication resumes', async () => {
     const { actions, end, unmet } = await played(`${paused}  - A: {produce: e1}
-    expect: {error: REQUEST_TIMED_OUT, client: no-reply, server: done}
+    expect: {client: ok}
   - A: fetch
   - broker: {resume-replication: t}
   - A: fetch
   - A: {produce: e2}`);
     expect(actions).toEqual([
-      'A produce no-reply/done REQUEST_TIMED_OUT',
+      'A produce waiting/done',
       'A fetch ok/done nothing',
+      'A produce ok/done late t-0@0 e1',
       'A fetch ok/done t-0@0 e1',
       'A produce ok/done t-0@1 e2',
     ]);
@@ -320,13 +334,16 @@ ${paused}  - W: {produce: e2}
     expect([run.verdict, unmet]).toEqual(['as-expected', []]);
   });
 
-  test('lets an idempotent producer continue after a fail-over', async () => {
+  test('lets an idempotent producer send the lost record to the new leader', async () => {
     const { actions } = await played(`  - A: {produce: e1}
 ${paused}  - A: {produce: e2}
-    expect: {client: no-reply}
   - broker: {fail-over: t}
-  - A: {produce: e2}`);
-    expect(actions.at(-1)).toBe('A produce ok/done t-0@1 e2');
+  - A: {produce: e1}`);
+    expect(actions.slice(1)).toEqual([
+      'A produce waiting/done',
+      'A produce ok/done late t-0@1 e2',
+      'A produce ok/done t-0@2 e1',
+    ]);
   });
 });
 
@@ -536,8 +553,8 @@ describe('commit-offset', () => {
   test.each([
     ['crash-before', 'crashed/nothing', undefined],
     ['crash-after', 'crashed/done', 1],
-    ['lost-request', 'no-reply/nothing REQUEST_TIMED_OUT', undefined],
-    ['lost-reply', 'no-reply/done REQUEST_TIMED_OUT', 1],
+    ['{kind: lost-request, retries: fail}', 'no-reply/nothing REQUEST_TIMED_OUT', undefined],
+    ['{kind: lost-reply, retries: fail}', 'no-reply/done REQUEST_TIMED_OUT', 1],
     ['{error: NOT_COORDINATOR}', 'error/refused NOT_COORDINATOR', undefined],
   ])('with %s, sync or async', async (fault, line, committed) => {
     for (const async of [false, true]) {
@@ -546,6 +563,16 @@ describe('commit-offset', () => {
       );
       expect([async, actions.slice(3), end['g t-0']]).toEqual([async, [`A commit-offset ${line}`], committed]);
     }
+  });
+
+  test.each([
+    [false, ['waiting/nothing', 'ok/done late 0: 1'], 1],
+    [true, ['no-reply/nothing REQUEST_TIMED_OUT'], undefined],
+  ])('is retried only if it is synchronous (async: %s)', async (async, lines, committed) => {
+    const { actions, end } = await played(
+      `  - A: {commit-offset: {offset: 1, partition: 0, async: ${async}}}\n    fault: lost-request`,
+    );
+    expect([actions, end['g t-0']]).toEqual([lines.map((line) => `A commit-offset ${line}`), committed]);
   });
 
   test.each(['lost-request', '{error: NOT_COORDINATOR}'])(
@@ -706,15 +733,18 @@ describe('a broker that is down', () => {
     expect: {error: REQUEST_TIMED_OUT, client: no-reply, server: nothing}
   - A: SELECT 1
   - A: {effect: mail}
+  - advance: 2m
   - broker: up
   - A: fetch`);
     expect(actions.slice(3)).toEqual([
       'A fetch ok/done t-0@0 e1',
-      'A produce no-reply/nothing REQUEST_TIMED_OUT',
+      'A produce waiting/nothing',
       'A fetch no-reply/nothing',
-      'A commit-offset no-reply/nothing REQUEST_TIMED_OUT',
+      'A commit-offset waiting/nothing',
       'A sql ok/done SELECT 1 [["1"]]',
       'A effect ok/done',
+      'A commit-offset no-reply/nothing REQUEST_TIMED_OUT late',
+      'A produce no-reply/nothing REQUEST_TIMED_OUT late',
       'A fetch ok/done t-1@0 e3, t-0@1 e2',
     ]);
     expect(end).toEqual({
@@ -728,8 +758,8 @@ describe('a broker that is down', () => {
   test.each([
     ['crash-before', 'crashed/nothing'],
     ['crash-after', 'crashed/nothing REQUEST_TIMED_OUT'],
-    ['lost-request', 'no-reply/nothing REQUEST_TIMED_OUT'],
-    ['lost-reply', 'no-reply/nothing REQUEST_TIMED_OUT'],
+    ['{kind: lost-request, retries: fail}', 'no-reply/nothing REQUEST_TIMED_OUT'],
+    ['{kind: lost-reply, retries: fail}', 'no-reply/nothing REQUEST_TIMED_OUT'],
     ['{error: NOT_ENOUGH_REPLICAS}', 'no-reply/nothing REQUEST_TIMED_OUT'],
   ])('also ignores a produce with the fault %s', async (fault, line) => {
     const { actions, end } = await played(`  - broker: down\n  - A: {produce: e1}\n    fault: ${fault}`);
@@ -737,20 +767,16 @@ describe('a broker that is down', () => {
   });
 
   test.each([
-    ['W: {produce: e1}', 'W produce'],
-    ['W: {commit-offset: {offset: 1, partition: 0}}', 'W commit-offset'],
-    ['W: {commit-offset: {offset: 1, partition: 0, async: true}}', 'W commit-offset'],
-  ])('drops the requests that arrive meanwhile: %s', async (step, name) => {
+    ['produce', 'e1', ['waiting/nothing late', 'ok/done late t-0@0 e1'], ['t-0']],
+    ['commit-offset', '{offset: 1, partition: 0}', ['waiting/nothing late', 'ok/done late 0: 1'], ['g t-0']],
+    ['commit-offset', '{offset: 1, partition: 0, async: true}', ['no-reply/nothing REQUEST_TIMED_OUT late'], []],
+  ])('drops a request that arrives meanwhile, so only a retry counts: %s %s', async (name, value, lines, stored) => {
     const { actions, end } = await played(
-      `  - ${step}\n    fault: {delay: late}\n  - broker: down\n  - say: now\n    label: late\n  - broker: up\n  - W: {commit-offset: {offset: 0, partition: 1}}`,
+      `  - W: {${name}: ${value}}\n    fault: {delay: late}\n  - broker: down\n  - say: now\n    label: late\n  - broker: up`,
       { actors: '  W: {group: g, producer: {acks: "1"}}' },
     );
-    expect(actions).toEqual([
-      `${name} waiting/pending`,
-      `${name} no-reply/nothing REQUEST_TIMED_OUT late`,
-      'W commit-offset ok/done 1: 0',
-    ]);
-    expect(end).toEqual({ 'g t-1': 0 });
+    expect(actions).toEqual(['waiting/pending', ...lines].map((line) => `W ${name} ${line}`));
+    expect(Object.keys(end)).toEqual(stored);
   });
 
   test('gets the requests that arrive after it is back', async () => {

@@ -9,6 +9,7 @@ import { runStory } from '../warnings/stories.js';
 const store = 'INSERT INTO emails VALUES (:event_id)';
 const handler = (keys = 'subscribe: true', code = `${store}\\ncommit offset`) =>
   `{ program: handler, database: shop, group: g, ${keys}, code: "${code}" }`;
+const singlePolls = 'consumer: { max.poll.records: 1 }';
 const members = { A: handler(), B: handler() };
 
 function story(processes: Record<string, string>, steps: string, rest = ''): string {
@@ -100,7 +101,9 @@ describe('start', () => {
 
 describe('stop', () => {
   test('finishes the record, and leaves the partition to the member that waits for it', async () => {
-    expect(await outcomeOf(members, `${pausedA}, { start: B }, { stop: A }, { run: B }`)).toEqual({
+    expect(
+      await outcomeOf({ A: handler(singlePolls), B: handler() }, `${pausedA}, { start: B }, { stop: A }, { run: B }`),
+    ).toEqual({
       emails: 'o1 o2',
       offset: 2,
       running: 'B',
@@ -123,7 +126,7 @@ describe('stop', () => {
       emails: 'o1',
       offset: 1,
       running: '',
-      notes: [],
+      notes: ['took 3000'],
     });
   });
 
@@ -144,7 +147,7 @@ steps: [{ run: relay, until: produce }, { stop: relay }]`);
 
   test('goes on when a late reply arrives, and stops a run until idle', async () => {
     const steps = '{ run: A, until: idle, fault: { sql: { late-reply: 5s } } }, { stop: A }';
-    const processes = { A: handler('subscribe: false') };
+    const processes = { A: handler(`subscribe: false, ${singlePolls}`) };
     const stopped = { emails: 'o1', offset: 1, running: '', notes: [] };
     expect(await outcomeOf(processes, `${steps}, { advance: 5s }`)).toEqual(stopped);
     expect(await outcomeOf(processes, steps, 'invariants: [drained]')).toEqual(stopped);
@@ -239,7 +242,10 @@ describe('reset-offsets', () => {
     ['99', 3],
   ])('to %s', async (to, offset) => {
     expect(
-      await outcomeOf({ A: handler() }, `${consumed}, { stop: A }, { reset-offsets: { group: g, to: ${to} } }`),
+      await outcomeOf(
+        { A: handler(singlePolls) },
+        `${consumed}, { stop: A }, { reset-offsets: { group: g, to: ${to} } }`,
+      ),
     ).toEqual({
       emails: 'o1 o2',
       offset,
@@ -266,7 +272,7 @@ describe('reset-offsets', () => {
     ['earliest', ['once-per-fact', 'counter-matches-events']],
     ['1', []],
   ])('the invariants see what a reset to %s skips or repeats', async (to, violated) => {
-    const A = handler('subscribe: true', `${store}\\nUPDATE jobs SET id = id + 1\\ncommit offset`);
+    const A = handler(singlePolls, `${store}\\nUPDATE jobs SET id = id + 1\\ncommit offset`);
     const invariants = `invariants:
   - no-lost-event
   - contiguous-checkpoint

@@ -106,7 +106,12 @@ describe('a run until an operation', () => {
   });
 
   test('lets time pass while it is paused', async () => {
-    expect((await played('  - run: {process: p, until: commit}\n  - advance: 1h\n  - run: p')).lines).toEqual(unit(0));
+    expect((await played('  - run: {process: p, until: commit}\n  - advance: 4m\n  - run: p')).lines).toEqual(unit(0));
+  });
+
+  test('loses its membership if the pause exceeds max.poll.interval.ms', async () => {
+    const { lines } = await played('  - run: {process: p, until: commit}\n  - advance: 1h\n  - run: p');
+    expect(lines).toEqual(unit(0).with(-1, 'commit-offset not-sent/nothing CommitFailedException'));
   });
 
   test.each(['rollback', '{operation: commit, occurrence: 2}'])(

@@ -29,6 +29,8 @@ describe('a wrong result is corrected', () => {
     ['idempotent-relay-lost-reply', ['[e1, e1]', '[e1]']],
     ['max-poll-records-actor', ['e1-2, e1-3, e1-4, e1-5]', 'e1-2]']],
     ['auto-commit-no-batch', ['{ 0: 1 }', '{ 0: 3 }']],
+    ['idle-before-join', ['payments: []', 'payments: [[e1]]']],
+    ['idempotent-delay', ['0: [e2]', '0: [e1, e2]']],
   ])('%s', async (name, ...edits) => {
     expect(await runStory(read(name, ...edits))).toMatchObject(passes);
   });
@@ -36,7 +38,7 @@ describe('a wrong result is corrected', () => {
 
 describe('the line in the changelog restores the old story', () => {
   test.each<[string, ...Edit[]]>([
-    ['acks0-actor', ['acks: 0', 'acks: 1']],
+    ['acks0-actor', ['acks: 0', 'acks: 1, retries: 0']],
     ['acks0-late-reply', ['acks: 0', 'acks: 1']],
     ['acks0-lost-reply', ['acks: 0', 'acks: 1']],
     ['acks0-lost-request', ['acks: 0', 'acks: 1']],
@@ -64,7 +66,6 @@ describe('an author who means it can say so', () => {
     ['enqueue-not-flushed', ['restart: A', 'crash: A'], ['  - advance', '  - broker: down\n  - advance']],
     ['enqueue-not-flushed', ['restart: A', 'restart: A\n    expect: {}']],
     ['accept-mismatch', ['topic: orders } }\n', 'topic: orders } }\n    expect: {}\n']],
-    ['idle-before-join', ['until: idle }', 'until: idle }\n    expect: {}']],
     ['advance-does-not-poll', ['  - advance', '  - freeze: relay\n  - advance']],
     ['retries-endpoint-error', ['error: NOT_LEADER_OR_FOLLOWER', 'error: NOT_LEADER_OR_FOLLOWER, retries: fail']],
     ['in-flight-1-delay', ['max.in.flight.requests.per.connection: 1, ', '']],

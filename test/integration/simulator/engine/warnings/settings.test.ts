@@ -18,6 +18,8 @@ interface Story {
   readonly topic?: string;
   readonly broker?: string;
   readonly isMember?: true;
+  /** The code of the process C. */
+  readonly code?: string;
   /** The keys of the topic. */
   readonly layout?: string;
   /** Separated by semicolons. The words in `phrases` stand for a step of either kind of participant. */
@@ -37,9 +39,11 @@ interface Row {
 const phrases: Record<Kind, Record<string, string>> = {
   process: {
     read: 'run: C',
-    'begin work': 'run: { process: C, until: sql }',
+    'begin work': 'run: { process: C, until: commit-offset }',
     send: 'run: { process: P, request: { event_id: e } }',
     'lose reply': '{ run: { process: P, request: { event_id: e } }, fault: { produce: lost-reply } }',
+    'delay reply': '{ run: { process: P, request: { event_id: e } }, fault: { produce: { late-reply: 20s } } }',
+    'delay commit': '{ run: C, fault: { commit-offset: { delay: 20s } } }',
     join: 'say: It has joined.',
   },
   actor: {
@@ -47,6 +51,8 @@ const phrases: Record<Kind, Record<string, string>> = {
     'begin work': 'C: fetch',
     send: 'P: { produce: { topic: t, value: { event_id: e } } }',
     'lose reply': '{ P: { produce: { topic: t, value: { event_id: e } } }, fault: lost-reply }',
+    'delay reply': '{ P: { produce: { topic: t, value: { event_id: e } } }, fault: { late-reply: 20s } }',
+    'delay commit': '{ C: { commit-offset: 1 }, fault: { delay: 20s } }',
     join: 'C: join',
   },
 };
@@ -81,10 +87,10 @@ const rows: Record<Owner, Record<string, Row>> = {
     'heartbeat.interval.ms': { value: '20s', changes: member('read; read; D: join; advance: 10s') },
     'max.poll.interval.ms': { value: '10s', changes: member('begin work; advance: 20s') },
     'max.poll.records': { value: 2, changes: { steps: `${publish}; ${publish}; ${publish}; read` } },
-    'enable.auto.commit': { value: true, changes: { steps: `${publish}; read; restart: C` } },
+    'enable.auto.commit': { value: true, changes: { steps: `${publish}; begin work; restart: C` } },
     'auto.commit.interval.ms': {
       value: '1s',
-      changes: { consumer: 'enable.auto.commit: true', steps: `${publish}; read; advance: 2s; read` },
+      changes: { consumer: 'enable.auto.commit: true', code: 'SELECT 1', steps: `${publish}; read; advance: 2s; read` },
     },
     'metadata.max.age.ms': {
       value: '1s',
@@ -100,6 +106,8 @@ const rows: Record<Owner, Record<string, Row>> = {
       value: 'read_committed',
       changes: { steps: 'X: init-transactions; X: begin-transaction; X: { produce: { topic: t } }; read' },
     },
+    'request.timeout.ms': { value: '5s', changes: { steps: `${publish}; delay commit; advance: 1m` } },
+    'default.api.timeout.ms': { value: '5s', changes: { steps: `${publish}; delay commit; advance: 1m` } },
   },
   producer: {
     acks: { value: 1, changes: { steps: 'broker: { pause-replication: t }; send' } },
@@ -120,7 +128,14 @@ const rows: Record<Owner, Record<string, Row>> = {
         steps: 'send; add-partitions: { topic: t, partitions: 2 }; advance: 2s; send; send',
       },
     },
-    retries: { value: 1, changes: { steps: 'lose reply' }, lacks: { producer: 'acks: 0', steps: 'send' } },
+    retries: {
+      value: 1,
+      changes: { steps: 'broker: { pause-replication: t }; send; advance: 90s' },
+      lacks: { producer: 'acks: 0', steps: 'send' },
+    },
+    'request.timeout.ms': { value: '5s', changes: { steps: 'delay reply; advance: 1m' } },
+    'delivery.timeout.ms': { value: '40s', changes: { steps: 'send; broker: down; send; advance: 1m; broker: up' } },
+    'max.block.ms': { value: '5s', changes: { steps: 'broker: down; send; advance: 10s; broker: up' } },
     'partitioner.class': {
       value: 'round-robin',
       changes: { layout: twoPartitions, steps: 'send; send' },
@@ -222,10 +237,10 @@ function toYaml(story: Story, kind: Kind, owner: Owner, setting: string): string
   const steps = story.steps.split('; ').map((step) => phrases[kind][step] ?? step);
   const mentions = (name: string) => steps.some((step) => new RegExp(`\\b${name}\\b`).test(step));
   const consumer = `group: g, subscribe: ${story.isMember === true}, consumer: ${config('consumer')}`;
-  const sendingCode = /\bsend\b|lose reply/.test(story.steps) ? 'send to t' : 'SELECT 1';
+  const sendingCode = /\b(send|reply)\b/.test(story.steps) ? 'send to t' : 'SELECT 1';
   const participants = {
     process: {
-      C: `{ program: handler, database: d, code: SELECT 1, ${consumer} }`,
+      C: `{ program: handler, database: d, code: ${story.code ?? 'commit offset'}, ${consumer} }`,
       P: `{ program: endpoint, database: d, code: ${sendingCode}, producer: ${config('producer')} }`,
     },
     actor: { C: `{ ${consumer} }`, P: `{ producer: ${config('producer')} }` },

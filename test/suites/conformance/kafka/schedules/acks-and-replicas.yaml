@@ -8,12 +8,16 @@ events:
   e3: { topic: t, value: { event_id: e3 } }
   e4: { topic: t, value: { event_id: e4 } }
 groups: { g: { topic: t, reset: earliest } }
-actors: { C1: { group: g }, W1: { producer: { acks: "1" } }, W2: { producer: { acks: all } } }
+actors:
+  C1: { group: g }
+  W1: { producer: { acks: "1" } }
+  W2: { producer: { acks: all, request.timeout.ms: 2s, delivery.timeout.ms: 4300 } }
 steps:
   - W2: { produce: e1 }
   - broker: { pause-replication: t }
   - W1: { produce: e2 }
   - W2: { produce: e3 }
+  - advance: 4300ms
   - broker: { fail-over: t }
   - W2: { produce: e4 }
   - C1: fetch

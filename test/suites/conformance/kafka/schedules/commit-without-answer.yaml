@@ -12,7 +12,7 @@ steps:
   - publisher: { produce: e2 }
   - C1: fetch
   - C1: { commit-offset: { partition: 0, offset: 1 } }
-    fault: lost-reply
+    fault: { kind: lost-reply, retries: fail }
   - C2: fetch
   - C1: { commit-offset: { partition: 0, offset: 2 } }
-    fault: lost-request
+    fault: { kind: lost-request, retries: fail }

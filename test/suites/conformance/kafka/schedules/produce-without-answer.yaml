@@ -9,9 +9,9 @@ events:
 actors: { W1: { producer: { acks: all } }, W2: { producer: { retries: 0 } } }
 steps:
   - W1: { produce: e1 }
-    fault: lost-reply
+    fault: { kind: lost-reply, retries: fail }
   - W1: { produce: e2 }
-    fault: lost-request
+    fault: { kind: lost-request, retries: fail }
   - W2: { produce: e3 }
-    fault: lost-reply
+    fault: { kind: lost-reply, retries: fail }
   - W1: { produce: e1 }

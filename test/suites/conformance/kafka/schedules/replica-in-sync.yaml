@@ -11,7 +11,7 @@ events:
 groups:
   g: { topic: t, reset: earliest }
 actors:
-  W: { producer: { acks: all } }
+  W: { producer: { acks: all, request.timeout.ms: 2s, delivery.timeout.ms: 4300 } }
   W1: { producer: { acks: "1" } }
   C: { group: g }
 steps:
@@ -19,6 +19,7 @@ steps:
   - broker: { stall: 3 }
   - W1: { produce: e2 }
   - W: { produce: e3 }
+  - advance: 4300ms
   - C: fetch
   - C: fetch
   - advance: 25s

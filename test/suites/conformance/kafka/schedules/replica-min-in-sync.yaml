@@ -12,7 +12,7 @@ events:
 groups:
   g: { topic: t, reset: earliest }
 actors:
-  W: { producer: { acks: all } }
+  W: { producer: { acks: all, request.timeout.ms: 2s, delivery.timeout.ms: 4300 } }
   W1: { producer: { acks: "1" } }
   C: { group: g }
   W0: { producer: { retries: 0 } }
@@ -21,6 +21,7 @@ steps:
   - W: { produce: e1 }
   - broker: { stop: 2 }
   - W: { produce: e2 }
+  - advance: 4300ms
   - W0: { produce: e3 }
   - W1: { produce: e4 }
   - C: fetch

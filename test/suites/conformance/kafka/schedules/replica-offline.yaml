@@ -11,10 +11,10 @@ events:
 groups:
   g: { topic: t, reset: earliest }
 actors:
-  W: { producer: { acks: all } }
+  W: { producer: { acks: all, request.timeout.ms: 2s, delivery.timeout.ms: 4300 } }
   W1: { producer: { acks: "1" } }
   C: { group: g }
-  W0: { producer: { retries: 0 } }
+  W0: { producer: { retries: 0, request.timeout.ms: 2s, delivery.timeout.ms: 4300 } }
 steps:
   - W: { produce: e1 }
   - broker: { stop: 2 }
@@ -22,7 +22,9 @@ steps:
   - broker: { stop: 1 }
   - broker: { start: 2 }
   - W: { produce: e3 }
+  - advance: 4300ms
   - W0: { produce: e3 }
+  - advance: 4300ms
   - C: fetch
   - broker: { start: 1 }
   - W: { produce: e4 }

@@ -13,14 +13,14 @@ steps:
   - P: begin-transaction
   - P: { produce: e1 }
   - P: commit-transaction
-    fault: lost-reply
+    fault: { kind: lost-reply, retries: fail }
   - crash: P
   - restart: P
   - P: init-transactions
   - P: begin-transaction
   - P: { produce: e2 }
   - P: commit-transaction
-    fault: lost-request
+    fault: { kind: lost-request, retries: fail }
   - crash: P
   - restart: P
   - P: init-transactions

@@ -12,10 +12,10 @@ steps:
   - P: init-transactions
   - P: begin-transaction
   - P: { send-offsets: { partition: 0, offset: 1 } }
-    fault: lost-request
+    fault: { kind: lost-request, retries: fail }
   - P: commit-transaction
   - Q: init-transactions
   - Q: begin-transaction
   - Q: { send-offsets: { partition: 0, offset: 1 } }
-    fault: lost-reply
+    fault: { kind: lost-reply, retries: fail }
   - Q: abort-transaction

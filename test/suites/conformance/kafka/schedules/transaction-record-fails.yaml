@@ -15,7 +15,7 @@ steps:
   - P: init-transactions
   - P: begin-transaction
   - P: { produce: e1 }
-    fault: lost-reply
+    fault: { kind: lost-reply, retries: fail }
   - P: commit-transaction
   - P: abort-transaction
   - P: begin-transaction
@@ -26,7 +26,7 @@ steps:
   - P: abort-transaction
   - P: begin-transaction
   - P: { produce: e4 }
-    fault: lost-request
+    fault: { kind: lost-request, retries: fail }
   - P: commit-transaction
   - P: abort-transaction
   - P: begin-transaction

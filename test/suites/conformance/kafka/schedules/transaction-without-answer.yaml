@@ -14,20 +14,20 @@ actors:
   R: { group: r, consumer: { isolation.level: read_committed } }
 steps:
   - P: init-transactions
-    fault: lost-reply
+    fault: { kind: lost-reply, retries: fail }
   - P: begin-transaction
   - P: init-transactions
   - P: begin-transaction
   - P: { produce: e1 }
   - P: commit-transaction
-    fault: lost-reply
+    fault: { kind: lost-reply, retries: fail }
   - P: abort-transaction
   - P: begin-transaction
   - P: commit-transaction
   - P: begin-transaction
   - P: { produce: e2 }
   - P: commit-transaction
-    fault: lost-request
+    fault: { kind: lost-request, retries: fail }
   - P: abort-transaction
   - R: fetch
   - R: fetch
@@ -36,7 +36,7 @@ steps:
   - P: begin-transaction
   - P: { produce: e3 }
   - P: abort-transaction
-    fault: lost-reply
+    fault: { kind: lost-reply, retries: fail }
   - P: commit-transaction
   - P: abort-transaction
   - P: begin-transaction

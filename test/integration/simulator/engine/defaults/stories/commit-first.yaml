@@ -1,0 +1,34 @@
+# A consumer that commits before it inserts dies between the two on the second record, and is restarted.
+id: commit-first
+databases:
+  shop:
+    schema: |
+      CREATE TABLE handled (event_id text);
+topics:
+  orders: { partitions: 1 }
+events:
+  e1: { topic: orders, value: { event_id: e1 } }
+  e2: { topic: orders, value: { event_id: e2 } }
+  e3: { topic: orders, value: { event_id: e3 } }
+groups:
+  billing: { topic: orders, reset: earliest }
+processes:
+  A:
+    program: handler
+    database: shop
+    group: billing
+    code: |
+      commit offset
+      INSERT INTO handled VALUES (:event_id)
+steps:
+  - publisher: { produce: [e1, e2, e3] }
+  - run: A
+  - run: A
+    fault: { line: 2, kind: crash-before }
+  - start: A
+  - run: { until: idle }
+end:
+  tables:
+    shop.handled: [[e1], [e3]]
+  offsets:
+    billing: { orders: { 0: 3 } }
