@@ -167,6 +167,7 @@ export class ModuleProcess extends Process {
       work,
       timers,
       waitingCalls: new Map(),
+      isLoaded: false,
       hasTouchedRows: false,
       timeouts: 0,
       slow: null,
@@ -213,6 +214,7 @@ export class ModuleProcess extends Process {
   async settle(): Promise<void> {
     const state = this.#state;
     if (!state || this.state === 'frozen' || this.isJoining) return;
+    state.isLoaded = true;
     await state.work.settle();
     const { exitedAt } = state.instance;
     if (!exitedAt || state.instance.isStopping) return;

@@ -34,6 +34,8 @@ export interface ModuleState {
   readonly timers: TimerActivity;
   /** The calls that wait for a lock or a late reply, each with what the server has done so far. */
   readonly waitingCalls: Map<PendingCall, unknown>;
+  /** Set once its code has begun to load. */
+  isLoaded: boolean;
   hasTouchedRows: boolean;
   /** The lock waits that a timeout has ended. */
   timeouts: number;

@@ -38,7 +38,7 @@ export class WorldModules implements ModuleRuntime {
   }
 
   async settle(): Promise<void> {
-    for (const process of this.#processes) await process.settle();
+    for (const process of this.#processes) if (!awaitsPartitions(process)) await process.settle();
   }
 
   async runStep(anyProcess: Process, step: RunStep, plan: FaultPlan, origin: StepOrigin): Promise<void> {
@@ -223,6 +223,11 @@ export class WorldModules implements ModuleRuntime {
       if (stop !== null && timeouts[index] === stop) timers.timeoutStops++;
     return stop === null ? null : Math.max(0, stop - this.world.now());
   }
+}
+
+/** Whether it is an entry that should not load yet. Its client would join without partitions, and sleep. */
+function awaitsPartitions({ entryLoop, current, consumer }: ModuleProcess): boolean {
+  return entryLoop !== null && !current?.isLoaded && consumer?.client.awaitsAssignment === true;
 }
 
 function hasCall({ current, state }: ModuleProcess, isHeld: boolean): boolean {

@@ -63,3 +63,18 @@ test.each([
     problems: [],
   });
 });
+
+test.each([
+  ['a lone entry', '', []],
+  ['a member', ', subscribe: true', []],
+  ['a restarted member', ', subscribe: true', ['start: old', 'crash: old', 'restart: old']],
+])('the first run of %s gets a record', async (_, setting, earlierSteps) => {
+  const steps = [...earlierSteps, '{ run: old, until: sql }'].map((step) => `  - ${step}\n`).join('');
+  const yaml = `${batch.slice(0, batch.indexOf('processes:'))}processes:
+  old: { program: handler, database: shop, group: billing${setting} }
+steps:
+${steps}`;
+  const { billing: entry = '' } = consumer();
+  const { trace } = await runScenario({ yaml }, { entries: { old: entry } });
+  expect(trace.steps.at(-1)?.operations.map(({ name }) => name)).toEqual(['fetch']);
+});
