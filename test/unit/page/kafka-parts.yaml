@@ -50,5 +50,5 @@ branches:
       - broker: { stall: 3 }
       - broker: { stop: 2 }
       - publisher: { produce: s1 }
-        expect: { error: REQUEST_TIMED_OUT }
+        expect: { error: TimeoutException }
       - advance: 1m

@@ -18,7 +18,7 @@ steps:
     as: pending
   - relay:
       produce: { topic: orders, key: "${pending.first.order_id}", value: { event_id: "${pending.first.event_id}" } }
-    fault: lost-reply
+    fault: { kind: lost-reply, retries: fail }
     expect: { client: no-reply, server: done }
   - relay:
       produce: { topic: orders, key: "${pending.first.order_id}", value: { event_id: "${pending.first.event_id}" } }
