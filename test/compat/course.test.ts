@@ -2,9 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { parseCourseFile } from '../../src/app/load-course.js';
-import { StoredProgress } from '../../src/page/course/stored-progress.js';
 import { Drafts } from '../../src/page/playground/state/drafts.js';
+import { WorkStore } from '../../src/page/work/work-store.js';
 import { parseResultsFile, renderResultsFile } from '../../src/simulator/course/results-file.js';
+import { MemoryStorage } from '../support/browser/storage.js';
 import { cli } from '../support/cli.js';
 import { toForwardSlashes } from '../support/paths.js';
 import { pathOf, stored } from './stored.js';
@@ -37,13 +38,14 @@ test('results files produce the same table', async () => {
 });
 
 const items: Record<string, string> = JSON.parse(stored('v0.3.0/browser.json'));
-const storage = () => ({ getItem: (key: string) => items[key] ?? null, setItem() {}, removeItem() {} });
+const storage = () => new MemoryStorage(items);
 
 test('the page reads the progress in the browser', () => {
-  expect(new StoredProgress('kafka-101', storage).read()).toMatchObject({
+  expect(new WorkStore('kafka-101', storage).readProgress()).toEqual({
     done: ['crash-and-repeat'],
     answers: { 'crash-and-repeat/6c1e5e47': 2 },
-    right: ['crash-and-repeat/6c1e5e47'],
+    revealed: [],
+    solutions: [],
     name: 'Анна Петрова',
   });
 });

@@ -6,9 +6,9 @@ import { afterAll, expect, test } from 'vitest';
 import { validateChallenge } from '../../src/app/challenge/soundness.js';
 import { loadFile } from '../../src/app/load.js';
 import { readScenario } from '../../src/app/scenario-files.js';
-import { StoredProgress } from '../../src/page/course/stored-progress.js';
-import { StoredWork } from '../../src/page/playground/challenge/stored-work.js';
 import { Drafts } from '../../src/page/playground/state/drafts.js';
+import { WorkStore } from '../../src/page/work/work-store.js';
+import { MemoryStorage } from '../support/browser/storage.js';
 import { cli, inFolder } from '../support/cli.js';
 import { openServer } from '../support/server.js';
 import { Student } from '../support/student.js';
@@ -55,14 +55,17 @@ test('the terminal restores the draft of a bundled challenge', () =>
 
 test('the page restores the progress and the drafts', () => {
   const items: Record<string, string> = JSON.parse(stored('v0.4.0/browser.json'));
-  const storage = () => ({ getItem: (key: string) => items[key] ?? null, setItem() {}, removeItem() {} });
-  const challenge = 'inbox-sim:challenge:inbox-sim:save-boris';
+  const storage = () => new MemoryStorage(items);
+  const parse = (key: string) => JSON.parse(items[key] ?? '');
   const lesson = 'inbox-sim:texts:commit-lost-in-network';
-  expect({
-    'inbox-sim:progress:inbox-sim': new StoredProgress('inbox-sim', storage).read(),
-    [challenge]: new StoredWork(challenge, storage).read(),
-    [lesson]: new Drafts(lesson, storage).list(),
-  }).toEqual(Object.fromEntries(Object.entries(items).map(([key, value]) => [key, JSON.parse(value)])));
+  const store = new WorkStore('inbox-sim', storage);
+  // The score is computed from the answers.
+  const { right: _, ...progress } = parse('inbox-sim:progress:inbox-sim');
+  expect([store.readProgress(), store.readChallenge('save-boris'), new Drafts(lesson, storage).list()]).toEqual([
+    { ...progress, revealed: [], solutions: [] },
+    { ...parse('inbox-sim:challenge:inbox-sim:save-boris'), moves: [], schedule: [] },
+    parse(lesson),
+  ]);
 });
 
 const links: { lesson: string; address: string }[] = ['v0.4.0', 'v0.5.0', 'v0.6.0'].flatMap((release) =>

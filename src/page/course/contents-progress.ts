@@ -1,9 +1,11 @@
 // Shows the user's progress in the table of contents, and exports it as a results file.
 
 import type { Language } from '../../common/model/text.js';
+import { type AnswerKey, scoreLessons } from '../../simulator/course/lesson-scores.js';
+import type { Score } from '../../simulator/course/progress.js';
 import { cleanName, renderResultsFile, resultsFileName } from '../../simulator/course/results-file.js';
+import { openStore } from '../work/open-store.js';
 import { showPath, showWins } from './path-progress.js';
-import { type PageProgress, StoredProgress } from './stored-progress.js';
 
 const en = {
   read: '✓ read',
@@ -12,7 +14,7 @@ const en = {
   next: 'Continue:',
   needsName: 'Type your name.',
   saved: (file: string) => `Your browser is downloading ${file}. Send this file to your teacher.`,
-  forget: 'Reset your lessons, answers and challenge wins for this course?',
+  forget: 'Reset this course? This deletes your answers and wins, and your code and moves in every challenge.',
 };
 
 const ru: typeof en = {
@@ -22,32 +24,31 @@ const ru: typeof en = {
   next: 'Продолжить:',
   needsName: 'Введите имя.',
   saved: (file) => `Браузер сохраняет файл ${file}. Отправьте его преподавателю.`,
-  forget: 'Стереть отметки о прочитанных уроках, решённых задачах и ваши ответы в этом курсе?',
+  forget: 'Стереть прогресс в этом курсе? Пропадут ответы и победы, а также ваш код и ходы во всех задачах.',
 };
 
-const course = document.querySelector('main')?.dataset.course ?? '';
-const store = new StoredProgress(course);
 const findElement = <Found extends HTMLElement>(selector: string) => document.querySelector(selector) as Found;
+const { course = '', answerKey: answerKeyJson = '' } = findElement('main').dataset;
+const answerKey: AnswerKey = JSON.parse(answerKeyJson);
+const store = openStore(course);
 const form = findElement<HTMLFormElement>('.results form');
 const nameField = findElement<HTMLInputElement>('.results input');
 const status = findElement('.results [role=status]');
 const startLink = findElement<HTMLAnchorElement>('.start');
 const initialStartLink = { href: startLink.getAttribute('href') ?? '', label: [...startLink.childNodes] };
-const lessons = [...document.querySelectorAll<HTMLElement>('[data-id]')].map((card) => ({
-  card,
-  id: card.dataset.id ?? '',
-  keys: card.dataset.questions?.split(' ').filter(Boolean) ?? [],
-}));
+const cards = new Map([...document.querySelectorAll<HTMLElement>('[data-id]')].map((card) => [card.dataset.id, card]));
 
 const words = () => ({ en, ru })[document.documentElement.lang as Language];
 
 /** Renders the progress and sets the start button's URL, without the language. */
 export function showProgress(): void {
-  const progress = store.read();
-  const isRead = ({ id }: { readonly id: string }) => progress.done.includes(id);
+  const progress = store.readProgress();
+  const scores = scoreLessons(answerKey, progress);
+  const lessons = scores.lessons.map((lesson) => ({ ...lesson, card: cards.get(lesson.id) as HTMLElement }));
+  const isRead = (lesson: (typeof lessons)[number]) => lesson.isRead;
   for (const lesson of lessons) {
-    lesson.card.toggleAttribute('data-read', isRead(lesson));
-    const state = [isRead(lesson) && words().read, answersText(progress, lesson.keys)];
+    lesson.card.toggleAttribute('data-read', lesson.isRead);
+    const state = [lesson.isRead && words().read, answersText(lesson)];
     lesson.card.querySelector('.state')?.replaceChildren(state.filter(Boolean).join(' · '));
   }
   for (const counter of document.querySelectorAll<HTMLElement>('nav [data-chapter]')) {
@@ -56,15 +57,11 @@ export function showProgress(): void {
       ? `${chapterLessons.filter(isRead).length}/${chapterLessons.length}`
       : '';
   }
-  const countedLessons = findCountedLessons(progress);
-  const answers = answersText(
-    progress,
-    countedLessons.flatMap(({ keys }) => keys),
-  );
+  const answers = answersText(scores);
   const path = showPath(progress);
   const hasWins = showWins(progress);
   const hasBegun = lessons.some(isRead) || hasWins || answers !== '' || path?.hasBegun === true;
-  const totals = [words().lessons(lessons.filter(isRead).length, countedLessons.length), answers]
+  const totals = [words().lessons(scores.read, lessons.filter(({ isCounted }) => isCounted).length), answers]
     .filter(Boolean)
     .join(' · ');
   for (const element of document.querySelectorAll('.totals')) element.textContent = hasBegun ? totals : '';
@@ -72,7 +69,8 @@ export function showProgress(): void {
   const canStore = store.canStore();
   for (const note of document.querySelectorAll<HTMLElement>('.no-storage')) note.hidden = canStore;
   findElement('.nothing-yet').hidden = hasBegun || !canStore;
-  form.hidden = !hasBegun;
+  // Code or an opened solution is not progress, but the student must be able to reset it.
+  form.hidden = !hasBegun && store.isEmpty();
   status.textContent = '';
   nameField.value ||= progress.name;
   const firstUnread = lessons.find((lesson) => !isRead(lesson));
@@ -80,19 +78,8 @@ export function showProgress(): void {
   showStart(hasBegun ? nextLink : null);
 }
 
-/** As in `inbox-sim results`, the totals include the learning path and the chapters that the reader began. */
-function findCountedLessons({ done, answers = {} }: PageProgress): typeof lessons {
-  if (!document.querySelector('.path')) return lessons;
-  const begunChapters = lessons
-    .filter(({ card, id, keys }) => card.closest('.path') || done.includes(id) || keys.some((key) => answers[key]))
-    .map(({ card }) => card.closest('section'));
-  return lessons.filter(({ card }) => begunChapters.includes(card.closest('section')));
-}
-
-function answersText({ answers = {}, right }: PageProgress, keys: readonly string[]): string {
-  const answered = keys.filter((key) => answers[key]);
-  const rightCount = answered.filter((key) => right.includes(key)).length;
-  return answered.length > 0 ? words().answers(answered.length, keys.length, rightCount) : '';
+function answersText({ answered, questions, right }: Score): string {
+  return answered > 0 ? words().answers(answered, questions, right) : '';
 }
 
 function showStart(next: HTMLAnchorElement | null | undefined): void {
@@ -110,25 +97,17 @@ export function watchProgress(refresh: () => void): void {
     const name = cleanName(nameField.value);
     nameField.setCustomValidity(name === '' ? words().needsName : '');
     if (!form.reportValidity()) return;
-    store.change((progress) => ({ ...progress, name }));
+    store.setName(name);
     const file = resultsFileName({ course, name });
-    download(file, renderResultsFile({ ...store.read(), course, name }));
+    download(file, renderResultsFile({ ...store.readProgress(), course, name }));
     status.textContent = words().saved(file);
   });
   findElement('.forget').addEventListener('click', () => {
     if (!confirm(words().forget)) return;
-    store.clear();
     form.reset();
-    refresh();
+    store.reset();
   });
-  // Ignore probe writes: each refresh probes the storage, so the tabs would keep refreshing each other.
-  addEventListener('storage', ({ key }) => {
-    if (!key?.endsWith(':probe')) refresh();
-  });
-  // The Back button may restore this page from the browser's cache, with outdated progress.
-  addEventListener('pageshow', ({ persisted }) => {
-    if (persisted) refresh();
-  });
+  store.subscribe(refresh);
 }
 
 function download(name: string, text: string): void {

@@ -1,62 +1,19 @@
-// Course progress and navigation for a lesson page.
+// A lesson page's place in its course: its questions and its links.
 
 import type { Language } from '../../common/model/text.js';
 import type { PageCourse } from '../../output/json-trace/page-data.js';
 import type { PictureEnd, PictureQuestion } from '../../output/picture/picture.js';
-import { withAnswer, withDone, withWin } from '../../simulator/course/progress.js';
 import { questionSignature } from '../../simulator/course/questions.js';
-import { StoredProgress } from './stored-progress.js';
 
-export function markLessonRead(course: PageCourse, store = new StoredProgress(course.id)): void {
-  if (!isChallengePage(course)) store.change((progress) => withDone(progress, course.lesson));
-}
-
-/**
- * Records that the user won this page's challenge. Does nothing on other pages, or if the user has seen the solution.
- */
-export function recordWin(course: PageCourse | undefined, store = course && new StoredProgress(course.id)): void {
-  if (course && challengeStatus(course, store).canRecordWin)
-    store?.change((progress) => withWin(progress, course.lesson));
-}
-
-export function markSolutionSeen(
-  course: PageCourse | undefined,
-  store = course && new StoredProgress(course.id),
-): void {
-  if (course && challengeStatus(course, store).canRecordWin)
-    store?.change((progress) => ({ ...progress, solutions: [...(progress.solutions ?? []), course.lesson] }));
-}
-
-/** Returns the stored status of this page's challenge. */
-export function challengeStatus(course: PageCourse | undefined, store = course && new StoredProgress(course.id)) {
-  if (!course || !store || !isChallengePage(course))
-    return { isWon: false, hasSeenSolution: false, canRecordWin: false };
-  const { wins = [], solutions = [] } = store.read();
-  const isWon = wins.includes(course.lesson);
-  const hasSeenSolution = solutions.includes(course.lesson);
-  return { isWon, hasSeenSolution, canRecordWin: !isWon && !hasSeenSolution };
-}
-
-function isChallengePage({ lessons, lesson }: PageCourse): boolean {
+export function isChallengePage({ lessons, lesson }: PageCourse): boolean {
   return lessons.some(({ id, challenge }) => id === lesson && challenge);
 }
 
-/** Stores an answer; `choice` is its index. Ignores a question that the user wrote or changed in the playground. */
-export function saveAnswer(
-  course: PageCourse,
-  { text, quiz }: PictureQuestion,
-  choice: number,
-  store = new StoredProgress(course.id),
-): void {
-  // The page counts answers from 0, but signatures and stored progress count from 1.
+/** Returns the key under which an answer is stored. A question that the user wrote or changed in the playground has none. */
+export function findQuestionKey(course: PageCourse | undefined, { text, quiz }: PictureQuestion): string | undefined {
+  // The page counts answers from 0, but a signature counts from 1.
   const signature = quiz && questionSignature({ ...quiz, text, right: quiz.right + 1 });
-  const key = course.questions.find((question) => question.signature === signature)?.key;
-  if (key === undefined) return;
-  store.change((progress) => {
-    const answered = withAnswer(progress, key, choice + 1);
-    const isFirstAnswer = answered !== progress;
-    return isFirstAnswer && choice === quiz?.right ? { ...answered, right: [...progress.right, key] } : answered;
-  });
+  return course?.questions.find((question) => question.signature === signature)?.key;
 }
 
 /**

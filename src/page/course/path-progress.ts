@@ -3,7 +3,7 @@
 import type { Language } from '../../common/model/text.js';
 import { pathWordings } from '../../output/wording/path-wordings.js';
 import { findPathPosition } from '../../simulator/course/path.js';
-import type { PageProgress } from './stored-progress.js';
+import type { PageProgress } from '../work/work-store.js';
 
 const pathItems = [...document.querySelectorAll<HTMLElement>('.path [data-minutes]')].map((card) => ({
   lesson: card.dataset.id === undefined ? undefined : { id: card.dataset.id, element: card },
@@ -30,7 +30,7 @@ export function showPath(progress: PageProgress) {
   if (pathItems.length === 0) return null;
   const words = pathWordings[document.documentElement.lang as Language];
   // A challenge whose solution was opened can no longer be won, so the path must not wait for it.
-  const wins = [...(progress.wins ?? []), ...(progress.solutions ?? [])];
+  const wins = [...(progress.wins ?? []), ...progress.solutions];
   const { next, hasBegun, minutesLeft } = findPathPosition(pathItems, { ...progress, wins });
   for (const { lesson, challenges } of pathItems) {
     for (const entry of [lesson, ...challenges]) entry?.element.toggleAttribute('data-next', entry === next);

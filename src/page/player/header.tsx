@@ -71,6 +71,16 @@ export function Controls({ playback, focused }: { playback: Playback; focused: E
   if (courseLink) nextLabel = courseLink.label;
   else if (lesson) nextLabel = words.continueTo.lesson;
   else if (continuesToBranch) nextLabel = words.continueTo.branch;
+  // A double click or a held key stops at a question and at the summary, which the user has not read yet.
+  const isStoppingPoint = screen.kind === 'question' || screen.kind === 'end';
+  const onNext = ({ detail: clickCount }: MouseEvent) => {
+    if (isStoppingPoint && clickCount > 1) return;
+    if (address) location.assign(address);
+    else playback.next();
+  };
+  const onNextKey = (event: KeyboardEvent) => {
+    if (isStoppingPoint && event.repeat && event.key === 'Enter') event.preventDefault();
+  };
   return (
     <nav class="controls" aria-label={words.controls}>
       <button
@@ -95,9 +105,10 @@ export function Controls({ playback, focused }: { playback: Playback; focused: E
         type="button"
         ref={nextButton}
         data-action="next"
-        data-minor={Boolean(playback.question?.quiz)}
+        data-minor={Boolean(playback.asked?.question.quiz)}
         aria-disabled={isFinished && !address}
-        onClick={address ? () => location.assign(address) : playback.next}
+        onClick={onNext}
+        onKeyDown={onNextKey}
       >
         {nextLabel} <span aria-hidden="true">→</span>
       </button>

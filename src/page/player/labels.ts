@@ -27,6 +27,13 @@ const en = {
   wrong: 'Your answer:',
   answer: 'Correct answer:',
   lateAnswer: 'You had already seen the answer, so this attempt does not count.',
+  firstCounts: (answer: string, isRight: boolean) =>
+    `Only your first answer counts, and it was ${isRight ? 'correct' : 'wrong'}: ${answer}`,
+  noAttempt: {
+    answered: 'You have answered this before. Only your first answer counts.',
+    revealed: 'You have seen the answer, so this question is not scored.',
+  },
+  notStored: 'This browser cannot save your progress: its storage is blocked or full.',
   branch: 'Branch',
   fork: (position: number, count: number) => `Branch ${position} of ${count}:`,
   forkSame: 'Up to here, this branch matches the previous one. They diverge at the next action.',
@@ -94,6 +101,13 @@ const ru: typeof en = {
   wrong: 'Ваш ответ:',
   answer: 'Правильный ответ:',
   lateAnswer: 'Ответ вы уже видели, поэтому эта попытка не засчитывается.',
+  firstCounts: (answer, isRight) =>
+    `Засчитывается только первый ответ, и он был ${isRight ? 'верным' : 'неверным'}: ${answer}`,
+  noAttempt: {
+    answered: 'Вы уже отвечали на этот вопрос. Засчитывается только первый ответ.',
+    revealed: 'Ответ вы уже видели, поэтому вопрос не засчитывается.',
+  },
+  notStored: 'Браузер не может сохранить ваш прогресс: хранилище заблокировано или заполнено.',
   branch: 'Ветка',
   fork: (position, count) => `Ветка ${position} из ${count}:`,
   forkSame: 'Пока всё как в предыдущей ветке. Дальше начнутся отличия.',

@@ -22,6 +22,11 @@ interface Props {
 export function Narration(props: Props) {
   return (
     <div class="narration" aria-live="polite" aria-atomic="true">
+      {props.side === 0 && props.playback.course && !props.playback.quiz.isSaved && (
+        <p class="narration-fork" role="alert">
+          {props.playback.words.notStored}
+        </p>
+      )}
       {props.playback.isAtFork && <Fork {...props} />}
       <Content key={props.playback.screen.id} {...props} />
     </div>
@@ -29,14 +34,14 @@ export function Narration(props: Props) {
 }
 
 function Content({ playback, run, side, moment }: Props) {
-  const { lang, words, screen, question, story } = playback;
+  const { lang, words, screen, asked, story } = playback;
   const { moments, steps } = run.picture;
   const at = screen.at[side] ?? 0;
   if (screen.kind === 'start') return <Start playback={playback} run={run} side={side} />;
   if (screen.kind === 'end') return <End playback={playback} run={run} side={side} />;
   if (screen.routine) return <Routine playback={playback} run={run} side={side} routine={screen.routine} />;
-  if (question?.side === side) return <Question playback={playback} question={question} />;
-  if (question) return <p class="narration-note">{screen.isActing[side] ? words.asksBoth : words.asksOther}</p>;
+  if (asked?.side === side) return <Question playback={playback} question={asked.question} at={asked.at} />;
+  if (asked) return <p class="narration-note">{screen.isActing[side] ? words.asksBoth : words.asksOther}</p>;
   if (!moment || !screen.isActing[side])
     return <p class="narration-note">{at === moments.length ? words.finished : words.waiting}</p>;
   const violations = moment.breaches?.map((violation) => <Violation playback={playback} violation={violation} />);

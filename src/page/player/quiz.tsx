@@ -1,15 +1,19 @@
 import type { PictureQuestion } from '../../output/picture/picture.js';
 import { Prose } from '../popup/terms.js';
-import { questionKey } from './screens.js';
 import type { Playback } from './use-playback.js';
 import './quiz.css';
 
 interface Props {
   readonly playback: Playback;
   readonly question: PictureQuestion;
+  /** The moment that answers the question. */
+  readonly at: number;
 }
 
-export function Question({ playback: { lang, words, answer }, question: { text, quiz } }: Props) {
+export function Question({ playback, question, at }: Props) {
+  const { lang, words, answer } = playback;
+  const { text, quiz } = question;
+  const { status } = playback.quiz.stateOf(question, at);
   return (
     <>
       <div class="quiz-question">
@@ -18,11 +22,17 @@ export function Question({ playback: { lang, words, answer }, question: { text, 
           <Prose text={text} />
         </h2>
         {!quiz && <p class="narration-note">{words.thinkPrompt}</p>}
+        {(status === 'answered' || status === 'revealed') && <p class="narration-note">{words.noAttempt[status]}</p>}
       </div>
       {quiz && (
         <fieldset class="quiz-choices" aria-labelledby="question">
           {quiz.answers.map((choice, index) => (
-            <button type="button" data-answer={index} onClick={() => answer(index)}>
+            // The second click of a double click was aimed at the previous screen.
+            <button
+              type="button"
+              data-answer={index}
+              onClick={({ detail: clickCount }) => clickCount < 2 && answer(index)}
+            >
               <kbd>{index + 1}</kbd> {choice[lang]}
             </button>
           ))}
@@ -32,10 +42,11 @@ export function Question({ playback: { lang, words, answer }, question: { text, 
   );
 }
 
-export function Answer({ playback: { lang, words, answers }, question, at }: Props & { at: number }) {
+export function Answer({ playback, question, at }: Props) {
+  const { lang, words } = playback;
   const { quiz } = question;
   if (!quiz) return <p class="quiz-answer">{question.text[lang]}</p>;
-  const { choice: chosen, isLate } = answers[questionKey(question, at)] ?? {};
+  const { choice: chosen, countedChoice, status } = playback.quiz.stateOf(question, at);
   const answerResult = chosen === quiz.right ? 'right' : 'wrong';
   const result = chosen === undefined ? 'skipped' : answerResult;
   return (
@@ -54,7 +65,12 @@ export function Answer({ playback: { lang, words, answers }, question, at }: Pro
           <Prose text={quiz.because} />
         </p>
       )}
-      {isLate && <p class="narration-note">{words.lateAnswer}</p>}
+      {status === 'revealed' && chosen !== undefined && <p class="narration-note">{words.lateAnswer}</p>}
+      {countedChoice !== undefined && countedChoice !== chosen && (
+        <p class="narration-note">
+          {words.firstCounts(quiz.answers[countedChoice]?.[lang] ?? '', countedChoice === quiz.right)}
+        </p>
+      )}
     </div>
   );
 }

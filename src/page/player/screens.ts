@@ -74,6 +74,22 @@ export function findScreen(screens: readonly Screen[], id = ''): number {
   );
 }
 
+/**
+ * Returns the screen to show for `index`. The screen after an open question has its answer, so the question replaces
+ * it: no link, slider or Back button can forfeit a question.
+ */
+export function stopAtOpenQuestion(
+  screens: readonly Screen[],
+  index: number,
+  isOpen: (question: Screen) => boolean,
+): number {
+  let shown = index;
+  for (let earlier = index - 1; screens[earlier]?.kind === 'question'; earlier--) {
+    if (isOpen(screens[earlier] as Screen)) shown = earlier;
+  }
+  return shown;
+}
+
 /** The id of the screen with the first difference. Equal runs have no such screen. */
 export function firstDifferenceScreen(one: readonly Moment[], other = one): string {
   return String(sharedPairs(one, other).length + 1);

@@ -1,11 +1,11 @@
 import { useMemo, useRef } from 'preact/hooks';
 import type { PageCourse } from '../../output/json-trace/page-data.js';
-import { StoredProgress } from '../course/stored-progress.js';
+import { openStore } from '../work/open-store.js';
 
 /** Whether the user is reading the path's first lesson for the first time. Stays false once `needsTools` was true. */
 export function useFirstReading(course: PageCourse | undefined, needsTools: boolean): boolean {
   const isUnread = useMemo(
-    () => course?.startsPath === true && !new StoredProgress(course.id).read().done.includes(course.lesson),
+    () => course?.startsPath === true && !openStore(course.id).readProgress().done.includes(course.lesson),
     [course],
   );
   const hasTools = useRef(false);

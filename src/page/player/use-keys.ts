@@ -5,7 +5,7 @@ import type { Playback } from './use-playback.js';
  * Handles keyboard shortcuts. Listens in the capture phase, so that arrow keys stop at questions and reach the end
  * screen even when the timeline has the focus.
  */
-export function useKeys({ index, screen, screens, question, go, next, answer }: Playback): void {
+export function useKeys({ index, screen, screens, asked, go, next, answer }: Playback): void {
   useLayoutEffect(() => {
     const targets: Record<string, number> = {
       ArrowLeft: index - 1,
@@ -18,9 +18,9 @@ export function useKeys({ index, screen, screens, question, go, next, answer }: 
       if (target !== undefined) go(target);
       else if (event.key === 'ArrowRight' && !event.shiftKey) {
         // A key that is held down stops at a question and at the end of a branch.
-        const isStoppingPoint = Boolean(question) || screen.kind === 'end';
+        const isStoppingPoint = Boolean(asked) || screen.kind === 'end';
         if (!event.repeat || !isStoppingPoint) next();
-      } else if (question && /^[1-9]$/.test(event.key)) answer(Number(event.key) - 1);
+      } else if (asked && /^[1-9]$/.test(event.key)) answer(Number(event.key) - 1);
       else return;
       event.preventDefault();
       event.stopPropagation();

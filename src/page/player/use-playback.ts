@@ -2,7 +2,8 @@ import { useMemo, useState } from 'preact/hooks';
 import { LANGUAGES, type Language } from '../../common/model/text.js';
 import type { PageCourse, PageData } from '../../output/json-trace/page-data.js';
 import { rememberLanguage } from '../course/language.js';
-import { markLessonRead, saveAnswer } from '../course/lesson-page.js';
+import { isChallengePage } from '../course/lesson-page.js';
+import { openStore } from '../work/open-store.js';
 import { sharedLength } from './align.js';
 import { labels } from './labels.js';
 import { findOpening } from './opening.js';
@@ -13,11 +14,12 @@ import {
   findScreen,
   firstDifferenceScreen,
   jumpTarget,
-  questionKey,
   type Screen,
+  stopAtOpenQuestion,
 } from './screens.js';
 import type { UrlState } from './use-address.js';
 import { useFirstReading } from './use-first-reading.js';
+import { useQuiz } from './use-quiz.js';
 
 export type Playback = ReturnType<typeof usePlayback>;
 
@@ -44,12 +46,6 @@ interface RunSource {
   };
 }
 
-export interface GivenAnswer {
-  readonly choice: number;
-  /** True if the user had already seen the correct answer, so this answer is not scored. */
-  readonly isLate: boolean;
-}
-
 export function resolveLanguage(address: UrlState, page: PageData): Language {
   return LANGUAGES.find((language) => language === address.lang) ?? page.lang;
 }
@@ -57,7 +53,7 @@ export function resolveLanguage(address: UrlState, page: PageData): Language {
 /** The player's state and the actions that change it. */
 export function usePlayback(page: PageData, source: RunSource) {
   const { runs, address, update, variants, offers, startPrompt, wonCourse } = source;
-  const [answers, setAnswers] = useState<Readonly<Record<string, GivenAnswer>>>({});
+  const quiz = useQuiz(page.course);
   const lang = resolveLanguage(address, page);
   const run = (runs.find(({ id }) => id === address.run) ?? runs[0]) as Run;
   const other = runs.find(({ id }) => id === address.vs && id !== run.id);
@@ -65,7 +61,10 @@ export function usePlayback(page: PageData, source: RunSource) {
   // An open panel leaves little room, so its instruction replaces the story.
   const opening = other || startPrompt ? {} : findOpening(run.picture, Boolean(page.course?.isOnPath && !run.original));
   const screens = useScreens(sides, address, opening.skipsStart);
-  const index = findScreen(screens, address.at);
+  const index = stopAtOpenQuestion(screens, findScreen(screens, address.at), (candidate) => {
+    const asked = questionOf(sides, candidate);
+    return asked !== null && quiz.stateOf(asked.question, asked.at).status === 'open';
+  });
   const screen = screens[index] as Screen;
   const needsTools = screen.kind === 'end' || Boolean(address.panel || address.own || other || source.isEmbedded);
   const isFirstReading = useFirstReading(page.course, needsTools);
@@ -74,8 +73,12 @@ export function usePlayback(page: PageData, source: RunSource) {
     [run, other],
   );
   const reached = useFurthestMoments(sides, screen);
-  const go = (target: number) => update({ at: (screens[target] ?? screen).id });
-  const question = questionOf(sides, screen);
+  const go = (target: number) => {
+    // The end of any branch marks the lesson as read, because the others are optional.
+    if (screens[target]?.kind === 'end') markLessonRead(page.course);
+    update({ at: (screens[target] ?? screen).id });
+  };
+  const asked = questionOf(sides, screen);
   /** Switches runs and rewinds to the last moment that they share, so that the user misses nothing in the new run. */
   const show = (first: Run, second?: Run) => {
     const at = Math.min(screen.at[0] ?? 0, sharedMoments(run, first), sharedMoments(first, second));
@@ -88,10 +91,8 @@ export function usePlayback(page: PageData, source: RunSource) {
     () => previousBranch && String(sharedMoments(previousBranch, run)),
     [previousBranch, run],
   );
-  const shownAnswers = useShownAnswers(sides, screen);
   const stepForward = () => {
-    // Only stepping to the end marks the lesson as read; jumping there does not. Other branches are optional.
-    if (screens[index + 1]?.kind === 'end' && page.course) markLessonRead(page.course);
+    if (asked) quiz.reveal(asked.question);
     go(index + 1);
   };
   return {
@@ -111,8 +112,8 @@ export function usePlayback(page: PageData, source: RunSource) {
     screen,
     index,
     reached,
-    answers,
-    question,
+    quiz,
+    asked,
     go,
     show,
     nextBranch,
@@ -131,10 +132,8 @@ export function usePlayback(page: PageData, source: RunSource) {
     /** Shows one moment of a collapsed routine. */
     expand: (moment: number) => update({ at: String(moment) }),
     answer(choice: number) {
-      if (!question?.quiz?.answers[choice]) return;
-      const isLate = shownAnswers.has(question.key);
-      setAnswers({ ...answers, [question.key]: { choice, isLate } });
-      if (page.course && !isLate) saveAnswer(page.course, question, choice);
+      if (!asked?.question.quiz?.answers[choice]) return;
+      quiz.answer(asked.question, asked.at, choice);
       go(index + 1);
     },
     setLanguage(chosen: Language) {
@@ -170,19 +169,14 @@ function useFurthestMoments(sides: readonly Run[], screen: Screen): number[] {
   });
 }
 
-/** The keys of the questions whose correct answers the user has seen. */
-function useShownAnswers(sides: readonly Run[], screen: Screen): ReadonlySet<string> {
-  const [seenKeys] = useState(() => new Set<string>());
-  for (const [side, at] of screen.at.entries()) {
-    const question = screen.kind === 'moment' && sides[side]?.picture.moments[at - 1]?.question;
-    if (question) seenKeys.add(questionKey(question, at));
-  }
-  return seenKeys;
+function markLessonRead(course: PageCourse | undefined): void {
+  if (course && !isChallengePage(course)) openStore(course.id).markRead(course.lesson);
 }
 
+/** The question on a screen, the side that asks it, and the moment that answers it. */
 function questionOf(sides: readonly Run[], screen: Screen) {
   const side = screen.isActing.indexOf(true);
   const at = screen.at[side] ?? 0;
   const question = screen.kind === 'question' && sides[side]?.picture.moments[at]?.question;
-  return question ? { ...question, side, key: questionKey(question, at + 1) } : null;
+  return question ? { question, side, at: at + 1 } : null;
 }

@@ -1,21 +1,9 @@
-import { type CatalogEntry, type Course, chapterChallenges, courseLessons } from './course.js';
-import { type CheckScore, type CourseProgress, computeScore, type Score } from './progress.js';
+import { type Course, chapterChallenges, courseLessons } from './course.js';
+import { findCountedLessons, type LessonScores, type ScoredLesson, scoreLessons } from './lesson-scores.js';
+import type { CheckScore, CourseProgress } from './progress.js';
 import { cleanName, type Results } from './results-file.js';
 
-interface LessonResult extends Score {
-  readonly id: string;
-  readonly isRead: boolean;
-  /** Whether the totals include this lesson. */
-  readonly isCounted: boolean;
-}
-
-export interface CourseResult extends Score {
-  /** The number of counted lessons that the student finished. */
-  readonly read: number;
-  /** One result per lesson, in course order. */
-  readonly lessons: readonly LessonResult[];
-  /** The number of answers to questions that were since reworded or removed. They are not scored. */
-  readonly outdated: number;
+export interface CourseResult extends LessonScores {
   /** How many challenges the learning path has. */
   readonly challenges: number;
   /** The ids of the challenges that the student won, in course order. */
@@ -37,49 +25,18 @@ export interface Submission {
   readonly results: Results;
 }
 
-/**
- * Returns the lessons that the totals include: the learning path, and each chapter that at least half of the students
- * began. One student who reads ahead therefore does not lower the others' scores. Without a path, all lessons count.
- */
-function findCountedLessons(course: Course, students: readonly (readonly CourseProgress[])[]): CatalogEntry[] {
-  if (!course.path) return courseLessons(course);
-  const chapters = course.chapters.filter(({ lessons }) => {
-    const hasBegun = ({ done, answers }: CourseProgress) =>
-      lessons.some(({ id, questions }) => done.includes(id) || questions.some(({ key }) => answers?.[key]));
-    const studentsWhoBegan = students.filter((files) => files.some(hasBegun));
-    return studentsWhoBegan.length >= students.length / 2;
-  });
-  return courseLessons({ ...course, chapters });
-}
-
 /** Scores a student's progress. Only wins of the course's challenges, listed by id in `challenges`, count. */
 export function scoreCourse(
   course: Course,
   progress: CourseProgress,
   challenges: readonly string[],
-  countedLessons: readonly CatalogEntry[] = findCountedLessons(course, [[progress]]),
+  countedLessons?: readonly ScoredLesson[],
 ): CourseResult {
-  const done = new Set(progress.done);
-  const lessons = courseLessons(course).map(({ id, questions }) => ({
-    id,
-    isRead: done.has(id),
-    isCounted: countedLessons.some((lesson) => lesson.id === id),
-    ...computeScore(progress, questions),
-  }));
-  const score = computeScore(
-    progress,
-    countedLessons.flatMap(({ questions }) => questions),
-  );
-  const storedAnswerCount = Object.keys(progress.answers ?? {}).length;
-  const currentAnswerCount = lessons.reduce((sum, { answered }) => sum + answered, 0);
   const optionalWins = chapterChallenges(course)
     .map(({ id }) => id)
     .filter((id) => progress.wins?.includes(id));
   return {
-    read: lessons.filter(({ isRead, isCounted }) => isRead && isCounted).length,
-    ...score,
-    outdated: storedAnswerCount - currentAnswerCount,
-    lessons,
+    ...scoreLessons(course, progress, countedLessons),
     challenges: challenges.length,
     wins: challenges.filter((id) => progress.wins?.includes(id)),
     ...(optionalWins.length > 0 && { optionalWins }),
@@ -188,7 +145,7 @@ function scoreStudent(
   course: Course,
   files: readonly Submission[],
   challenges: readonly string[],
-  countedLessons: readonly CatalogEntry[],
+  countedLessons: readonly ScoredLesson[],
 ): StudentResult {
   const answers = mergeAnswers(files);
   const check = bestCheck(files);

@@ -89,10 +89,16 @@ export interface Course {
   readonly homework: readonly Homework[];
 }
 
+/** Where the lessons of a course are. */
+export interface CourseOutline<Lesson> {
+  readonly path?: readonly { readonly lesson: Lesson }[];
+  readonly chapters: readonly { readonly lessons: readonly Lesson[] }[];
+}
+
 export const bundledCourseId = 'inbox-sim';
 
 /** Returns all lessons in reading order: the learning path first, then the chapters. Excludes challenges. */
-export function courseLessons({ path = [], chapters }: Pick<Course, 'path' | 'chapters'>): CatalogEntry[] {
+export function courseLessons<Lesson>({ path = [], chapters }: CourseOutline<Lesson>): Lesson[] {
   return [...path.map(({ lesson }) => lesson), ...chapters.flatMap(({ lessons }) => lessons)];
 }
 

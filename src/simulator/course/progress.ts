@@ -85,7 +85,10 @@ export function withCheck<Progress extends CourseProgress>(
   return isSame ? progress : { ...progress, check: { passed, total } };
 }
 
-export function computeScore({ answers = {} }: CourseProgress, questions: readonly CourseQuestion[]): Score {
+export function computeScore(
+  { answers = {} }: CourseProgress,
+  questions: readonly Pick<CourseQuestion, 'key' | 'right'>[],
+): Score {
   return {
     questions: questions.length,
     answered: questions.filter(({ key }) => answers[key]).length,

@@ -7,6 +7,7 @@ import { expect, it } from 'vitest';
 import { laptop, useBrowser } from '../../support/browser/browser.js';
 import { serve, tempFolder } from '../../support/browser/files.js';
 import { Player } from '../../support/browser/player.js';
+import { readStore } from '../../support/browser/storage.js';
 import { cli } from '../../support/cli.js';
 import { writeFiles } from '../../support/write-files.js';
 
@@ -19,12 +20,11 @@ async function openLesson(id: string, address = '') {
   const page = await open(`${await serve(join(cwd, 'public'))}${id}.html${address}`, { viewport: laptop });
   const player = new Player(page);
   await player.part('next').waitFor();
-  const progress = async () =>
-    JSON.parse(await page.evaluate<string>('localStorage.getItem("inbox-sim:progress:own") ?? "{}"'));
+  const progress = async () => (await readStore(page, 'own')).readProgress();
   return { page, player, progress };
 }
 
-it('does not count an answer that the page has shown, or a jump to the end', async () => {
+it('does not count an answer that the page has shown, and marks the lesson as read at a jump to the end', async () => {
   const { page, player, progress } = await openLesson('kafka-from-zero');
   await player.walkTo('answers');
   expect(await player.part('next').getAttribute('data-minor')).toBe('true');
@@ -34,7 +34,12 @@ it('does not count an answer that the page has shown, or a jump to the end', asy
   await page.getByText('this attempt does not count').waitFor();
   await page.keyboard.press('End');
   await player.part('end').waitFor();
-  expect(await progress()).toEqual({});
+  expect(await progress()).toEqual({
+    done: ['kafka-from-zero'],
+    revealed: [expect.stringMatching(/^kafka-from-zero\//)],
+    solutions: [],
+    name: '',
+  });
 });
 
 it('marks a lesson as read after its first branch, and offers the other branches', async () => {

@@ -2,6 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import type { ChallengeMove } from '../../../src/simulator/scenario/challenge.js';
+import { readStore } from './storage.js';
 
 export const readers = {
   laptop: { viewport: { width: 1366, height: 768 } },
@@ -99,7 +100,6 @@ export class Student {
   }
 
   async storedWins(): Promise<string[]> {
-    const stored = await this.page.evaluate<string | null>('localStorage.getItem("inbox-sim:progress:inbox-sim")');
-    return JSON.parse(stored ?? '{}').wins ?? [];
+    return [...((await readStore(this.page)).readProgress().wins ?? [])];
   }
 }

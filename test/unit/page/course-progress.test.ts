@@ -1,12 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  courseSuggestions,
-  markLessonRead,
-  nextLink,
-  recordWin,
-  saveAnswer,
-} from '../../../src/page/course/lesson-page.js';
-import { StoredProgress } from '../../../src/page/course/stored-progress.js';
+import { courseSuggestions, findQuestionKey, nextLink } from '../../../src/page/course/lesson-page.js';
 import { courseQuestions } from '../../../src/simulator/course/questions.js';
 
 const both = (text: string) => ({ en: text, ru: text });
@@ -16,42 +9,9 @@ const key = questions[0]?.key ?? '';
 const next = [{ text: both('next'), command: 'inbox-sim run b', lesson: 'b' }];
 const course = { id: 'spring', index: 'index.html', lessons: [], lesson: 'a', position: both(''), questions, next };
 
-function storageWith(items = new Map<string, string>()) {
-  return () => ({
-    getItem: (name: string) => items.get(name) ?? null,
-    setItem: (name: string, value: string) => void items.set(name, value),
-    removeItem: (name: string) => void items.delete(name),
-  });
-}
-
-test.each([
-  [0, []],
-  [1, [key]],
-])('the first answer %i to an unchanged question is kept, in this course only', (choice, right) => {
-  const storage = storageWith();
-  const store = new StoredProgress('spring', storage);
-  saveAnswer(course, { text: both('Edited?'), quiz }, 1 - choice, store);
-  saveAnswer(course, { text: both('Rows?'), quiz }, choice, store);
-  saveAnswer(course, { text: both('Rows?'), quiz }, 1 - choice, store);
-  markLessonRead(course, store);
-  expect(store.read()).toEqual({ done: ['a'], answers: { [key]: choice + 1 }, right, name: '' });
-  expect(new StoredProgress('autumn', storage).read()).toEqual({ done: [], right: [], name: '' });
-});
-
-test.each(['{', 'null', '{"done": 5, "answers": {"a/1": "x"}, "right": {}, "name": 1}'])(
-  'the stored value %s counts as empty',
-  (value) => {
-    const store = new StoredProgress('spring', storageWith(new Map([['inbox-sim:progress:spring', value]])));
-    expect([store.read(), store.canStore()]).toEqual([{ done: [], right: [], name: '' }, true]);
-  },
-);
-
-test('lessons still work if the browser blocks storage', () => {
-  const store = new StoredProgress('spring', () => {
-    throw new Error('SecurityError');
-  });
-  markLessonRead(course, store);
-  expect([store.read().done, store.canStore()]).toEqual([[], false]);
+test("only the course's own question has a key", () => {
+  const asked = ['Rows?', 'Edited?'].map((text) => ({ text: both(text), quiz }));
+  expect(asked.map((question) => findQuestionKey(course, question))).toEqual([key, undefined]);
 });
 
 test("the page's course determines the next lesson, regardless of the simulator's suggestion", () => {
@@ -65,13 +25,6 @@ const lessons = [
   { id: 'a', title: both('A'), address: 'a.html' },
   { id: 'b', title: both('B'), address: 'b.html', challenge: 'mend' as const },
 ];
-
-test('a challenge is marked as won rather than read, and a lesson is never marked as won', () => {
-  const store = new StoredProgress('spring', storageWith());
-  for (const lesson of ['a', 'b'])
-    for (const remember of [markLessonRead, recordWin]) remember({ ...course, lessons, lesson }, store);
-  expect(store.read()).toMatchObject({ done: ['a'], wins: ['b'] });
-});
 
 test.each([
   [next[0]!, 'b.html#lang=en', 'Challenge'],

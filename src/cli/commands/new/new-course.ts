@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { platform } from '#platform';
@@ -16,6 +17,14 @@ import { programTemplate } from './templates/program.js';
 
 const courseSchema = 'course.schema.json';
 
+/** Leaves room for the random suffix within the 64 characters of an id. */
+const maxIdPrefixLength = 57;
+
+/** Courses with the same id share a student's progress, and many authors choose the same folder name. */
+function toCourseId(folder: string): string {
+  return `${folder.slice(0, maxIdPrefixLength)}-${randomBytes(3).toString('hex')}`;
+}
+
 /** Writes a course into the new folder `id`. Returns the text to print: the files and the next commands. */
 export async function newCourse(id: string, { dir, lang }: ExampleFlags): Promise<string> {
   if (pathExists(join(dir, id))) throw new UsageError(cliMessages().fileExists(escapeControlChars(join(dir, id))));
@@ -23,7 +32,7 @@ export async function newCourse(id: string, { dir, lang }: ExampleFlags): Promis
   const tarball = `inbox-sim-${version()}.tgz`;
   const schemaLine = (name: string) => `# yaml-language-server: $schema=./${name}\n`;
   const files = Object.entries({
-    'course.yaml': schemaLine(courseSchema) + courseTemplate(id, language),
+    'course.yaml': schemaLine(courseSchema) + courseTemplate(toCourseId(id), language),
     [courseSchema]: readFileSync(platform.files.packagePath(`dist/${courseSchema}`)),
     [`lessons/${firstLesson}.yaml`]: schemaLine(schemaCopyName) + programTemplate(firstLesson, language),
     [`lessons/${schemaCopyName}`]: readFileSync(schemaFile),

@@ -1,5 +1,6 @@
 import { LANGUAGES, type Language, type LocalText } from '../../../common/model/text.js';
 import { bundledCourseId, type Chapter, type Course, courseLessons } from '../../../simulator/course/course.js';
+import { toAnswerKey } from '../../../simulator/course/lesson-scores.js';
 import { maxNameLength } from '../../../simulator/course/results-file.js';
 import { lessonAttributes, lessonLink, lessonUrl, renderBilingual } from './course-markup.js';
 import { backToPath, challengeLine, pathParts } from './course-path.js';
@@ -65,7 +66,7 @@ export function renderCourseIndex(
   const chapterSections = chapters.map((chapter, index) => chapterSection(chapter, index + 1));
   // Fixed element ids contain an underscore, so they cannot collide with chapter ids.
   const body = `<header${detectsLanguage ? ' data-detects-language' : ''}><b>inbox-sim</b>${buttons.join('')}</header>
-<main data-course="${id}"${path ? ' class="with-path"' : ''}>
+<main data-course="${id}" data-answer-key="${escapeHtml(JSON.stringify(toAnswerKey(course)))}"${path ? ' class="with-path"' : ''}>
 <div class="intro">
 <h1>${renderBilingual(title)}</h1>
 ${id === bundledCourseId ? renderDuplicatePicture() : ''}

@@ -9,8 +9,8 @@ export function lessonUrl(id: string): string {
 }
 
 /** Returns the attributes that `src/page/course` uses to look up a lesson's progress. */
-export function lessonAttributes({ id, questions }: CatalogEntry): string {
-  return `data-id="${id}" data-questions="${questions.map(({ key }) => key).join(' ')}"`;
+export function lessonAttributes({ id }: CatalogEntry): string {
+  return `data-id="${id}"`;
 }
 
 export function lessonLink({ id, title }: CatalogEntry): string {

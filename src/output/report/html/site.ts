@@ -6,7 +6,7 @@ import { type Course, courseEntries, courseLessons, stopEntries } from '../../..
 import type { PageCourse, PageData } from '../../json-trace/page-data.js';
 import { pathWordings } from '../../wording/path-wordings.js';
 import { localText, sentence } from '../picture/local-text.js';
-import { nextInCourse, nextOnPath } from '../run-report/course-suggestions.js';
+import { lessonAfterChallenge, nextInCourse, nextOnPath, type Suggestion } from '../run-report/course-suggestions.js';
 import { renderCourseIndex } from './course-index.js';
 import { lessonUrl } from './course-markup.js';
 import { installSection, tarballFileName } from './install-section.js';
@@ -113,7 +113,12 @@ function describePosition(course: Course, id: string, language: Language): strin
 }
 
 function suggestNext(course: Course, id: string): PageCourse['next'] {
-  const suggestionsIn = (language: Language) => nextInCourse(course, id, language);
+  const suggestionsIn = (language: Language) => {
+    const suggestions = nextInCourse(course, id, language);
+    const skipping = lessonAfterChallenge(course, id, language);
+    const isNew = ({ command }: Suggestion) => !suggestions.some((other) => other.command === command);
+    return [...suggestions, ...skipping.filter(isNew)];
+  };
   return suggestionsIn('en').map(({ command }, index) => ({
     text: sentence(({ language }) => suggestionsIn(language)[index]?.why ?? ''),
     command: `inbox-sim ${command}`,

@@ -40,6 +40,14 @@ export function nextOnPath(course: Course, id: string, language: Language): Sugg
   return [...recap, ...(homework.length > 0 ? homework : [afterCourse(course, language)])];
 }
 
+/** Suggests the path's next lesson to a student who has read the lesson `id`, and leaves its challenge for later. */
+export function lessonAfterChallenge({ path = [] }: Course, id: string, language: Language): Suggestion[] {
+  const index = path.findIndex(({ lesson }) => lesson.id === id);
+  const nextStop = index < 0 ? undefined : path[index + 1];
+  const why = pathWordings[language].next.lesson(index + 2, path.length);
+  return nextStop ? [{ command: `run ${nextStop.lesson.id}`, why }] : [];
+}
+
 /** Suggests the first lesson to a student who has opened a later one of the path, and has read none before it. */
 export function startOfPath(
   { path = [] }: Course,

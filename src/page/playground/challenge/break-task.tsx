@@ -17,6 +17,7 @@ import { TaskLayout, useNarrowWindow } from './task-layout.js';
 import type { Game } from './use-challenge.js';
 import type { Moves, Turn } from './use-moves.js';
 import { AfterWin, FinalRows, JumpButtons, Verdict, WatchRun } from './verdict.js';
+import { UnsavedNotice } from './work-notices.js';
 
 type Props = { readonly game: Game; readonly challenge: PageChallenge & { readonly kind: 'break' } };
 
@@ -49,14 +50,25 @@ export function createMoveInjector({ challenge, words, setView }: Game, { turn, 
 
 export function BreakTask({ game, challenge, moves }: Props & { readonly moves: Moves }) {
   const { words, client, lang } = game;
-  const { turn, appliedMoves, isPlaying, error, add, replace, undo } = moves;
+  const { turn, appliedMoves, isPlaying, canAdd, error, add, replace, undo, retry } = moves;
   const codeParts = challenge.parts.filter(({ kind }) => kind === 'code');
   const schemas = challenge.parts.filter(({ kind }) => kind === 'schema');
   const operations = turn?.attempt.operations ?? challenge.operations;
   const result = (
     <div role="status">
-      {error && <Verdict end="undecided" title={error} result={error} />}
-      {turn && <Result game={game} challenge={challenge} turn={turn} undo={undo} />}
+      {error && (
+        <Verdict end="undecided" title={error} result={error}>
+          <div class="playground-row">
+            <button type="button" class="playground-button" data-action="retry" onClick={retry}>
+              {words.retry}
+            </button>
+            <button type="button" class="playground-button" data-action="undo" onClick={undo}>
+              {words.undo}
+            </button>
+          </div>
+        </Verdict>
+      )}
+      {turn && !error && <Result game={game} challenge={challenge} turn={turn} undo={undo} />}
     </div>
   );
   const help = (
@@ -64,8 +76,8 @@ export function BreakTask({ game, challenge, moves }: Props & { readonly moves: 
       {!turn && <WatchRun game={game} />}
       <FileButtons
         game={game}
-        text={formatBreakSolution(game.id, appliedMoves)}
-        discardsWork={() => turn !== undefined || isPlaying}
+        text={appliedMoves.length > 0 ? formatBreakSolution(game.id, appliedMoves) : null}
+        discardsWork={() => game.work.moves.length > 0}
         onLoad={({ moves }) => replace(moves)}
       />
       {schemas.map((part) => (
@@ -91,11 +103,12 @@ export function BreakTask({ game, challenge, moves }: Props & { readonly moves: 
           <FoldedPart key={part.id} game={game} part={part} isOpen />
         ))}
       </div>
-      <Operations key={turn?.moves.length} game={game} operations={operations} isPlaying={isPlaying} add={add} />
+      <Operations key={turn?.moves.length} game={game} operations={operations} canAdd={canAdd} add={add} />
       {turn && !turn.attempt.isWon && operations.length < challenge.operations.length && <p>{words.undoForMore}</p>}
       <p class="playground-hint" role="status">
         {isPlaying && words.playing}
       </p>
+      <UnsavedNotice game={game} />
       <EngineStatus client={client} lang={lang} />
     </TaskLayout>
   );
@@ -104,11 +117,11 @@ export function BreakTask({ game, challenge, moves }: Props & { readonly moves: 
 interface ListProps {
   readonly game: Game;
   readonly operations: readonly PageOperation[];
-  readonly isPlaying: boolean;
+  readonly canAdd: boolean;
   add(move: PageMove): void;
 }
 
-function Operations({ game: { words, goTo }, operations, isPlaying, add }: ListProps) {
+function Operations({ game: { words, goTo }, operations, canAdd, add }: ListProps) {
   const [chosenKey, setChosenKey] = useState('');
   return (
     <div class="challenge-operations">
@@ -141,7 +154,7 @@ function Operations({ game: { words, goTo }, operations, isPlaying, add }: ListP
                     type="button"
                     class="playground-button"
                     data-fault={kind}
-                    aria-disabled={isPlaying}
+                    aria-disabled={!canAdd}
                     onClick={() => add({ at, fault: kind })}
                   >
                     {words.faults[kind]}

@@ -7,19 +7,19 @@ import type { Game } from './use-challenge.js';
 
 interface Props {
   readonly game: Game;
-  /** The student's work, as a solution file. */
-  readonly text: string;
+  /** The student's work, as a solution file. Null if there are no moves. */
+  readonly text: string | null;
   discardsWork(solution: PageSolution): boolean;
   onLoad(solution: PageSolution): void;
 }
 
 interface Notice {
-  readonly kind: 'loading' | 'loaded' | 'notLoaded';
+  readonly kind: 'loading' | 'loaded' | 'notLoaded' | 'nothingToSave';
   readonly name: string;
   readonly errors?: readonly string[];
 }
 
-const noticeStyles = { loading: undefined, loaded: 'done', notLoaded: 'error' };
+const noticeStyles = { loading: undefined, loaded: 'done', notLoaded: 'error', nothingToSave: 'warning' };
 
 /** Saves and loads the file that `run --solution` grades. */
 export function FileButtons(props: Props) {
@@ -43,6 +43,7 @@ export function FileButtons(props: Props) {
     setNotice({ kind: 'loaded', name });
   };
   const save = () => {
+    if (props.text === null) return setNotice({ kind: 'nothingToSave', name: '' });
     setNotice(null);
     downloadYaml(solutionFileName(id), props.text);
   };
@@ -70,7 +71,7 @@ export function FileButtons(props: Props) {
       {notice && (
         <p
           key={notice.kind}
-          ref={notice.errors ? reveal : null}
+          ref={notice.errors || notice.kind === 'nothingToSave' ? reveal : null}
           class="playground-notice"
           data-kind={noticeStyles[notice.kind]}
           data-file={notice.kind}

@@ -3,25 +3,26 @@ import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
 import { listLinkedLines } from '../../../output/wording/challenge-culprit.js';
 import { pathLinks } from '../../course/lesson-page.js';
+import type { ChallengeWork } from '../../work/work-store.js';
 import { EngineStatus, usePlaygroundStatus } from '../client/status.js';
 import { HintNotice, useLiveHints } from './code-hints.js';
 import { CulpritNotice, useCulprit } from './culprit.js';
 import { Editor } from './editor.js';
 import { FileButtons } from './file-buttons.js';
 import { FoldedPart, HintButton, Hints, Listing, SyntaxReference } from './help.js';
-import type { ChallengeWork } from './stored-work.js';
 import { TaskLayout, useNarrowWindow } from './task-layout.js';
 import type { Game } from './use-challenge.js';
 import { type GradingResult, useGrading } from './use-grading.js';
 import { AfterWin, FinalRows, JumpButtons, Verdict, WatchRun } from './verdict.js';
+import { OrphanedTexts, UnsavedNotice } from './work-notices.js';
 
 export function FixTask({ game }: { game: Game }) {
-  const { challenge, words, lang, work, isStored, changeWork } = game;
+  const { challenge, id, words, lang, work, store } = game;
+  const editableParts = challenge.parts.filter(({ solution }) => solution !== null);
   const grading = useGrading(game);
   const { result } = grading;
   const hints = useLiveHints(game);
-  const editableParts = challenge.parts.filter(({ solution }) => solution !== null);
-  const textOf = ({ id, start }: PagePart, texts = work.texts) => texts[id] ?? start;
+  const textOf = (part: PagePart, texts = work.texts) => texts[part.id] ?? part.start;
   const isOutdated = result !== null && editableParts.some((part) => textOf(part) !== textOf(part, result.texts));
   const codeError = result?.end.kind === 'mistake' ? result.end : null;
   const codeErrorIn = (part: PagePart) => {
@@ -34,10 +35,10 @@ export function FixTask({ game }: { game: Game }) {
   const culprit = advice?.kind === 'culprit' ? advice.culprit : null;
   const explainedLines = result && 'lines' in result.end && !isOutdated ? result.end.lines : [];
   const faultyLines = listLinkedLines(advice, explainedLines);
-  const isErrorInEditor = editableParts.some(({ id }) => codeError?.part === id);
+  const isErrorInEditor = editableParts.some((part) => codeError?.part === part.id);
   const replaceTexts = (texts: ChallengeWork['texts']) => {
     grading.cancel();
-    changeWork({ texts });
+    for (const part of editableParts) store.setText(id, part.id, texts[part.id] ?? null);
     game.show(game.start, 'startCode', 0);
   };
   const restart = () => {
@@ -65,7 +66,7 @@ export function FixTask({ game }: { game: Game }) {
       </div>
       <FileButtons
         game={game}
-        text={formatFixSolution(game.id, editableParts, work.texts)}
+        text={formatFixSolution(id, editableParts, work.texts)}
         discardsWork={({ texts }) => discardsEdits(editableParts, work.texts, texts)}
         onLoad={({ texts }) => replaceTexts(texts)}
       />
@@ -78,6 +79,7 @@ export function FixTask({ game }: { game: Game }) {
   );
   return (
     <TaskLayout game={game} result={verdict} help={help}>
+      <OrphanedTexts game={game} />
       {editableParts.map((part) => (
         <Editor
           key={part.id}
@@ -90,14 +92,10 @@ export function FixTask({ game }: { game: Game }) {
           codeError={codeErrorIn(part)}
           markedLines={faultyLines.flatMap((faulty) => (faulty.part === part.id ? faulty.line : []))}
           culprit={culprit?.part === part.id ? culprit : null}
-          onChange={(text) => changeWork({ texts: { ...work.texts, [part.id]: text } })}
+          onChange={(text) => store.setText(id, part.id, text)}
         />
       ))}
-      {!isStored && (
-        <p class="playground-notice" data-kind="warning" role="alert">
-          {words.notStored}
-        </p>
-      )}
+      <UnsavedNotice game={game} />
       <AttackButton game={game} grading={grading} isWon={result?.end.kind === 'won' && !isOutdated} />
     </TaskLayout>
   );
@@ -189,9 +187,11 @@ function Result({ game, result, isOutdated }: { game: Game; result: GradingResul
 }
 
 function Solution({ game, parts }: { game: Game; parts: readonly PagePart[] }) {
-  const { words, changeWork } = game;
+  const { id, words, work, store } = game;
   const copyToEditor = () => {
-    changeWork({ texts: Object.fromEntries(parts.map(({ id, solution }) => [id, solution ?? ''])) });
+    const texts = Object.fromEntries(parts.map((part) => [part.id, part.solution ?? '']));
+    if (discardsEdits(parts, work.texts, texts) && !confirm(words.confirmSolution)) return;
+    for (const [part, text] of Object.entries(texts)) store.setText(id, part, text);
     document.querySelector('.challenge-goal')?.scrollIntoView({ block: 'nearest' });
   };
   return (

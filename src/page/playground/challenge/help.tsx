@@ -17,9 +17,11 @@ interface HintsProps {
 
 /** Reveals the hints one at a time, followed by the solution in `children`. */
 export function Hints({ game, children, onPlay }: HintsProps) {
-  const { challenge, course, words, lang, work, winStatus, changeWork, openSolution } = game;
+  const { challenge, id, course, words, lang, work, winStatus, store } = game;
   const { hints } = challenge;
-  const [isSolutionOpen, setSolutionOpen] = useState(false);
+  const [isSolutionRequested, setSolutionRequested] = useState(false);
+  // A reset in another tab closes the solution.
+  const isSolutionOpen = isSolutionRequested && winStatus.hasSeenSolution;
   const hasMoreHints = work.hints < hints.length;
   const canReveal = hasMoreHints || !challenge.isWithheld;
   const [nextLink] = pathLinks(course, lang);
@@ -29,9 +31,9 @@ export function Hints({ game, children, onPlay }: HintsProps) {
     if (work.hints > restoredHintCount) buttons.current?.scrollIntoView({ block: 'nearest' });
   }, [work.hints]);
   const revealNext = () => {
-    if (hasMoreHints) return changeWork({ hints: work.hints + 1 });
-    openSolution();
-    setSolutionOpen(true);
+    if (hasMoreHints) return store.revealHint(id);
+    store.openSolution(id);
+    setSolutionRequested(true);
   };
   return (
     <div class="challenge-hints playground-stack">
@@ -53,7 +55,9 @@ export function Hints({ game, children, onPlay }: HintsProps) {
           </div>
         )}
       </div>
-      {canReveal && !hasMoreHints && winStatus.canRecordWin && <p class="playground-hint">{words.costOfSolution}</p>}
+      {canReveal && !hasMoreHints && winStatus.isScored && !winStatus.hasSeenSolution && (
+        <p class="playground-hint">{words.costOfSolution}</p>
+      )}
       <div class="playground-row" ref={buttons}>
         {canReveal && !isSolutionOpen && (
           // A second click on the last hint must not open the solution.
@@ -77,10 +81,10 @@ export function Hints({ game, children, onPlay }: HintsProps) {
 }
 
 /** Offers the next hint beside a loss. It never opens the solution. */
-export function HintButton({ game: { challenge, words, work, changeWork } }: { game: Game }) {
+export function HintButton({ game: { challenge, id, words, work, store } }: { game: Game }) {
   const { length } = challenge.hints;
   if (work.hints >= length) return null;
-  const showHint = () => changeWork({ hints: work.hints + 1 });
+  const showHint = () => store.revealHint(id);
   return (
     <button type="button" class="playground-button" data-action="hint-after-loss" onClick={showHint}>
       {words.hint(work.hints + 1, length)}

@@ -17,6 +17,7 @@ import { BoardDatabases, BoardPrograms, describeProcess, TurnButton } from './sc
 import { useTurns } from './schedule-turns.js';
 import { type Game, useChallenge } from './use-challenge.js';
 import { AfterWin, Verdict } from './verdict.js';
+import { UnsavedNotice } from './work-notices.js';
 
 type ScheduleChallenge = PageChallenge & { readonly kind: 'schedule' };
 
@@ -49,11 +50,11 @@ export function SchedulePage({ data, challenge }: { data: PlaygroundData; challe
 }
 
 function ScheduleTask({ game, challenge }: { game: Game; challenge: ScheduleChallenge }) {
-  const { lang, words, client } = game;
+  const { lang, words, client, work } = game;
   const { attempt, error, runLine, undo, replace } = useTurns(game, challenge.board);
   const { kind, schedule, board } = attempt;
   const texts = scheduleWordings[lang];
-  const isAtStart = schedule.length === 0;
+  const isAtStart = work.schedule.length === 0;
   const otherParts = challenge.parts.filter(({ start }) => board.processes.every(({ code }) => code.trim() !== start));
   return (
     <main data-turns={schedule.length}>
@@ -87,6 +88,7 @@ function ScheduleTask({ game, challenge }: { game: Game; challenge: ScheduleChal
           </button>
           <EngineStatus client={client} lang={lang} />
         </div>
+        <UnsavedNotice game={game} />
         <div role="status">
           <p class="schedule-spoken">{board.processes.map((process) => describeProcess(process, lang)).join(' ')}</p>
           {error && <Verdict end="undecided" title={error[lang]} result={error} />}
@@ -104,7 +106,7 @@ function ScheduleTask({ game, challenge }: { game: Game; challenge: ScheduleChal
       <div class="playground-stack">
         <FileButtons
           game={game}
-          text={formatScheduleSolution(game.id, schedule)}
+          text={isAtStart ? null : formatScheduleSolution(game.id, work.schedule)}
           discardsWork={() => !isAtStart}
           onLoad={(solution) => replace(solution.schedule)}
         />

@@ -1,11 +1,16 @@
-import { useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ScheduleAttempt } from '../../../app/challenge/schedule.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { canRun, type ScheduleBoard } from '../../../output/picture/schedule-board.js';
 import type { Game } from './use-challenge.js';
 
-/** Queues the student's actions, so that no click is lost while the simulator starts or runs. */
-export function useTurns({ client, source, lang, win, start }: Game, startBoard: ScheduleBoard) {
+type Schedule = readonly string[];
+
+/**
+ * Runs the stored schedule whenever it changes. Queues the student's actions, so that no click is lost while the
+ * simulator starts or runs.
+ */
+export function useTurns({ id, client, source, lang, win, start, store, work }: Game, startBoard: ScheduleBoard) {
   const [attempt, setAttempt] = useState<ScheduleAttempt>({
     kind: 'open',
     schedule: [],
@@ -14,7 +19,7 @@ export function useTurns({ client, source, lang, win, start }: Game, startBoard:
   });
   const [error, setError] = useState<LocalText | null>(null);
   const queue = useRef(Promise.resolve(attempt));
-  const play = async (schedule: readonly string[]) => {
+  const play = async (schedule: Schedule) => {
     const grade = await client
       .call('playSchedule', { source, schedule }, { lang })
       .catch(({ message }: Error) => ({ why: { en: message, ru: message } }));
@@ -24,22 +29,31 @@ export function useTurns({ client, source, lang, win, start }: Game, startBoard:
     setAttempt(grade);
     return grade;
   };
-  const enqueue = (chooseSchedule: (latest: ScheduleAttempt) => readonly string[] | null) => {
+  /** `change` gets the stored schedule, and its attempt if that has run. It returns null to change nothing. */
+  const enqueue = (change: (stored: Schedule, current: ScheduleAttempt | null) => Schedule | null) => {
     queue.current = queue.current.then(async (latest) => {
-      const schedule = chooseSchedule(latest);
-      return (schedule && (await play(schedule))) ?? latest;
+      const isLatest = (schedule: Schedule) => JSON.stringify(schedule) === JSON.stringify(latest.schedule);
+      const stored = store.readChallenge(id).schedule;
+      const changed = change(stored, isLatest(stored) ? latest : null);
+      if (changed) store.setSchedule(id, changed);
+      const schedule = changed ?? stored;
+      if (!isLatest(schedule)) return (await play(schedule)) ?? latest;
+      setError(null);
+      return latest;
     });
   };
+  useLayoutEffect(() => enqueue(() => null), [JSON.stringify(work.schedule)]);
   return {
     attempt,
     error,
     runLine: (name: string) =>
-      enqueue(({ kind, schedule, board }) => {
+      enqueue((stored, current) => {
         const isPossible =
-          kind === 'open' && board.processes.some((process) => process.name === name && canRun(process));
-        return isPossible ? [...schedule, name] : null;
+          current?.kind === 'open' &&
+          current.board.processes.some((process) => process.name === name && canRun(process));
+        return isPossible ? [...stored, name] : null;
       }),
-    undo: () => enqueue(({ schedule }) => schedule.slice(0, -1)),
-    replace: (schedule: readonly string[]) => enqueue(() => schedule),
+    undo: () => enqueue((stored) => stored.slice(0, -1)),
+    replace: (schedule: Schedule) => enqueue(() => schedule),
   };
 }

@@ -2,14 +2,14 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { assertDefined } from '../../../common/base/assert.js';
 import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
 import type { Picture } from '../../../output/picture/picture.js';
-import { challengeStatus, markSolutionSeen, recordWin } from '../../course/lesson-page.js';
 import { useAddress } from '../../player/use-address.js';
 import { usePlayback } from '../../player/use-playback.js';
+import { useStore } from '../../work/use-store.js';
+import type { ChallengeWork } from '../../work/work-store.js';
 import { PlaygroundClient } from '../client/client.js';
 import type { PlaygroundData } from '../state/run-set.js';
 import { labels } from './labels.js';
 import { type Caption, shownRun } from './shown-run.js';
-import { type ChallengeWork, StoredWork } from './stored-work.js';
 
 /** The state and actions shared by the components of a challenge page. */
 export type Game = ReturnType<typeof useChallenge>;
@@ -29,15 +29,20 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
   const [view, setView] = useState<'task' | 'picture'>('task');
   // The URL stores only the language, so the displayed run cannot be linked to.
   const [address, update] = useAddress();
-  const [winStatus, setWinStatus] = useState(() => challengeStatus(course));
-  // A win is not recorded if the student has seen the solution, or if storage is blocked.
-  const [hasWon, setWon] = useState(winStatus.isWon);
+  const { id } = assertDefined(traces[0], 'trace').scenario;
+  const { store, progress, revision } = useStore(course?.id);
+  const { work, orphanedTexts } = useMemo(() => splitOrphans(store.readChallenge(id), challenge), [revision]);
+  const isWon = progress.wins?.includes(id) === true;
+  const hasSeenSolution = progress.solutions.includes(id);
+  // Only a course records a win, and only until the student opens the solution.
+  const isScored = course !== undefined && !isWon;
+  const [hasWonHere, setWonHere] = useState(false);
   // Omit the course, so that the end of a run does not link away from an unsolved challenge.
   const playback = usePlayback(
     { traces, lang },
     {
       runs: useMemo(() => [run], [run]),
-      wonCourse: hasWon ? course : undefined,
+      wonCourse: isWon || hasWonHere ? course : undefined,
       address: { lang: address.lang ?? lang, at },
       update(change) {
         if (change.at) setAt(change.at);
@@ -47,7 +52,7 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
   );
   return {
     challenge,
-    id: assertDefined(traces[0], 'trace').scenario.id,
+    id,
     course,
     client,
     isEmbedded,
@@ -55,9 +60,11 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
     start,
     view,
     setView,
-    winStatus,
+    winStatus: { isWon, hasSeenSolution, isScored },
     goTo: setAt,
-    ...useWork(`inbox-sim:challenge:${course?.id ?? ''}:${traces[0]?.scenario.id}`),
+    store,
+    work,
+    orphanedTexts,
     lang: playback.lang,
     words: labels[playback.lang],
     source: playground.source,
@@ -66,24 +73,18 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
       setAt(String(screen));
     },
     win() {
-      recordWin(course);
-      setWon(true);
-      setWinStatus(challengeStatus(course));
-    },
-    openSolution() {
-      markSolutionSeen(course);
-      setWinStatus(challengeStatus(course));
+      if (course) store.recordWin(id);
+      setWonHere(true);
     },
   };
 }
 
-function useWork(key: string) {
-  const [store] = useState(() => new StoredWork(key));
-  const [work, setWork] = useState(() => store.read());
-  const [isStored, setStored] = useState(true);
-  const changeWork = (change: Partial<ChallengeWork>) => {
-    setWork({ ...work, ...change });
-    setStored(store.write({ ...work, ...change }));
+/** Separates the texts of parts that the author has since renamed, removed or made read-only. */
+function splitOrphans(stored: ChallengeWork, { parts }: PageChallenge) {
+  const isEditable = (id: string) => parts.some((part) => part.id === id && part.solution !== null);
+  const texts = Object.entries(stored.texts);
+  return {
+    work: { ...stored, texts: Object.fromEntries(texts.filter(([id]) => isEditable(id))) },
+    orphanedTexts: texts.filter(([id]) => !isEditable(id)).map(([id, text]) => ({ id, text })),
   };
-  return { work, isStored, changeWork };
 }

@@ -1,8 +1,8 @@
 import { useRef, useState } from 'preact/hooks';
 import type { FixAttemptResult, GradingProgress } from '../../../app/playground/challenge.js';
+import type { ChallengeWork } from '../../work/work-store.js';
 import { labels } from './labels.js';
 import { withOneViolation } from './shown-run.js';
-import type { ChallengeWork } from './stored-work.js';
 import type { Game } from './use-challenge.js';
 
 export interface GradingResult extends FixAttemptResult {

@@ -1,4 +1,4 @@
-import { useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { BreakAttemptResult } from '../../../app/playground/challenge.js';
 import type { PageMove } from '../../../output/json-trace/page-challenge.js';
 import type { Game } from './use-challenge.js';
@@ -10,49 +10,54 @@ export interface Turn {
 
 export type Moves = ReturnType<typeof useMoves>;
 
-/** Stores the run after each move, so that undo does not need the simulator. */
-export function useMoves({ client, source, lang, start, show, win }: Game) {
-  const [turns, setTurns] = useState<readonly Turn[]>([]);
-  const [isPlaying, setPlaying] = useState(false);
+/** Runs the stored moves whenever they change. Keeps each result, so that undo does not need the simulator. */
+export function useMoves({ id, client, source, lang, start, show, win, store, work: { moves } }: Game) {
+  const [attempts] = useState(() => new Map<string, BreakAttemptResult>());
+  const [turn, setTurn] = useState<Turn>();
   const [error, setError] = useState<string | null>(null);
-  const playCount = useRef(0);
-  const showTurns = (newTurns: readonly Turn[]) => {
-    const attempt = newTurns.at(-1)?.attempt;
-    if (attempt?.isWon) win();
-    setTurns(newTurns);
+  const [retryCount, setRetryCount] = useState(0);
+  const key = JSON.stringify(moves);
+  const showAttempt = (attempt: BreakAttemptResult) => {
+    attempts.set(key, attempt);
+    if (attempt.isWon) win();
+    setTurn({ moves, attempt });
+    show(attempt.picture, 'moves', 'end');
+  };
+  useLayoutEffect(() => {
+    let isCurrent = true;
+    const knownAttempt = attempts.get(key);
     setError(null);
-    if (!attempt) show(start, 'start', 0);
-    else show(attempt.picture, 'moves', 'end');
-  };
-  /** Supersedes a call that is still running. */
-  const play = async (earlierTurns: readonly Turn[], addedMoves: readonly PageMove[]) => {
-    const playNumber = ++playCount.current;
-    setPlaying(true);
-    try {
-      const newTurns = [...earlierTurns];
-      for (const move of addedMoves) {
-        const moves = [...(newTurns.at(-1)?.moves ?? []), move];
-        newTurns.push({ moves, attempt: await client.call('playMoves', { source, moves }, { lang }) });
-        if (playNumber !== playCount.current) return;
-      }
-      showTurns(newTurns);
-    } catch (thrown) {
-      setError((thrown as Error).message);
+    if (knownAttempt) showAttempt(knownAttempt);
+    else if (moves.length > 0) {
+      client.call('playMoves', { source, moves }, { lang }).then(
+        (attempt) => isCurrent && showAttempt(attempt),
+        ({ message }: Error) => isCurrent && setError(message),
+      );
+    } else if (turn) {
+      setTurn(undefined);
+      show(start, 'start', 0);
     }
-    setPlaying(false);
-  };
-  const turn = turns.at(-1);
+    return () => {
+      isCurrent = false;
+    };
+  }, [key, retryCount]);
+  const isShown = JSON.stringify(turn?.moves ?? []) === key;
+  const isPlaying = !isShown && error === null;
   return {
     turn,
-    appliedMoves: turn?.attempt.appliedMoves ?? [],
+    /** The moves for a solution file. Until they have run, it is unknown whether all of them apply. */
+    appliedMoves: turn && isShown ? turn.attempt.appliedMoves : moves,
     isPlaying,
+    /** A move is chosen among the operations of the displayed run, so that run must be up to date. */
+    canAdd: isShown,
     error,
     add: (move: PageMove) => {
-      if (!isPlaying) void play(turns, [move]);
+      if (isShown) store.setMoves(id, [...moves, move]);
     },
-    replace: (moves: readonly PageMove[]) => play([], moves),
+    replace: (newMoves: readonly PageMove[]) => store.setMoves(id, newMoves),
     undo: () => {
-      if (!isPlaying) showTurns(turns.slice(0, -1));
+      if (!isPlaying) store.setMoves(id, moves.slice(0, -1));
     },
+    retry: () => setRetryCount(retryCount + 1),
   };
 }

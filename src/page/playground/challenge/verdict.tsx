@@ -55,7 +55,7 @@ export function AfterWin({ game, isOutdated = false }: { game: Game; isOutdated?
           <Prose text={challenge.teaches} />
         </p>
       )}
-      {winStatus.hasSeenSolution && !winStatus.isWon && <p data-part="not-counted">{words.notCounted}</p>}
+      {winStatus.hasSeenSolution && winStatus.isScored && <p data-part="not-counted">{words.notCounted}</p>}
       {main && (
         <a
           class={isOutdated ? 'playground-button' : 'playground-button playground-primary'}

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { changeProgress, openProgressFile, progressIn } from '../../../../src/cli/progress.js';
-import { StoredProgress } from '../../../../src/page/course/stored-progress.js';
 import {
   type CourseProgress,
   toProgress,
@@ -49,17 +48,5 @@ describe('wins and the result of check', () => {
     changeProgress(open(), course, withBoth);
     changeProgress(open(), course, (progress) => withDone(progress, 'a'));
     expect(progressIn(open().read(), course)).toEqual({ done: ['a'], last: null, ...both });
-  });
-
-  it('survive a later change in the browser', () => {
-    const items = new Map<string, string>();
-    const stored = new StoredProgress('c', () => ({
-      getItem: (key) => items.get(key) ?? null,
-      setItem: (key, value) => void items.set(key, value),
-      removeItem: (key) => void items.delete(key),
-    }));
-    stored.change(withBoth);
-    stored.change((progress) => withDone(progress, 'a'));
-    expect(stored.read()).toMatchObject({ done: ['a'], ...both });
   });
 });

@@ -20,6 +20,16 @@ test.each(LANGUAGES)('the template of a course in %s is valid', (language) =>
   }),
 );
 
+test('two courses with the default name get different ids', { tags: 'slow' }, async () => {
+  const createCourse = () =>
+    inFolder(async (cwd) => {
+      await cli(['new', '--template', 'course'], { cwd });
+      return parse(readFileSync(join(cwd, 'my-course/course.yaml'), 'utf8')).id;
+    });
+  const ids = new Set([await createCourse(), await createCourse()]);
+  expect([...ids]).toEqual(Array(2).fill(expect.stringMatching(/^my-course-[\da-f]{6}$/)));
+});
+
 test('the commands of the workflow test a new course and write the folder that it uploads', { tags: 'slow' }, () =>
   inFolder(async (folder) => {
     const created = await cli(['new', '--template', 'course'], { cwd: folder });

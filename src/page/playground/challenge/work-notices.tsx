@@ -1,0 +1,41 @@
+// Notices about work that the student could otherwise lose.
+
+import type { Game } from './use-challenge.js';
+
+export function UnsavedNotice({ game: { store, words } }: { game: Game }) {
+  if (store.isSaved) return null;
+  return (
+    <p class="playground-notice" data-kind="warning" data-part="unsaved" role="alert" ref={reveal}>
+      {words.notStored}
+    </p>
+  );
+}
+
+const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' });
+
+/** Shows the code that the student wrote for a part that the challenge no longer has. */
+export function OrphanedTexts({ game: { id: challengeId, orphanedTexts, store, words } }: { game: Game }) {
+  const discard = (part: string) => {
+    if (confirm(words.confirmDiscard)) store.setText(challengeId, part, null);
+  };
+  return (
+    <>
+      {orphanedTexts.map(({ id, text }) => (
+        <div key={id} class="playground-notice challenge-orphan" data-kind="warning" data-part="orphan">
+          <label>
+            {words.orphan(id.slice(id.indexOf(':') + 1))}
+            <textarea
+              readOnly
+              rows={text.split('\n').length}
+              value={text}
+              onFocus={({ currentTarget }) => currentTarget.select()}
+            />
+          </label>
+          <button type="button" class="link" data-action="discard" onClick={() => discard(id)}>
+            {words.discard}
+          </button>
+        </div>
+      ))}
+    </>
+  );
+}

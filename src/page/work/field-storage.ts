@@ -1,0 +1,70 @@
+// Browser storage with one key per field. It has no transactions, so two tabs that rewrote one key would lose updates.
+
+export type BrowserStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>;
+
+export const probeKey = 'inbox-sim:probe';
+const probeChars = 200;
+
+/** Reads and writes JSON values. A value that the browser rejects stays in memory, and the next write retries it. */
+export class FieldStorage {
+  private readonly unsaved = new Map<string, string>();
+
+  /** `storage` is a function because accessing `localStorage` throws if the browser blocks storage. */
+  constructor(private readonly storage: () => BrowserStorage) {}
+
+  get isSaved(): boolean {
+    return this.unsaved.size === 0;
+  }
+
+  /** Returns null for a missing value, and undefined for a corrupted one. */
+  read(key: string): unknown {
+    return attempt(() => JSON.parse(this.unsaved.get(key) ?? this.storage().getItem(key) ?? 'null'));
+  }
+
+  /** Returns the values of the keys that start with `prefix`, by the rest of the key, in alphabetical order. */
+  readAll(prefix: string): Map<string, unknown> {
+    return new Map(this.listKeys(prefix).map((key) => [key.slice(prefix.length), this.read(key)]));
+  }
+
+  write(key: string, value: unknown): void {
+    this.unsaved.set(key, JSON.stringify(value));
+    for (const [unsavedKey, text] of this.unsaved) {
+      attempt(() => {
+        this.storage().setItem(unsavedKey, text);
+        this.unsaved.delete(unsavedKey);
+      });
+    }
+  }
+
+  remove(key: string): void {
+    this.unsaved.delete(key);
+    attempt(() => this.storage().removeItem(key));
+  }
+
+  listKeys(prefix: string): string[] {
+    const storedKeys = attempt(() => {
+      const storage = this.storage();
+      return Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? '');
+    });
+    const keys = new Set([...(storedKeys ?? []), ...this.unsaved.keys()]);
+    return [...keys].filter((key) => key.startsWith(prefix)).sort();
+  }
+
+  /** Whether the storage is neither blocked nor full. */
+  canStore(): boolean {
+    const isStored = attempt(() => {
+      this.storage().setItem(probeKey, ' '.repeat(probeChars));
+      this.storage().removeItem(probeKey);
+      return true;
+    });
+    return isStored === true;
+  }
+}
+
+function attempt<Result>(use: () => Result): Result | undefined {
+  try {
+    return use();
+  } catch {
+    return undefined;
+  }
+}

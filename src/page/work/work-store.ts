@@ -1,0 +1,188 @@
+// The one record of a student's work in a course. Every page reads it, and changes it field by field.
+
+import type { PageMove } from '../../output/json-trace/page-challenge.js';
+import { type CourseProgress, isObject, toProgress } from '../../simulator/course/progress.js';
+import { type BrowserStorage, FieldStorage } from './field-storage.js';
+import { listWholeRecordKeys, readWholeRecords } from './whole-records.js';
+
+export interface PageProgress extends CourseProgress {
+  /** The keys of the questions whose answer the student asked to see, instead of answering. */
+  readonly revealed: readonly string[];
+  /** The challenges whose solution the student opened. */
+  readonly solutions: readonly string[];
+  /** The name in the last results file. */
+  readonly name: string;
+}
+
+export interface ChallengeWork {
+  /** The edited texts, by part id. A missing part still has its starter text. */
+  readonly texts: Readonly<Record<string, string>>;
+  readonly moves: readonly PageMove[];
+  readonly schedule: readonly string[];
+  /** The number of hints revealed. */
+  readonly hints: number;
+}
+
+/** Each item of a list is a field, and its value is the item's position. */
+type List = 'done' | 'wins' | 'solutions' | 'revealed';
+
+export class WorkStore {
+  private readonly storage: FieldStorage;
+  private readonly prefix: string;
+  private readonly listeners = new Set<() => void>();
+
+  constructor(
+    private readonly course: string,
+    storage: () => BrowserStorage = () => localStorage,
+  ) {
+    this.storage = new FieldStorage(storage);
+    this.prefix = `inbox-sim:work:${course}:`;
+  }
+
+  /** False while a change exists only in this tab's memory. */
+  get isSaved(): boolean {
+    return this.storage.isSaved;
+  }
+
+  canStore(): boolean {
+    return this.storage.canStore();
+  }
+
+  isEmpty(): boolean {
+    return [...this.readFields().values()].every((value) => value === undefined);
+  }
+
+  readProgress(): PageProgress {
+    const fields = this.readFields();
+    const name = fields.get('name');
+    const answers = Object.fromEntries(selectFields(fields, 'answer:'));
+    return {
+      ...toProgress({ done: toList(fields, 'done'), wins: toList(fields, 'wins'), answers }),
+      revealed: toList(fields, 'revealed'),
+      solutions: toList(fields, 'solutions'),
+      name: isText(name) ? name : '',
+    };
+  }
+
+  readChallenge(id: string): ChallengeWork {
+    const fields = this.readFields();
+    const texts = selectFields(fields, `text:${id}:`).filter((entry): entry is [string, string] => isText(entry[1]));
+    const moves = fields.get(`moves:${id}`);
+    const schedule = fields.get(`schedule:${id}`);
+    const hints = fields.get(`hints:${id}`);
+    return {
+      texts: Object.fromEntries(texts),
+      moves: Array.isArray(moves) ? moves.filter(isMove) : [],
+      schedule: Array.isArray(schedule) ? schedule.filter(isText) : [],
+      hints: isCount(hints) ? hints : 0,
+    };
+  }
+
+  markRead(lesson: string): void {
+    this.addTo('done', lesson);
+  }
+
+  /** Ignores an answer that does not count. `answerNumber` is 1-based. */
+  answer(question: string, answerNumber: number): void {
+    if (isOpenQuestion(this.readProgress(), question)) this.write(`answer:${question}`, answerNumber);
+  }
+
+  revealAnswer(question: string): void {
+    if (isOpenQuestion(this.readProgress(), question)) this.addTo('revealed', question);
+  }
+
+  /** Does nothing if the student has opened the solution. */
+  recordWin(challenge: string): void {
+    if (!this.readProgress().solutions.includes(challenge)) this.addTo('wins', challenge);
+  }
+
+  openSolution(challenge: string): void {
+    this.addTo('solutions', challenge);
+  }
+
+  revealHint(challenge: string): void {
+    this.write(`hints:${challenge}`, this.readChallenge(challenge).hints + 1);
+  }
+
+  /** Null restores the starter text. */
+  setText(challenge: string, part: string, text: string | null): void {
+    this.write(`text:${challenge}:${part}`, text);
+  }
+
+  setMoves(challenge: string, moves: readonly PageMove[]): void {
+    this.write(`moves:${challenge}`, moves);
+  }
+
+  setSchedule(challenge: string, schedule: readonly string[]): void {
+    this.write(`schedule:${challenge}`, schedule);
+  }
+
+  setName(name: string): void {
+    this.write('name', name);
+  }
+
+  /** Deletes all work in this course. */
+  reset(): void {
+    const keys = [...listWholeRecordKeys(this.storage, this.course), ...this.storage.listKeys(this.prefix)];
+    for (const key of keys) this.storage.remove(key);
+    this.notify();
+  }
+
+  /** Calls `listener` after each change. Returns a function that stops the calls. */
+  subscribe(listener: () => void): () => void {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+
+  /** Call this after another tab has changed the storage. */
+  notify(): void {
+    for (const listener of this.listeners) listener();
+  }
+
+  private readFields(): Map<string, unknown> {
+    return new Map([...readWholeRecords(this.storage, this.course), ...this.storage.readAll(this.prefix)]);
+  }
+
+  private addTo(list: List, id: string): void {
+    const ids = toList(this.readFields(), list);
+    if (!ids.includes(id)) this.write(`${list}:${id}`, ids.length + 1);
+  }
+
+  private write(field: string, value: unknown): void {
+    this.storage.write(this.prefix + field, value);
+    this.notify();
+  }
+}
+
+/** Whether an answer to the question would count. Only the first does, and only before the page reveals the answer. */
+export function isOpenQuestion({ answers, revealed }: PageProgress, question: string): boolean {
+  return !answers?.[question] && !revealed.includes(question);
+}
+
+function selectFields(fields: ReadonlyMap<string, unknown>, prefix: string): [string, unknown][] {
+  return [...fields]
+    .filter(([name]) => name.startsWith(prefix))
+    .map(([name, value]) => [name.slice(prefix.length), value]);
+}
+
+function toList(fields: ReadonlyMap<string, unknown>, list: List): string[] {
+  return selectFields(fields, `${list}:`)
+    .filter((entry): entry is [string, number] => isCount(entry[1]))
+    .sort(([, one], [, other]) => one - other)
+    .map(([id]) => id);
+}
+
+function isText(stored: unknown): stored is string {
+  return typeof stored === 'string';
+}
+
+function isCount(stored: unknown): stored is number {
+  return Number.isInteger(stored) && Number(stored) > 0;
+}
+
+/** The simulator decides whether the move is possible. */
+function isMove(stored: unknown): stored is PageMove {
+  if (!isObject(stored) || !isObject(stored.at)) return false;
+  const { step, nth, actor, operation } = stored.at;
+  return [step, nth].every(isCount) && [actor, operation, stored.fault].every(isText);
+}

@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import { WorkStore } from '../../../../src/page/work/work-store.js';
+import { MemoryStorage } from '../../../support/browser/storage.js';
+
+const noProgress = { done: [], revealed: [], solutions: [], name: '' };
+const noWork = { texts: {}, moves: [], schedule: [], hints: 0 };
+
+test('opening the solution keeps an earlier win, but blocks a new one until a reset', () => {
+  const storage = new MemoryStorage();
+  const store = new WorkStore('spring', () => storage);
+  store.openSolution('b');
+  store.setText('b', 'code:billing', 'the solution');
+  store.recordWin('b');
+  expect(store.readProgress()).toEqual({ ...noProgress, solutions: ['b'] });
+  store.reset();
+  expect([store.isEmpty(), store.readChallenge('b')]).toEqual([true, noWork]);
+  store.recordWin('b');
+  store.openSolution('b');
+  expect(store.readProgress()).toEqual({ ...noProgress, wins: ['b'], solutions: ['b'] });
+});
+
+test.each([
+  '{',
+  'null',
+  '-1',
+  '[{"at":{}},null,7]',
+  '{"texts":{"a":1},"hints":-1}',
+  '{"done": 5, "answers": {"a/1": "x"}, "solutions": {}, "name": 1}',
+])('the stored value %s counts as empty', (value) => {
+  const fields = ['done:a', 'answer:a/1', 'name', 'hints:b', 'moves:b', 'schedule:b', 'text:b:code:x'];
+  const keys = ['progress:spring', 'challenge:spring:b', ...fields.map((field) => `work:spring:${field}`)];
+  const storage = new MemoryStorage(Object.fromEntries(keys.map((key) => [`inbox-sim:${key}`, value])));
+  const store = new WorkStore('spring', () => storage);
+  expect([store.readProgress(), store.readChallenge('b'), store.canStore()]).toEqual([noProgress, noWork, true]);
+});
+
+test('work stays in the tab if the browser blocks storage', () => {
+  const store = new WorkStore('spring', () => {
+    throw new Error('SecurityError');
+  });
+  expect([store.isSaved, store.canStore()]).toEqual([true, false]);
+  store.markRead('a');
+  expect([store.isSaved, store.readProgress()]).toEqual([false, { ...noProgress, done: ['a'] }]);
+});
+
+test('the next change saves what a full storage rejected', () => {
+  const storage = new MemoryStorage();
+  const store = new WorkStore('spring', () => storage);
+  storage.isFull = true;
+  store.setText('b', 'code:billing', 'SELECT 1');
+  expect(store.isSaved).toBe(false);
+  storage.isFull = false;
+  store.revealHint('b');
+  const reloaded = new WorkStore('spring', () => storage);
+  expect([store.isSaved, reloaded.readChallenge('b')]).toEqual([
+    true,
+    { ...noWork, texts: { 'code:billing': 'SELECT 1' }, hints: 1 },
+  ]);
+});
