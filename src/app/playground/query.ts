@@ -1,13 +1,15 @@
 import { scenarioStart } from '../../common/base/time.js';
 import type { SqlValue } from '../../common/model/sql.js';
+import type { Language } from '../../common/model/text.js';
+import { UNSUPPORTED_SQL_CODES, type UnsupportedSqlCode } from '../../common/model/unsupported-sql.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import type { Picture } from '../../output/picture/picture.js';
-import { limitText } from '../../output/report/errors/failures.js';
+import { limitText, unsupportedSentence } from '../../output/report/errors/failures.js';
 import { wordings } from '../../output/wording/wordings.js';
 import { EngineBroken } from '../../servers/postgres/database.js';
+import type { ManualRunFailure } from '../../simulator/stepping/manual-run.js';
 import { queryAt } from '../../simulator/stepping/query-at.js';
 import type { TraceEvent } from '../../simulator/trace/event.js';
-import { explainStepFailure } from '../error-texts.js';
 import { UsageError } from '../errors.js';
 import type { PlaygroundContext } from './context.js';
 import { editMessages } from './edit-texts.js';
@@ -57,12 +59,25 @@ export async function query({ spec, at, database, sql }: Query, context: Playgro
     },
   );
   if (!answer) throw new UsageError(words.notSql);
-  if ('problems' in answer) throw new UsageError(explainStepFailure(answer, lang));
+  if ('problems' in answer) throw new UsageError(explainRefusal(answer, sql, lang));
   const { result, error, blockedBy } = answer.operation;
   if (blockedBy) throw new UsageError(words.blocked(blockedBy.join(', ')));
   if (result?.kind !== 'sql') throw new UsageError(`ERROR ${error?.code}: ${truncateValue(answer.message ?? '')}`);
   const { tag, columns, rows } = result;
   return { tag, columns, rows: rows.slice(0, maxShownRows).map((row) => row.map(truncateValue)), count: rows.length };
+}
+
+/** The simulator checks the statement as a step, but its diagnostics advise the author of a scenario file. */
+function explainRefusal({ problems: [problem], refused }: ManualRunFailure, sql: string, lang: Language): string {
+  const words = editMessages[lang];
+  const cannotRun = (statement: string, why: UnsupportedSqlCode) =>
+    words.refusedSql(escapeControlChars(statement), wordings[lang].failure.unsupportedSql[why].why);
+  if (problem?.code === 'refused-statement') return cannotRun(problem.args.words, problem.args.why);
+  if (problem?.code === 'missing-parameter' || (problem && sql.includes('${'))) return words.noParameters;
+  if (!refused) return words.notSql;
+  const [, statement = '', code] = refused.unsupported.sessions;
+  const why = UNSUPPORTED_SQL_CODES.find((known) => known === code);
+  return why ? cannotRun(statement, why) : unsupportedSentence(refused, wordings[lang]);
 }
 
 function truncateValue(value: SqlValue): SqlValue {

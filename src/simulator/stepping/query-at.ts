@@ -21,14 +21,11 @@ export interface Answer {
   readonly message: string | null;
 }
 
-/** Diagnostics that are not shown here, because their messages give advice about a scenario file. */
-const hiddenDiagnosticCodes = ['several-statements', 'actor-lacks'];
-
 /** No scenario can use this name. */
 const readerName = '(reader)';
 
 /**
- * Sends `sql` in a new session after the first `length` events of the trace. Returns null if the text is not one statement.
+ * Sends `sql` in a new session after the first `length` events of the trace. Returns null if the text is another kind of step.
  */
 export async function queryAt(
   edited: EditedRun,
@@ -38,8 +35,7 @@ export async function queryAt(
 ): Promise<Answer | ManualRunFailure | null> {
   const { base, scenario, run } = edited;
   const guestScenario = loadManualRun({ ...base, guest: database }, [guestStep(sql)]);
-  if ('problems' in guestScenario)
-    return guestScenario.problems.some(({ code }) => hiddenDiagnosticCodes.includes(code)) ? null : guestScenario;
+  if ('problems' in guestScenario) return guestScenario;
   const step = guestScenario.branches[0]?.steps[0];
   if (step?.action !== 'sql') return null;
   const reader = {

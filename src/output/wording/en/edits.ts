@@ -34,6 +34,8 @@ export const edits = {
   noBranch: (name: string) => `The scenario has no branch "${name}".`,
   noDatabase: (name: string) => `The scenario has no database "${name}".`,
   notSql: 'Write one SQL statement, such as SELECT 1.',
+  refusedSql: (statement: string, why: string) => `The console cannot run ${statement}: ${why}.`,
+  noParameters: `The console accepts neither $1 nor ${'${...}'}. Write the value in the statement.`,
   longSql: (max: number) => `The statement is longer than ${max} characters.`,
   blocked: (sessions: string) => `At this moment the statement would wait for a lock held by ${sessions}.`,
   noQuery: 'The run stopped here. Run the query at an earlier moment.',

@@ -32,6 +32,8 @@ export const edits = {
   noBranch: (name) => `В сценарии нет ветки «${name}».`,
   noDatabase: (name) => `В сценарии нет базы «${name}».`,
   notSql: 'Напишите один SQL-запрос, например SELECT 1.',
+  refusedSql: (statement, why) => `В консоли нельзя выполнить ${statement}: ${why}.`,
+  noParameters: `В консоли не работают $1 и ${'${...}'}. Впишите значение прямо в запрос.`,
   longSql: (max) => `Запрос длиннее ${max} символов.`,
   blocked: (sessions) => `В этот момент запрос ждал бы блокировку: её держит ${sessions}.`,
   noQuery: 'Здесь прогон прервался. Выберите момент пораньше.',

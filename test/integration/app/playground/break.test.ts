@@ -198,4 +198,22 @@ describe('a query', () => {
     await expect(ask(0, 'SELECT * FROM inbx')).rejects.toThrow('ERROR 42P01: relation "inbx" does not exist');
     await expect(ask(0, 'SELECT 1; SELECT 2')).rejects.toThrow('Write one SQL statement');
   });
+
+  it('gives no advice about a scenario file', async () => {
+    const notSql = 'Write one SQL statement, such as SELECT 1.';
+    const expression = `\${id}`;
+    const noParameters = `The console accepts neither $1 nor \${...}. Write the value in the statement.`;
+    const messages = {
+      'CREATE TABLE t (a int)': 'The console cannot run CREATE TABLE: the schema cannot change once the steps start.',
+      'SELECT pg_sleep(1)': 'The console cannot run pg_sleep: scenarios run on a simulated clock.',
+      'SELECT $1': noParameters,
+      [`SELECT ${expression}`]: noParameters,
+      [`SELECT '${expression}'`]: noParameters,
+      'commit offset': notSql,
+      crash: notSql,
+    };
+    const actual: Record<string, unknown> = {};
+    for (const sql of Object.keys(messages)) actual[sql] = await ask(0, sql).catch(({ message }) => message);
+    expect(actual).toEqual(messages);
+  });
 });
