@@ -64,23 +64,35 @@ export function Processes({ words, choices, picture, at, goTo, add }: EditContex
 }
 
 /** Offers to restart a process whose next steps would be skipped. */
-export function RestartPrompt({ words, choices, at, add }: EditContext) {
+export function RestartPrompt({ words, choices, picture, at, add }: EditContext) {
   const gap = gapAfter(at, choices);
-  if (!gap) return null;
+  if (!gap || gap.moment <= at) return null;
   const nextGap = choices.gaps[choices.gaps.indexOf(gap) + 1] ?? gap;
-  const crashedAt = (point: InsertionPoint) =>
+  const downAt = (point: InsertionPoint) =>
     byProcess(point).flatMap(({ process, kinds }) => (kinds.includes('crash') ? [] : process));
-  const crashed = gap.moment > at ? crashedAt(gap).filter((process) => crashedAt(nextGap).includes(process)) : [];
+  const stayingDown = downAt(gap).filter((process) => downAt(nextGap).includes(process));
+  const changes = picture.moments.slice(0, gap.moment - 1).flatMap((moment) => moment.changes);
   return (
     <>
-      {crashed.map((process) => (
-        <p key={process} class="playground-row break-process" data-part="crashed">
-          <span>{words.isDown(process)}</span>
-          <button type="button" class="playground-button" onClick={() => add({ kind: 'restart', at: gap.at, process })}>
-            {words.actions.restart}
-          </button>
-        </p>
-      ))}
+      {stayingDown.map((process) => {
+        const state = changes
+          .filter((change) => change.kind === 'participant')
+          .findLast(({ name }) => name === process)?.state;
+        // A process that waits for its `start` step has no state yet.
+        if (state !== 'crashed' && state !== 'stopped') return null;
+        return (
+          <p key={process} class="playground-row break-process" data-part="down">
+            <span>{words.isDown[state](process)}</span>
+            <button
+              type="button"
+              class="playground-button"
+              onClick={() => add({ kind: 'restart', at: gap.at, process })}
+            >
+              {words.actions.restart}
+            </button>
+          </p>
+        );
+      })}
     </>
   );
 }

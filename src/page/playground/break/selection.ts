@@ -18,8 +18,8 @@ function suggestedTarget(targets: readonly FaultTarget[], cast: Picture['cast'])
 }
 
 /**
- * Returns the request shown in the diagram, or else the next one. On the start and end screens, returns the last edited
- * request or a suggestion.
+ * Returns the request shown in the diagram, or else the nearest one of the same step. On the start and end screens,
+ * returns the last edited request or a suggestion.
  */
 export function findTarget(
   { kind, at: [at = 0] }: Screen,
@@ -32,7 +32,8 @@ export function findTarget(
   const id = moments[shownMoment - 1]?.message?.id;
   const shownTarget = targets.find(({ moment }) => moments[moment - 1]?.message?.id === id);
   if (shownTarget) return shownTarget;
-  return targets.find(({ moment }) => moment >= shownMoment) ?? targets.at(-1);
+  const stepTargets = targets.filter(({ moment }) => moments[moment - 1]?.step === moments[shownMoment - 1]?.step);
+  return stepTargets.find(({ moment }) => moment >= shownMoment) ?? stepTargets.at(-1);
 }
 
 export function gapAfter(at: number, { gaps }: Choices): InsertionPoint | undefined {

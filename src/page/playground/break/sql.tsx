@@ -12,10 +12,10 @@ export function Sql({ playground: { client, lang, spec, playback } }: { playgrou
   const database = databases.find(({ name }) => name === chosenDatabase) ?? databases[0];
   const at = playback.screen.at[0] ?? 0;
   const queryTarget = useMemo(() => ({ spec, at, database: database?.name ?? '' }), [spec, at, database]);
-  const { isBusy, isOutdated, value, error, start } = useRequest<QueryResult>(queryTarget);
+  const { isBusy, isOutdated, isStopped, value, error, start, stop } = useRequest<QueryResult>(queryTarget);
   if (!database) return null;
   const sql = typedSql ?? firstQuery(database.tables[0]?.name);
-  const execute = () => start(() => client.call('query', { ...queryTarget, sql }, { lang }));
+  const execute = () => start((signal) => client.call('query', { ...queryTarget, sql }, { lang, signal }));
   return (
     <details data-part="sql">
       <summary>{words.sql}</summary>
@@ -48,15 +48,16 @@ export function Sql({ playground: { client, lang, spec, playback } }: { playgrou
           <button
             type="button"
             class="playground-button playground-primary"
-            title="Ctrl+Enter"
-            aria-disabled={isBusy}
-            onClick={execute}
+            title={isBusy ? undefined : 'Ctrl+Enter'}
+            // The second click of a double click must not stop the query.
+            onClick={({ detail: clickCount }) => clickCount < 2 && (isBusy ? stop() : execute())}
           >
-            {isBusy ? words.executing : words.ask}
+            {isBusy ? words.stop : words.ask}
           </button>
-          <p class="playground-hint">{words.sqlHint}</p>
+          <p class="playground-hint">{isBusy ? words.executing : words.sqlHint}</p>
         </div>
         <div role="status">
+          {isStopped && <p class="playground-hint">{words.stopped}</p>}
           {error && (
             <p class="playground-notice" data-kind="error">
               {error}

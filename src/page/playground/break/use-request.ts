@@ -4,27 +4,37 @@ interface FinishedRequest<T> {
   readonly key: unknown;
   readonly value?: T;
   readonly error?: string;
+  readonly isStopped?: boolean;
 }
 
 /** Manages one simulator call at a time. Its result becomes stale when `key` changes. */
 export function useRequest<T>(key: unknown) {
-  const [isBusy, setBusy] = useState(false);
+  const [running, setRunning] = useState<AbortController | null>(null);
   const [finished, setFinished] = useState<FinishedRequest<T>>();
+  const current = finished?.key === key ? finished : undefined;
+  const finish = (outcome: Omit<FinishedRequest<T>, 'key'>) => {
+    setFinished({ key, ...outcome });
+    setRunning(null);
+  };
   return {
-    isBusy,
+    isBusy: running !== null,
     value: finished?.value,
-    error: finished?.key === key ? finished?.error : undefined,
-    isOutdated: finished?.key !== key,
-    async start(work: () => Promise<T>) {
-      if (isBusy) return;
-      setBusy(true);
-      setFinished(
-        await work().then(
-          (value) => ({ key, value }),
-          ({ message }: Error) => ({ key, error: message }),
-        ),
+    error: current?.error,
+    isStopped: current?.isStopped,
+    isOutdated: !current,
+    async start(work: (signal: AbortSignal) => Promise<T>) {
+      if (running) return;
+      const request = new AbortController();
+      setRunning(request);
+      const outcome = await work(request.signal).then(
+        (value) => ({ value }),
+        ({ message }: Error) => ({ error: message }),
       );
-      setBusy(false);
+      if (!request.signal.aborted) finish(outcome);
+    },
+    stop() {
+      running?.abort();
+      finish({ isStopped: true });
     },
   };
 }
