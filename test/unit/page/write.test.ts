@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { matchingScreen } from '../../../src/page/playground/write/place.js';
-import { changedPart, indentAfter } from '../../../src/page/playground/write/text-edits.js';
+import { changedPart, dashColumn, indentAfter } from '../../../src/page/playground/write/text-edits.js';
 
 const run = (steps: number[], lines: number[]) => ({ moments: steps.map((step) => ({ step })), lines });
 
@@ -36,5 +36,19 @@ describe('edits', () => {
   it('indent a new line as YAML needs it', () => {
     const lines = ['steps:', '  - run: a', '  - check: ', '  - drained', '  - { run: a }', '  en: >-', '# note:'];
     expect(lines.map(indentAfter)).toEqual([2, 4, 6, 2, 2, 4, 0]);
+  });
+
+  it.each([
+    ['a one-line step', 'steps:\n  - run: a', 4, 2],
+    ['a step with more keys', 'steps:\n  - run: a\n    expect:\n      count: 1\n\n  # next', 6, 2],
+    ['an item of an inner list', 'steps:\n  - ask:\n      answers:\n        - en: a', 10, 8],
+    ['an inner list, once the user has outdented', 'steps:\n  - ask:\n      answers:\n        - a', 4, 2],
+    ['an item at the same column', 'steps:\n  - run: a\n    faults:\n    - a', 4, 4],
+    ['a key that opens the list', 'steps:\n  - produce:', 6, 6],
+    ['a line of a multi-line text', 'steps:\n  - say: |\n      Reasons: two', 6, 6],
+    ['a multi-line text, once the user has outdented', 'steps:\n  - say: |\n      Text', 4, 2],
+    ['a key outside any list', 'databases:\n  a: b', 2, 2],
+  ])('place a dash after %s', (_, before, column, expected) => {
+    expect(dashColumn(before.split('\n'), column)).toBe(expected);
   });
 });

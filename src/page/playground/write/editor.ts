@@ -1,7 +1,7 @@
 import { closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';
 import { yamlLanguage } from '@codemirror/lang-yaml';
-import { codeFolding, foldEffect, indentService, unfoldAll } from '@codemirror/language';
+import { codeFolding, foldEffect, unfoldAll } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
 import { Compartment, EditorState, type Extension, type Text, Transaction } from '@codemirror/state';
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
@@ -10,13 +10,14 @@ import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { hangingIndent } from './hanging-indent.js';
+import { indentation } from './indentation.js';
 import { labels, type Notice } from './labels.js';
 import { plainReplacement } from './plain-replacement.js';
 import { restoreHistory, saveHistory } from './saved-history.js';
 import { markStep, shownStep } from './shown-step.js';
 import { type CompletionProvider, suggestions } from './suggestions.js';
 import { tabKey } from './tab-key.js';
-import { changedPart, indentAfter } from './text-edits.js';
+import { changedPart } from './text-edits.js';
 import { theme } from './theme.js';
 import { findTranslations } from './translations.js';
 
@@ -137,9 +138,7 @@ function extensionsFor({ complete, onChange, onNotice, onFile }: EditorOptions):
     [yamlLanguage, theme, hangingIndent, shownStep, language.of([])],
     [lineNumbers(), codeFolding(), history(), closeBrackets(), highlightSpecialChars({ addSpecialChars: /\u00a0/ })],
     suggestions(complete, () => onNotice('noSuggestions')),
-    indentService.of((context, offset) =>
-      context.simulatedBreak === null ? null : indentAfter(context.lineAt(offset, -1).text),
-    ),
+    indentation,
     tabKey(),
     keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),
     EditorState.transactionFilter.of((transaction) => {

@@ -18,3 +18,24 @@ export function indentAfter(line: string): number {
   const isKeyWithValue = /^[^[{"'#][^:]*: /.test(rest);
   return isKeyWithValue ? column : blanks.length;
 }
+
+/**
+ * The column of a list item that the user starts at `column` after these lines. Enter indents for the next key of an
+ * item, so a dash there belongs to the nearest enclosing list.
+ */
+export function dashColumn(linesBefore: readonly string[], column: number): number {
+  const lines = linesBefore.filter((line) => !/^\s*(?:#|$)/.test(line));
+  let maxIndent = column;
+  for (const [distance, line] of lines.reverse().entries()) {
+    const indent = line.search(/\S/);
+    if (indent > maxIndent) continue;
+    const code = line.replace(/ #.*/, '').trimEnd();
+    const keyColumn = line.search(/[^ -]/);
+    const startsList = distance === 0 && code.endsWith(':') && column >= keyColumn;
+    const isInsideText = /: [|>][+-]?$/.test(code) ? column > keyColumn : /- [|>][+-]?$/.test(code) && column > indent;
+    if (startsList || isInsideText) return column;
+    if (line.startsWith('- ', indent)) return indent;
+    maxIndent = indent - 1;
+  }
+  return column;
+}
