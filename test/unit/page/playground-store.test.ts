@@ -65,6 +65,7 @@ const seen = ({ run, state: { origin, draft, isOutdated } }: PlaygroundStore) =>
   draft: draft?.text,
   isOutdated,
 });
+const texts = (drafts: Drafts) => drafts.list().map(({ text }) => text);
 const asWritten = { ...lesson, origin: 'page', isOutdated: false };
 
 it('runs a linked variant that the page does not include', async () => {
@@ -102,6 +103,19 @@ it.each([null, 'mine'])('Back restores the edits that typing discarded from the 
   tab.back();
   // If there were a newer draft here, the editor would run it and discard the edits again.
   expect(seen(await tab.load())).toEqual({ ...asWritten, edits, ...(text && { source: { text }, origin: 'own' }) });
+});
+
+it('restores the edits that typing discarded, but does not offer that for an exported run', async () => {
+  const store = await newTab().load();
+  await type(store, 'mine');
+  await store.show({ edits });
+  const withEdits = { ...asWritten, source: { text: 'mine' }, edits, origin: 'own' };
+  await type(store, 'mine 2');
+  await type(store, 'mine 3');
+  await store.restoreEdits();
+  expect([seen(store), store.state.discarded, texts(store.drafts)]).toEqual([withEdits, null, ['mine 3']]);
+  await store.editExported('exported');
+  expect(store.state.discarded).toBeNull();
 });
 
 it('keeps edits for another variant, and Back returns to them from the lesson', async () => {

@@ -86,7 +86,7 @@ export function Changes({ playground, lang, words, choices, goTo, undoLast, undo
           type="button"
           class="playground-button"
           aria-disabled={isBusy}
-          onClick={() => exportScenario((text) => playground.store.edit(text))}
+          onClick={() => exportScenario((text) => playground.store.editExported(text))}
         >
           {words.edit}
         </button>

@@ -36,6 +36,8 @@ export interface PlaygroundState extends TextState {
   readonly set: RunSet;
   /** Set while the URL refers to a run that is not loaded. The page then shows no run. */
   readonly opening: { readonly source?: Source } | null;
+  /** The edited run that the user's text replaced. */
+  readonly discarded: { readonly spec: RunSpec; readonly origin: Origin } | null;
   readonly isPlaying: boolean;
   readonly error: Error | null;
 }
@@ -140,6 +142,7 @@ export class PlaygroundStore {
         address,
         set,
         origin,
+        discarded: isTyped && !run.original ? this.discardedRun() : null,
         ...(leavesDraft && { draft: null }),
         ...(change.source && { isOutdated: false }),
         ...textState,
@@ -204,6 +207,13 @@ export class PlaygroundStore {
     if (dropsEdits || draft.id !== previous?.id) this.saveToHistory({ isNewEntry: dropsEdits || previous === null });
   }
 
+  /** Shows the edited run that typing replaced. The typed text remains in `drafts`. */
+  async restoreEdits(): Promise<void> {
+    const { discarded } = this.state;
+    if (discarded)
+      await this.show(discarded.spec, undefined, { origin: discarded.origin, draft: null, isOutdated: false });
+  }
+
   setOutdated(isOutdated: boolean): void {
     if (isOutdated !== this.state.isOutdated) this.setState({ isOutdated });
   }
@@ -219,6 +229,18 @@ export class PlaygroundStore {
     this.setDraft(text);
     const editedSource = 'text' in source ? { ...source, text } : { text };
     return this.show({ source: editedSource, variant: null, branch: null }, '0');
+  }
+
+  /** Opens the scenario that was exported from the edited run, and so contains its edits. */
+  async editExported(text: string): Promise<void> {
+    await this.edit(text);
+    this.setState({ discarded: null });
+  }
+
+  private discardedRun(): PlaygroundState['discarded'] {
+    const { set, origin, discarded } = this.state;
+    const editedRun = changedRun(set);
+    return editedRun ? { spec: editedRun.spec, origin } : discarded;
   }
 
   private setState(change: Partial<PlaygroundState>): void {
@@ -299,7 +321,7 @@ export class PlaygroundStore {
   }
 
   private initialStateAt(address: UrlState): PlaygroundState {
-    const idle = { opening: null, isPlaying: false, error: null };
+    const idle = { opening: null, discarded: null, isPlaying: false, error: null };
     return { address, set: this.embeddedRuns, origin: 'page', draft: null, isOutdated: false, ...idle };
   }
 }

@@ -24,6 +24,9 @@ const en = {
   },
   variantDiffers: (name: string) => `With the variant “${name}”, the run did not go as expected.`,
   retry: 'Try again',
+  discardsEdits: 'Editing the text discards your changes from “Break it”.',
+  editsDiscarded: 'This text runs without your changes from “Break it”.',
+  restoreEdits: 'Go back to them',
   notices: {
     tooLarge: `A scenario can have at most ${mebibytes} MiB. Your text has not changed.`,
     notText: 'This file is not UTF-8 text. Choose a .yaml file.',
@@ -59,6 +62,9 @@ const ru: WriteLabels = {
   },
   variantDiffers: (name) => `С вариантом «${name}» результат не совпал с ожидаемым.`,
   retry: 'Попробовать снова',
+  discardsEdits: 'Если изменить текст, правки из панели «Сломать» сбросятся.',
+  editsDiscarded: 'Этот текст выполняется без ваших правок из панели «Сломать».',
+  restoreEdits: 'Вернуться к ним',
   notices: {
     tooLarge: `Сценарий не может быть больше ${mebibytes} МиБ. Ваш текст не изменился.`,
     notText: 'Это не текст в UTF-8. Выберите файл .yaml.',

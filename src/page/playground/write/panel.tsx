@@ -1,6 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { PlaygroundRunResult } from '../../../app/playground/play.js';
 import { extractPictures } from '../../../output/json-trace/pictures.js';
+import { changedRun } from '../state/run-set.js';
 import type { Playground } from '../use-playground.js';
 import { Editor } from './editor.js';
 import { readScenarioFile } from './files.js';
@@ -42,6 +43,7 @@ function Workspace({ playground, texts }: { playground: Playground; texts: Scena
           {words.notices[notice]}
         </p>
       )}
+      <EditsNotice playground={playground} />
       <div class="write-text" ref={host} />
       {editor && <ProblemList editor={editor} problems={problems} lang={lang} />}
       <p class="write-status playground-hint">
@@ -54,6 +56,23 @@ function Workspace({ playground, texts }: { playground: Playground; texts: Scena
         <span class="write-keys">{words.keys}</span>
       </p>
     </div>
+  );
+}
+
+/** The edits from "Break it" name the steps of one text, so they do not apply to another. */
+function EditsNotice({ playground: { store, lang } }: { playground: Playground }) {
+  const words = labels[lang];
+  const { set, discarded } = store.state;
+  if (!discarded && !changedRun(set)) return null;
+  return (
+    <p class="playground-notice" data-kind="warning" role="status">
+      {discarded ? `${words.editsDiscarded} ` : words.discardsEdits}
+      {discarded && (
+        <button type="button" class="link" onClick={() => store.restoreEdits()}>
+          {words.restoreEdits}
+        </button>
+      )}
+    </p>
   );
 }
 
