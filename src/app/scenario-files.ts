@@ -78,7 +78,7 @@ export function readText(path: string, name: string): string {
     throw new UsageError(cliMessages().cannotRead(shownName, fileErrorText(error)));
   }
   const text = decodeText(bytes);
-  if (text === null || text.includes('\0')) throw new UsageError(cliMessages().notUtf8(shownName));
+  if (text === null) throw new UsageError(cliMessages().notUtf8(shownName));
   return text;
 }
 
@@ -131,8 +131,8 @@ function decodeFile(bytes: Uint8Array, name: string): ReturnType<ReadFile> {
   const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
   if (isGzip) return { problem: 'compressed' };
   const text = decodeText(bytes);
-  const isUtf16 = detectEncoding(bytes) !== 'utf-8' && text?.includes('\0') === false;
+  const isUtf16 = detectEncoding(bytes) !== 'utf-8' && text !== null;
   if (bytes.length > limits.scenarioBytes && !isUtf16) return { problem: 'too-large' };
-  if (text === null || text.includes('\0')) return { problem: 'not-text' };
+  if (text === null) return { problem: 'not-text' };
   return { text: /\.sql$/i.test(name) ? normalizeLineEnds(text.replace(/^\ufeff/, '')) : normalizeSource(text) };
 }

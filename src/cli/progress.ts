@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
+import { cliMessages } from '../app/cli-messages.js';
 import { decodeText } from '../common/base/encoding.js';
 import { LANGUAGES, type Language } from '../common/model/text.js';
 import { bundledCourseId } from '../simulator/course/course.js';
 import { type CourseProgress, isObject, toProgress } from '../simulator/course/progress.js';
-import { statePath, writeState } from './files/state-folder.js';
+import { statePath, tryStateChange, writeState } from './files/state-folder.js';
+import { writeStderr } from './stderr.js';
 
 export interface TerminalProgress extends CourseProgress {
   /** The id of the lesson that was last chosen in the menu. */
@@ -20,7 +22,8 @@ export interface Progress extends TerminalProgress {
 
 export interface ProgressStore {
   read(): Progress;
-  write(progress: Progress): void;
+  /** Returns why the progress could not be saved, or null. */
+  write(progress: Progress): string | null;
 }
 
 const emptyProgress: Progress = { done: [], last: null };
@@ -30,20 +33,28 @@ export function progressIn(allProgress: Progress, course: string): TerminalProgr
   return new Map(Object.entries(allProgress.courses ?? {})).get(course) ?? emptyProgress;
 }
 
+/** Each command warns once, although it may open several stores. */
+const warnedEnvironments = new WeakSet<NodeJS.ProcessEnv>();
+
+/** Returns whether the change is saved. If it is not, warns at once. */
 export function changeProgress(
   store: ProgressStore,
   course: string,
   change: (progress: TerminalProgress) => TerminalProgress,
-): void {
+): boolean {
   const allProgress = store.read();
   const before = progressIn(allProgress, course);
   const after = change(before);
-  if (after === before) return;
-  store.write(
+  if (after === before) return true;
+  const failure = store.write(
     course === bundledCourseId
       ? { ...allProgress, ...after }
       : { ...allProgress, courses: { ...allProgress.courses, [course]: after } },
   );
+  if (failure === null) return true;
+  if (!warnedEnvironments.has(process.env)) writeStderr(`${cliMessages().progressNotSaved(failure)}\n`);
+  warnedEnvironments.add(process.env);
+  return false;
 }
 
 export function inMemoryProgress(): ProgressStore {
@@ -52,6 +63,7 @@ export function inMemoryProgress(): ProgressStore {
     read: () => current,
     write: (progress) => {
       current = progress;
+      return null;
     },
   };
 }
@@ -62,18 +74,14 @@ export function inMemoryProgress(): ProgressStore {
  */
 export function openProgressFile(environment: NodeJS.ProcessEnv): ProgressStore {
   const path = statePath(environment, 'progress.json');
-  if (path === null) return inMemoryProgress();
   let unsavedProgress: Progress | null = null;
   return {
     // The menu's lessons and other terminals write the file too.
-    read: () => unsavedProgress ?? readProgress(path),
+    read: () => unsavedProgress ?? (path === null ? emptyProgress : readProgress(path)),
     write: (progress) => {
-      try {
-        writeState(path, { version: 1, ...progress });
-        unsavedProgress = null;
-      } catch {
-        unsavedProgress = progress;
-      }
+      const failure = tryStateChange(path, (file) => writeState(file, { version: 1, ...progress }));
+      unsavedProgress = failure === null ? null : progress;
+      return failure;
     },
   };
 }

@@ -47,7 +47,7 @@ const v8Flags = [
   ...(process.versions.node.startsWith('20.') ? compilerFlags : []),
 ];
 
-export const rootOptions = { globalSetup: ['test/support/fresh-build.ts'] };
+export const rootOptions = { globalSetup: ['test/support/fresh-build.ts', 'test/support/state-root.ts'] };
 
 export const projectConfig = defineConfig({
   plugins: [builtSources],

@@ -1,4 +1,5 @@
 import { type SpawnOptions, spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
@@ -18,11 +19,14 @@ export interface CliResult {
   readonly err: string;
 }
 
-/** Nothing can be created below a regular file, on any system and by any user. */
-const unwritableFolder = bin;
-
-/** An environment that keeps the output independent of this machine, and the tests out of its user's progress. */
-export const plain = { PATH: pathWithInboxSim, HOME: process.env.HOME, XDG_STATE_HOME: unwritableFolder };
+/** An environment that keeps the output independent of this machine. Each command gets a new state folder. */
+export const plain = {
+  PATH: pathWithInboxSim,
+  HOME: process.env.HOME,
+  get XDG_STATE_HOME() {
+    return join(process.env.INBOX_SIM_TEST_STATE ?? tmpdir(), randomUUID());
+  },
+};
 
 export interface CliOptions {
   readonly cwd?: string | URL;

@@ -15,10 +15,11 @@ import type { LoadedScenario } from '../load.js';
 import { openTransactionRemark, SchemaMismatchError, StudentCodeError } from './code-errors.js';
 import { applyPartTexts, normalizeTypography, type PartTexts } from './edited-challenge.js';
 import { describeCoverage } from './feedback/win.js';
-import { Grader, type Setback } from './grader.js';
+import { Grader, type GradingPart, type Setback } from './grader.js';
 import { planGrading } from './grading-plan.js';
 import { type GradingOptions, GradingRecord } from './grading-record.js';
 import type { GradingResult } from './grading-result.js';
+import { checkInitialRows, InitialRowError } from './initial-rows.js';
 import { runOnServers } from './run-on-servers.js';
 import { challengeTexts, joinSentences } from './texts.js';
 import { undecided } from './undecided.js';
@@ -36,7 +37,7 @@ export async function gradeCode(
   server.setDefaultScenarioLimit?.(limits.grading.milliseconds);
   try {
     const record = new GradingRecord(applyPartTexts(loaded, texts), options);
-    const setback = await findSetback(record, server);
+    const setback = await findSetback(loaded, record, server);
     const laterOptions = {
       ...options,
       onProgress: (executed: number) => options.onProgress?.(record.runCount + executed),
@@ -59,7 +60,14 @@ export async function gradeCode(
   } catch (error) {
     if (!(error instanceof StudentCodeError)) throw error;
     const { part, line, why } = error;
-    return { kind: 'mistake', part, line, why, ...(error instanceof SchemaMismatchError && { blamesSchema: true }) };
+    return {
+      kind: 'mistake',
+      part,
+      line,
+      why,
+      ...(error instanceof SchemaMismatchError && { blamesSchema: true }),
+      ...(error instanceof InitialRowError && { changesInitialRows: true }),
+    };
   } finally {
     server.setDefaultScenarioLimit?.(limits.engine.scenarioMilliseconds);
   }
@@ -70,8 +78,16 @@ export async function gradeCode(
  * one could not go on.
  * @throws StudentCodeError
  */
-async function findSetback(record: GradingRecord, server: DatabaseServer): Promise<Setback | null> {
-  const tasks = planGrading(record).map(
+async function findSetback(
+  loaded: LoadedScenario,
+  record: GradingRecord,
+  server: DatabaseServer,
+): Promise<Setback | null> {
+  const initialRowsPart: GradingPart = async (grader) => {
+    await checkInitialRows(loaded, record.edited.scenario, grader.server);
+    return null;
+  };
+  const tasks = [initialRowsPart, ...planGrading(record)].map(
     (part) => (taskServer: DatabaseServer, signal: AbortSignal) => new Grader(record, taskServer, signal).perform(part),
   );
   const outcomes = await runOnServers(tasks, server, {

@@ -10,6 +10,7 @@ import { type LoadedScenario, parseFile } from '../load.js';
 import { StudentCodeError } from './code-errors.js';
 import { applyPartTexts } from './edited-challenge.js';
 import { GradingRecord } from './grading-record.js';
+import { listExemptRows } from './initial-rows.js';
 import type { SubtestLists } from './public-source.js';
 import { Searcher } from './searcher.js';
 import type { PlannedSubtest } from './subtest-plan.js';
@@ -54,13 +55,14 @@ async function findEntries(name: string, { record, server, signal }: Searcher): 
 }
 
 /** For a copy of the challenge that has no solution. */
-export async function checkSubtests({ file, scenario }: LoadedScenario, server: DatabaseServer): Promise<SubtestLists> {
-  const { challenge, survives } = scenario;
-  if (challenge?.kind !== 'fix' || !survives) return emptyLists;
+export async function checkSubtests(loaded: LoadedScenario, server: DatabaseServer): Promise<SubtestLists> {
+  const { challenge, survives } = loaded.scenario;
+  if (challenge?.kind !== 'fix') return emptyLists;
   if (challenge.isWithheld) return challenge;
   server.setDefaultScenarioLimit?.(limits.grading.milliseconds);
   try {
-    return await tryAuthorsSolution(file, server, new AbortController().signal);
+    const lists = survives ? await tryAuthorsSolution(loaded.file, server, new AbortController().signal) : emptyLists;
+    return { ...lists, skippedSubtests: [...lists.skippedSubtests, ...(await listExemptRows(loaded, server))] };
   } finally {
     server.setDefaultScenarioLimit?.(limits.engine.scenarioMilliseconds);
   }

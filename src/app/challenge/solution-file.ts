@@ -1,12 +1,14 @@
 // Parses a solution file, and maps errors to its lines.
 
+import { isScalar, type Node } from 'yaml';
 import { assertDefined } from '../../common/base/assert.js';
 import { decodeText } from '../../common/base/encoding.js';
-import type { Diagnostic } from '../../common/model/diagnostic.js';
+import type { Diagnostic, Span } from '../../common/model/diagnostic.js';
 import type { Language } from '../../common/model/text.js';
 import { openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { pairsOf } from '../../common/yaml/reader.js';
+import { findOddCharacters, findSwallowedSyntax } from '../../common/yaml/odd-characters.js';
+import { pairsOf, spanOf } from '../../common/yaml/reader.js';
 import { withKeys } from '../../common/yaml/rewrite.js';
 import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
 import { LineIndex } from '../../output/report/errors/line-index.js';
@@ -75,7 +77,7 @@ export function toUnreadableSolution(message: string): InvalidSolution {
 
 export function parseSolutionFile(bytes: Uint8Array, loaded: LoadedScenario): SolutionFile | InvalidSolution {
   const text = decodeText(bytes);
-  if (text === null || text.includes('\0')) return toUnreadableSolution(solutionMessages.notText[loaded.lang]);
+  if (text === null) return toUnreadableSolution(solutionMessages.notText[loaded.lang]);
   return parseSolution(new LineIndex(normalizeSource(text)), loaded);
 }
 
@@ -96,20 +98,33 @@ function parseSolution(source: LineIndex, { scenario, lang }: LoadedScenario): S
   });
   const opened = openDocument(source.text);
   const keys = Object.keys(solutionGrammar.fields);
+  const mentionsKey = keys.some((key) => source.text.includes(key));
   if (opened.kind === 'diagnostics') {
     // YAML errors would not help someone who passed bare SQL.
-    const isMeantAsYaml = opened.diagnostics[0]?.code !== 'empty' && keys.some((key) => source.text.includes(key));
+    const isMeantAsYaml = opened.diagnostics[0]?.code !== 'empty' && mentionsKey;
     return isMeantAsYaml ? toInvalidSolution(opened.diagnostics) : explainShape(source, challenge, lang);
   }
   const { root, reader } = opened;
-  if (!pairsOf(root).some(({ key }) => keys.includes(String(key)))) return explainShape(source, challenge, lang);
+  const oddCharacters = listPlainTexts(root).flatMap((span) => findSwallowedSyntax(source.text, span) ?? []);
+  if (mentionsKey && oddCharacters.length > 0) return toInvalidSolution(oddCharacters);
+  if (!pairsOf(root).some(({ key }) => keys.includes(String(key)))) {
+    const causes = mentionsKey ? findOddCharacters(source.text) : [];
+    return causes.length > 0 ? toInvalidSolution(causes) : explainShape(source, challenge, lang);
+  }
   expandUnnamedParts(root, challenge.parts, reader);
-  if (reader.errorCount > 0) return toInvalidSolution(reader.diagnostics);
-  const parsed = solutionGrammar.read(root, reader);
+  const parsed = reader.errorCount === 0 && solutionGrammar.read(root, reader);
   const solution = parsed && reader.errorCount === 0 && linkSolution(parsed, challenge, scenario, reader);
   if (solution && reader.errorCount === 0) return locateSolution(solution, parsed, source);
   reportOddCharacters(source.text, reader);
-  return toInvalidSolution(reader.diagnostics);
+  // Such a character in an indentation also causes an error on the line above.
+  const causes = reader.diagnostics.filter(({ code }) => code === 'odd-character');
+  return toInvalidSolution(causes.length > 0 ? causes : reader.diagnostics);
+}
+
+/** The unquoted values. */
+function listPlainTexts(node: Node): Span[] {
+  if (isScalar(node)) return node.type === 'PLAIN' ? [spanOf(node)] : [];
+  return pairsOf(node).flatMap(({ value }) => (value ? listPlainTexts(value) : []));
 }
 
 function explainShape(source: LineIndex, challenge: Challenge, lang: Language): InvalidSolution {

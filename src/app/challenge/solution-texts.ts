@@ -82,6 +82,10 @@ export const solutionMessages = {
     en: `Interrupted after ${graded} of ${count} solutions. The rest have no score.`,
     ru: `Проверка прервана, готово ${graded} из ${count}. У остальных решений балла нет.`,
   }),
+  wrotePartial: (partialPath: string, path: string) => ({
+    en: `Wrote the partial report to ${partialPath}, and left ${path} as it was.`,
+    ru: `Неполный отчёт записан в ${partialPath}, а ${path} не тронут.`,
+  }),
   nothingGraded: (path: string) => ({
     en: `Interrupted before the first grade, so ${path} was not written.`,
     ru: `Проверка прервана до первой оценки, поэтому файл ${path} не записан.`,

@@ -36,7 +36,7 @@ export async function validateChallenge(loaded: LoadedScenario, server: Database
   ];
 }
 
-/** A solution that cannot run, or gets no verdict, neither wins nor loses. */
+/** A solution that cannot run, or gets no verdict, neither wins nor loses. One that changes the initial rows loses. */
 async function checkTestSolutions(
   { testSolutions }: Challenge,
   grade: (solution: Solution) => Promise<GradingResult | MovesResult | ScheduleGrade>,
@@ -46,7 +46,8 @@ async function checkTestSolutions(
     const { name, mustWin } = solution;
     const result = await grade(solution);
     const path = `${mustWin ? 'must-win' : 'must-lose'}.${name}`;
-    if (result.kind !== (mustWin ? 'won' : 'lost'))
+    const hasLost = result.kind === 'lost' || 'changesInitialRows' in result;
+    if (mustWin ? result.kind !== 'won' : !hasLost)
       problems.push(withReason(solutionMessages.unexpectedResult(path, result.kind), result));
   }
   return problems;

@@ -25,6 +25,7 @@ export async function gradeAndDiagnose(...args: Parameters<typeof gradeCode>): P
 }
 
 function withDiagnosis(result: GradingResult, scenario: Scenario, texts: PartTexts): DiagnosedResult {
+  if (result.kind === 'mistake' && result.changesInitialRows) return result;
   const parts = assertDefined(scenario.challenge, 'challenge').parts.map((part) => withScope(part, scenario));
   const hints = diagnoseParts(parts, texts, { hasRun: result.kind !== 'mistake' });
   if (hints.length === 0) return result;

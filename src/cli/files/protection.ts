@@ -3,6 +3,7 @@
 
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import { detectEncoding } from '../../common/base/encoding.js';
 import { limits } from '../../common/base/limits.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
 import { storedWords } from '../../output/stored/words/en.js';
@@ -89,8 +90,8 @@ function readFileStart(file: string, size: number): string {
   } catch {
     return '';
   }
-  const hasUtf16Bom = bytes[0] === 0xff && bytes[1] === 0xfe;
-  return normalizeSource(bytes.toString(hasUtf16Bom ? 'utf16le' : 'utf8'));
+  // The bytes may end within a character.
+  return normalizeSource(new TextDecoder(detectEncoding(bytes)).decode(bytes));
 }
 
 /** Recognizes a snapshot by content, in any folder. A `run` report starts the same way but ends differently. */

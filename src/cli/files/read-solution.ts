@@ -8,7 +8,6 @@ import {
 import { solutionMessages } from '../../app/challenge/solution-texts.js';
 import { fileErrorText } from '../../app/cli-messages.js';
 import type { LoadedScenario } from '../../app/load.js';
-import { toSystemPath } from './legacy-names.js';
 
 export function readSolutionFile(
   path: string,
@@ -17,12 +16,11 @@ export function readSolutionFile(
 ): SolutionFile | InvalidSolution {
   let bytes: Uint8Array;
   try {
-    const systemPath = toSystemPath(path);
-    const stats = statSync(systemPath);
+    const stats = statSync(path);
     // Reading a pipe or a device might never end.
     if (!stats.isFile()) return toUnreadableSolution(solutionMessages.notFile[loaded.lang]);
     if (stats.size > maxBytes) return toUnreadableSolution(solutionMessages.tooLarge(maxBytes)[loaded.lang]);
-    bytes = readFileSync(systemPath);
+    bytes = readFileSync(path);
   } catch (error) {
     return toUnreadableSolution(fileErrorText(error));
   }

@@ -1,5 +1,8 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { cliMessages, fileErrorText } from '../../app/cli-messages.js';
+import { removeFile } from '../../common/platform/node/remove.js';
+import { escapeControlChars } from '../../common/text/visible.js';
 
 /**
  * Returns a path in inbox-sim's state directory (see the XDG Base Directory Specification), or null if there is none.
@@ -20,6 +23,21 @@ export function statePath(
 export function writeState(path: string, data: unknown): void {
   mkdirSync(dirname(path), { recursive: true });
   const tempPath = `${path}.${process.pid}`;
-  writeFileSync(tempPath, `${JSON.stringify(data, null, 2)}\n`);
-  renameSync(tempPath, path);
+  try {
+    writeFileSync(tempPath, `${JSON.stringify(data, null, 2)}\n`);
+    renameSync(tempPath, path);
+  } finally {
+    removeFile(tempPath);
+  }
+}
+
+/** Calls `change` with a path from {@link statePath}. Returns why that failed, or null. */
+export function tryStateChange(path: string | null, change: (path: string) => void): string | null {
+  if (path === null) return cliMessages().noStateFolder;
+  try {
+    change(path);
+    return null;
+  } catch (error) {
+    return cliMessages().cannotWrite(escapeControlChars(path), fileErrorText(error));
+  }
 }

@@ -1,11 +1,11 @@
-import { realpathSync, statSync } from 'node:fs';
+import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { cliMessages, fileErrorText } from '../../app/cli-messages.js';
 import { courseMessages } from '../../app/course-messages.js';
 import { UsageError } from '../../app/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { courseLimits } from '../../simulator/course/limits.js';
-import { listFolder, restoreArgument, toSystemPath } from './legacy-names.js';
+import { checkNameEncoding } from './file-names.js';
 import { comparePaths } from './path-order.js';
 
 /**
@@ -16,6 +16,7 @@ export function listSubmittedFiles(paths: readonly string[]): string[] {
   const pathsByRealPath = new Map<string, string>();
   let visitedCount = 0;
   const add = (path: string, isFolder: boolean, realPath: string) => {
+    checkNameEncoding(path);
     visitedCount++;
     if (visitedCount > courseLimits.resultsFiles)
       throw new UsageError(courseMessages().results.tooManyFiles(courseLimits.resultsFiles));
@@ -23,14 +24,15 @@ export function listSubmittedFiles(paths: readonly string[]): string[] {
       if (!pathsByRealPath.has(realPath)) pathsByRealPath.set(realPath, path);
       return;
     }
-    const entries = listFolder(path).sort((one, other) => comparePaths(one.name, other.name));
+    const entries = readdirSync(path, { withFileTypes: true }).sort((one, other) => comparePaths(one.name, other.name));
     for (const entry of entries)
       if (!entry.name.startsWith('.') && entry.name !== 'node_modules')
-        add(join(path, entry.name), entry.isDirectory(), join(realPath, entry.nameBytes.toString('latin1')));
+        add(join(path, entry.name), entry.isDirectory(), join(realPath, entry.name));
   };
-  for (const path of new Set(paths.flatMap(restoreArgument))) {
+  for (const path of new Set(paths)) {
+    checkNameEncoding(path);
     try {
-      add(path, statSync(toSystemPath(path)).isDirectory(), realPathKey(path));
+      add(path, statSync(path).isDirectory(), realpathSync.native(path));
     } catch (error) {
       if (error instanceof UsageError) throw error;
       const failedPath = (error as NodeJS.ErrnoException).path ?? path;
@@ -38,9 +40,4 @@ export function listSubmittedFiles(paths: readonly string[]): string[] {
     }
   }
   return [...pathsByRealPath.values()];
-}
-
-/** Identifies a file or a folder by the bytes of its real path, which need not be UTF-8. */
-export function realPathKey(path: string): string {
-  return realpathSync.native(toSystemPath(path), 'latin1');
 }

@@ -49,7 +49,7 @@ export interface LookAlike {
 }
 
 /** Kinds of stray characters that come with pasted text. */
-export type OddCharacter = 'blank' | 'unseen' | 'colon' | 'dash' | 'fence';
+export type OddCharacter = 'blank' | 'unseen' | 'colon' | 'dash' | 'quote' | 'fence';
 
 type NoArgs = Readonly<Record<never, never>>;
 

@@ -1,7 +1,7 @@
 import { type Node, visit } from 'yaml';
-import type { Diagnostic, Span } from '../model/diagnostic.js';
+import { type Diagnostic, isWarning, type Span } from '../model/diagnostic.js';
 import { normalizeSource } from './normalize-source.js';
-import { findOddCharacters } from './odd-characters.js';
+import { findOddCharacterInValue, findOddCharacters } from './odd-characters.js';
 import { Reader, spanOf } from './reader.js';
 import { parseUnexpanded, parseYaml } from './syntax.js';
 
@@ -19,7 +19,7 @@ export function openDocument(source: string): OpenedDocument {
   if (diagnostics.length > 0) {
     // Stray pasted characters are the likely cause of the parser's errors, so report them instead.
     const hasKnownCause = diagnostics.some((error) => error.code === 'too-deep' || isMergeConflict(error));
-    const oddCharacters = hasKnownCause ? [] : findOddCharacters(text);
+    const oddCharacters = hasKnownCause ? [] : [...findOddCharacters(text), ...findInValues(text, diagnostics)];
     return {
       kind: 'diagnostics',
       diagnostics: sortAndDeduplicate([...(oddCharacters.length > 0 ? oddCharacters : diagnostics), ...lost]),
@@ -48,9 +48,14 @@ export function reportOddCharacters(text: string, reader: Reader): void {
       errorLines.has(reader.lineOf({ span })) ||
       !strings.some(({ start, end }) => start < span.start && span.start < end),
   );
+  oddCharacters.push(...findInValues(text, reader.diagnostics));
   const lines = new Set(oddCharacters.map(({ span }) => reader.lineOf({ span })));
   const others = reader.diagnostics.filter(({ span }) => !lines.has(reader.lineOf({ span })));
   reader.diagnostics.splice(0, Infinity, ...others, ...oddCharacters);
+}
+
+function findInValues(text: string, diagnostics: readonly Diagnostic[]): Diagnostic<'odd-character'>[] {
+  return diagnostics.flatMap(({ code, span }) => (!isWarning(code) && findOddCharacterInValue(text, span)) || []);
 }
 
 function listBlocksAndQuotes(text: string): Span[] {

@@ -21,8 +21,8 @@ const problems = {
   },
   empty: withAdvice({ en: 'The file is empty.', ru: 'Файл пуст.' }),
   encoding: withAdvice({
-    en: 'The file is not valid UTF-8 or UTF-16.',
-    ru: 'Файл не читается ни как UTF-8, ни как UTF-16.',
+    en: 'The file is not UTF-8 text. Save it as UTF-8.',
+    ru: 'Это не текст в UTF-8. Сохраните файл в UTF-8.',
   }),
   notJson: withAdvice({ en: 'The file is not JSON.', ru: 'В файле не JSON.' }),
   invalidJson: withAdvice({

@@ -1,6 +1,8 @@
 // Finds out whose work a graded file is. Only a results file contains a name, so the other files are known by path.
 
+import { groupBy } from '../../common/base/groups.js';
 import { nameKey, type StudentResult } from './class-results.js';
+import { findCommonKeys, findGroupFolders, isFullName, type Segment } from './folder-layout.js';
 import { findParticipant, splitPath } from './moodle-participant.js';
 import { cleanName } from './results-file.js';
 
@@ -14,23 +16,26 @@ export type FileOwner =
   | { readonly kind: 'ambiguous'; readonly names: readonly string[] }
   | { readonly kind: 'nameless' };
 
-/** A folder or a file in a path. */
-interface Segment {
-  /** The path up to and including this segment. */
-  readonly path: string;
-  /** The text that may be a student's name. */
-  readonly name: string;
-  readonly key: string;
+/** What the other paths of a class show. */
+interface Layout {
+  /** The paths of the students' folders in other assignments. */
+  readonly studentFolders: ReadonlySet<string>;
+  /** The names that many students use, such as a prescribed file name. */
+  readonly commonKeys: ReadonlySet<string>;
 }
 
+/** A student's name is in one of the last segments of a path: the student's folder, a subfolder, or the file. */
+const maxDepthOfName = 3;
+
 /** The words that describe a file rather than its owner. */
-const fileKinds = ['solution', 'results', 'report', 'check'];
+const fileKinds = ['solution', 'answer', 'results', 'report', 'check', 'решение', 'ответ'];
 
 const extension = /(?:\.(?:ya?ml|json|txt))+$/i;
 /** What a browser adds to a repeated download, and Moodle to a student's folder. */
 const addedSuffix = / ?\(\d+\)$|_\d+_assignsubmission_.*/;
 const separators = /[^\p{L}\p{M}\p{N}]+/u;
-const fullNamePattern = /^\p{Lu}\p{Ll}[\p{L}'-]*(?:[ _]\p{Lu}\p{Ll}[\p{L}'-]*)+$/u;
+/** What an absolute path, or one that leaves the working directory, starts with. */
+const pathRoot = /^(?:[a-z]:)?[./\\]*[/\\]/i;
 const outerSeparators = /^[\s._-]+|[\s._-]+$/g;
 
 /** Two names have the same key if they have the same words, in any order. */
@@ -76,11 +81,39 @@ export class FileOwners {
     return this.split(file).some(({ path }) => this.personalFolders.has(path));
   }
 
+  /** Returns the owner of each file of each assignment. A class's folders also show whose a single file is. */
+  identifyAll(assignments: readonly (readonly string[])[]): FileOwner[][] {
+    const studentFolders = new Set<string>();
+    for (const files of assignments) {
+      const names = this.identify(files).map((owner) => ('name' in owner ? wordsKey(owner.name) : ''));
+      if (new Set(names).size < 2) continue;
+      for (const [index, file] of files.entries())
+        for (const { path, key } of this.split(file)) if (key !== '' && key === names[index]) studentFolders.add(path);
+    }
+    return assignments.map((files) => this.identify(files, studentFolders));
+  }
+
   /** Returns the owner of each file. The files must be one assignment's, because their paths are compared. */
-  identify(files: readonly string[]): FileOwner[] {
-    const paths = this.distinctSegments(files);
+  identify(files: readonly string[], studentFolders: ReadonlySet<string> = new Set()): FileOwner[] {
+    const commonKeys = findCommonKeys(files.map((file) => this.split(file)));
+    const ownerByFile = new Map<string, FileOwner | undefined>();
+    // Paths with different roots may spell the same folder in different ways.
+    const findRoot = (file: string) => pathRoot.exec(file.replace(/^\.[/\\]/, ''))?.[0];
+    for (const tree of groupBy(new Set(files), findRoot).values()) {
+      const owners = this.identifyInTree(tree, { studentFolders, commonKeys });
+      for (const [index, file] of tree.entries()) ownerByFile.set(file, owners[index]);
+    }
+    return files.map((file) => ownerByFile.get(file) ?? { kind: 'nameless' });
+  }
+
+  private identifyInTree(files: readonly string[], layout: Layout): FileOwner[] {
+    const paths = this.distinctSegments(files, false, layout);
+    const isStudent = ({ path, key }: Segment) =>
+      this.personalFolders.has(path) || layout.studentFolders.has(path) || this.byName.has(key);
+    const studentPaths = new Set(paths.flat().flatMap((segment) => (isStudent(segment) ? segment.path : [])));
     // The other files in a folder above a student's full name may be anyone's.
-    const groupPaths = new Set(findGroupPaths(paths).filter((path) => !this.personalFolders.has(path)));
+    const hasOneFolder = new Set(paths.map(([first]) => first?.path)).size === 1;
+    const groupPaths = new Set(hasOneFolder ? [] : findGroupFolders(paths).filter((path) => !studentPaths.has(path)));
     for (const segments of paths) {
       const ownIndex = segments.findIndex(({ key }) => this.byName.has(key));
       for (const { path } of segments.slice(0, Math.max(0, ownIndex))) groupPaths.add(path);
@@ -115,7 +148,7 @@ export class FileOwners {
    * Returns the segments of each path that may name a student: those below the folder that all paths share, and that
    * folder too if all the files are one student's.
    */
-  private distinctSegments(files: readonly string[], hasOneOwner = false): Segment[][] {
+  private distinctSegments(files: readonly string[], hasOneOwner: boolean, layout?: Layout): Segment[][] {
     const paths = files.map((file) => this.split(file));
     const [firstPath = []] = paths;
     const isShared = ({ path }: Segment, depth: number) =>
@@ -123,11 +156,28 @@ export class FileOwners {
     const sharedDepth = firstPath.filter(isShared).length;
     const below = (depth: number) => paths.map((segments) => segments.slice(depth).filter(({ key }) => key !== ''));
     const sharedFolders = firstPath.slice(0, sharedDepth);
-    const personalDepth = sharedFolders.findLastIndex(({ path }) => this.personalFolders.has(path));
+    const personalDepth = sharedFolders.findLastIndex(
+      ({ path }) => this.personalFolders.has(path) || layout?.studentFolders.has(path),
+    );
     if (personalDepth >= 0) return below(personalDepth);
+    if (layout && paths.length === 1) return below(this.findOwnDepth(firstPath, layout));
     const folder = sharedFolders.at(-1);
     const isOneStudent = hasOneOwner || below(sharedDepth).flat().length === 0 || this.byName.has(folder?.key ?? '');
     return below(folder && isOneStudent ? sharedDepth - 1 : sharedDepth);
+  }
+
+  /** The position of the student's name in a path that no other path can be compared with. */
+  private findOwnDepth(path: readonly Segment[], { commonKeys }: Layout): number {
+    const start = Math.max(0, path.length - maxDepthOfName);
+    const findLast = (matches: (segment: Segment) => boolean) =>
+      path.findLastIndex((segment, depth) => depth >= start && matches(segment));
+    const depths = [
+      // A file with one student's name in another student's folder belongs to neither.
+      path.findIndex(({ key }, depth) => depth >= start && this.byName.has(key)),
+      findLast(isFullName),
+      findLast(({ key }) => key !== '' && !commonKeys.has(key)),
+    ];
+    return depths.find((depth) => depth >= 0) ?? path.length;
   }
 
   private split(file: string): Segment[] {
@@ -137,19 +187,14 @@ export class FileOwners {
       const fullName = stem.replace(addedSuffix, '');
       const isKnown = this.byName.has(wordsKey(fullName));
       const name = cleanName(isKnown ? fullName : fullName.replace(this.commonWords, '').replace(outerSeparators, ''));
-      return { path: parts.slice(0, index + 1).join('/'), name, key: wordsKey(name) };
+      return {
+        path: parts.slice(0, index + 1).join('/'),
+        name,
+        key: wordsKey(name),
+        isFolder: index < parts.length - 1,
+      };
     });
   }
-}
-
-/** Returns the folders that have several full names below them, and no full name of their own. */
-function findGroupPaths(paths: readonly Segment[][]): string[] {
-  const namesByPath = new Map<string, Set<string>>();
-  for (const segments of paths) {
-    const own = segments.find(({ name }) => fullNamePattern.test(name));
-    if (own) for (const { path } of segments.slice(0, segments.indexOf(own))) addTo(namesByPath, path, own.key);
-  }
-  return [...namesByPath].filter(([, names]) => names.size > 1).map(([path]) => path);
 }
 
 function addTo(namesByKey: Map<string, Set<string>>, key: string, name: string): void {

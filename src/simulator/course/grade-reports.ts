@@ -18,15 +18,18 @@ export interface GradedFile {
   readonly result: GradeResult;
   /** The number of passed cases. Null if grading did not finish. */
   readonly score: number | null;
+  /** Present if grading was interrupted before it reached this file. */
+  readonly isInterrupted?: true;
 }
 
 export interface GradeReport {
   readonly file: string;
   readonly assignment: Assignment;
-  readonly isClassReport: boolean;
+  /** The version of the challenge, and the time of grading in milliseconds. `check` and older reports have none. */
+  readonly stamp?: { readonly version: string; readonly time: number };
   readonly grades: readonly GradedFile[];
-  /** The challenges of the solutions that the report left ungraded, because they were saved for another challenge. */
-  readonly otherChallenges: readonly string[];
+  /** The solutions that the report left ungraded, because they were saved for another challenge. */
+  readonly otherSolutions: readonly { readonly file: string; readonly challenge: string }[];
 }
 
 export type ReportProblem = 'damaged-report' | 'not-check' | 'newer';
@@ -49,18 +52,23 @@ export function parseGradeReport(text: string, file: string): GradeReport | Repo
 }
 
 function parseChallengeReport(report: JsonObject, file: string, isClassReport: boolean): GradeReport | ReportProblem {
-  const { challenge } = report;
+  const { challenge, challengeVersion: version, gradedAt } = report;
   const solutions = isClassReport ? report.solutions : [report];
   if (typeof challenge !== 'string' || !isObjectList(solutions)) return 'damaged-report';
+  const time = typeof gradedAt === 'string' ? Date.parse(gradedAt) : Number.NaN;
+  const stamp = typeof version === 'string' && time > 0 ? { version, time } : null;
+  if (version !== undefined && !stamp) return 'damaged-report';
   const grades: GradedFile[] = [];
-  const otherChallenges: string[] = [];
-  for (const { solution, result: storedResult, savedFor } of solutions) {
+  const otherSolutions = [];
+  for (const { solution, result: storedResult, savedFor, interrupted } of solutions) {
     const result = GRADE_RESULTS.find((known) => known === storedResult);
     if (typeof solution !== 'string' || result === undefined) return 'damaged-report';
-    if (typeof savedFor === 'string') otherChallenges.push(savedFor);
-    else grades.push({ file: solution, result, score: result === 'undecided' ? null : Number(result === 'won') });
+    const score = result === 'undecided' ? null : Number(result === 'won');
+    if (typeof savedFor === 'string') otherSolutions.push({ file: solution, challenge: savedFor });
+    else grades.push({ file: solution, result, score, ...(interrupted === true && { isInterrupted: true }) });
   }
-  return { file, assignment: { kind: 'challenge', cases: [challenge] }, isClassReport, grades, otherChallenges };
+  const assignment = { kind: 'challenge', cases: [challenge] } as const;
+  return { file, assignment, ...(stamp && { stamp }), grades, otherSolutions };
 }
 
 function parseCheckReport({ cases, notRun, endedBy }: JsonObject, file: string): GradeReport | ReportProblem {
@@ -84,9 +92,8 @@ function parseCheckReport({ cases, notRun, endedBy }: JsonObject, file: string):
   return {
     file,
     assignment: { kind: 'check', cases: names.sort() },
-    isClassReport: false,
     grades: [{ file, result, score: isCutShort ? null : passed }],
-    otherChallenges: [],
+    otherSolutions: [],
   };
 }
 

@@ -40,9 +40,7 @@ export function summarizeForRoster(
   submittedFiles: readonly string[],
 ): GradeSummary {
   const index = new RosterIndex(roster, gradebook.fileNameIds);
-  const matches = gradebook.gradeGroups
-    .flatMap((group) => index.match(group))
-    .filter(({ grade }) => !grade.isSelfReported);
+  const matches = index.match(gradebook.gradeGroups).filter(({ grade }) => !grade.isSelfReported);
   const submitters = new Set([
     ...gradebook.submissions.flatMap(({ results }) => index.find(results.name)),
     ...submittedFiles.flatMap((file) => index.findInPath(file)),
@@ -111,9 +109,9 @@ class RosterIndex {
   }
 
   /** Goes by the path, and by the name in the student's results file. They must not contradict each other. */
-  match(grades: readonly OwnedGrade[]) {
-    const owners = this.owners.identify(grades.map(({ file }) => file));
-    return grades.map((grade, index) => {
+  match(groups: MatchedGradebook['gradeGroups']) {
+    const owners = this.owners.identifyAll(groups.map((grades) => grades.map(({ file }) => file))).flat();
+    return groups.flat().map((grade, index) => {
       const owner = owners[index] ?? { kind: 'nameless' };
       const byPath = this.findOwner(owner);
       const byResults = this.findOwner(grade.owner.kind === 'path' && byPath.length > 0 ? owner : grade.owner);

@@ -3,8 +3,9 @@
 import { compareStrings } from '../../common/base/compare.js';
 import { nameKey, type StudentResult, type Submission, scoreClass, scoreCourse } from './class-results.js';
 import { type Course, courseChallenges, courseEntries, courseLessons, isChallenge } from './course.js';
+import { type DatedGrade, findCurrentVersion, selectGrades } from './current-grades.js';
 import { type FileOwner, FileOwners, wordsKey } from './file-owners.js';
-import { type Assignment, GRADE_RESULTS, type GradedFile, type GradeReport } from './grade-reports.js';
+import { type Assignment, GRADE_RESULTS, type GradeReport } from './grade-reports.js';
 import { splitPath } from './moodle-participant.js';
 import { Namesakes, replaceSharedNames } from './namesakes.js';
 
@@ -13,7 +14,7 @@ interface GradebookAssignment extends Assignment {
   readonly id: string;
 }
 
-interface Grade extends GradedFile {
+interface Grade extends DatedGrade {
   /** The assignment's id. */
   readonly assignment: string;
   /** Whether the report was among a student's own files. */
@@ -81,10 +82,14 @@ export function buildGradebook(
   const owners = new FileOwners(scoreClass(course, namedFiles, challenges), fileNameIds);
   const allGroups = assignments.flatMap((assignment) => {
     const ownReports = reports.filter((report) => assignmentKey(report.assignment) === assignmentKey(assignment));
-    return identifyOwners(assignment.id, ownReports, owners);
+    return collectGrades(assignment.id, ownReports, owners);
   });
-  const { attempts, intendedChallenges } = keepAttempts(allGroups, challengeIds);
-  const separated = separateNamesakes(namedFiles, attempts, challengeIds);
+  const { attempts, intendedChallenges } = keepAttempts(identifyOwners(allGroups, owners), challengeIds);
+  const separated = separateNamesakes(
+    namedFiles,
+    attempts.map((group) => group.map(voidIfOutdated)),
+    challengeIds,
+  );
   const students = scoreClass(course, separated.submissions, challenges);
   const graded = separated.gradeGroups.flat().map(({ hasNamesake: _, ...grade }) => grade);
   const unmatched = graded.flatMap(({ owner, ...grade }) => (owner.kind === 'student' ? [] : { ...grade, owner }));
@@ -116,7 +121,8 @@ export function buildGradebook(
  * if its path has another's id.
  */
 function keepAttempts(groups: readonly OwnedGrade[][], challengeIds: readonly string[]) {
-  const runnableFiles = new Set(groups.flat().flatMap(({ file, result }) => (result === 'error' ? [] : file)));
+  const hasRun = ({ result, isInterrupted }: Grade) => result !== 'error' && !isInterrupted;
+  const runnableFiles = new Set(groups.flat().flatMap((grade) => (hasRun(grade) ? grade.file : [])));
   const intendedChallenges: string[] = [];
   const isAttempt = ({ file, result, assignment }: Grade, group: readonly Grade[]) => {
     if (result !== 'error' || !challengeIds.includes(assignment)) return true;
@@ -197,26 +203,41 @@ function listAssignments(course: Course, reports: readonly GradeReport[]): Grade
   ];
 }
 
-/** Each class report has its own folder layout. The reports of single files are compared with each other. */
-function identifyOwners(assignment: string, reports: readonly GradeReport[], owners: FileOwners): OwnedGrade[][] {
-  const groups: Grade[][] = [];
-  const singleFiles: Grade[] = [];
-  const submittedFiles: Grade[] = [];
-  for (const report of reports) {
-    const isSelfReported = owners.isSubmitted(report.file);
-    const grades = report.grades.map((grade) => ({ assignment, ...grade, isSelfReported }));
+/**
+ * Returns the teacher's grades, and then the self-reported ones. The reports are pooled, so that it does not matter how
+ * the class was divided among them.
+ */
+function collectGrades(assignment: string, reports: readonly GradeReport[], owners: FileOwners): Grade[][] {
+  const submitted = reports.filter(({ file }) => owners.isSubmitted(file));
+  const trusted = reports.filter((report) => !submitted.includes(report));
+  const version = findCurrentVersion(trusted);
+  return [
+    selectGrades(trusted, version).map((grade) => ({ assignment, ...grade, isSelfReported: false })),
     // A student's own report counts for that student, whatever paths it lists.
-    if (isSelfReported) submittedFiles.push(...grades.map((grade) => ({ ...grade, file: report.file })));
-    else if (report.isClassReport) groups.push(grades);
-    else singleFiles.push(...grades);
-  }
-  return [...groups, singleFiles, submittedFiles].map((grades) => {
-    const fileOwners = owners.identify(grades.map(({ file }) => file));
-    return grades.map((grade, index) => ({ ...grade, owner: fileOwners[index] ?? { kind: 'nameless' } }));
-  });
+    submitted.flatMap((report) =>
+      selectGrades([report], version).map((grade) => ({
+        assignment,
+        ...grade,
+        file: report.file,
+        isSelfReported: true,
+      })),
+    ),
+  ];
 }
 
-/** Reports have no timestamp, so the best grade for each assignment counts. A self-reported one never replaces another. */
+function identifyOwners(groups: readonly Grade[][], owners: FileOwners): OwnedGrade[][] {
+  const fileOwners = owners.identifyAll(groups.map((grades) => grades.map(({ file }) => file)));
+  return groups.map((grades, groupIndex) =>
+    grades.map((grade, index) => ({ ...grade, owner: fileOwners[groupIndex]?.[index] ?? { kind: 'nameless' } })),
+  );
+}
+
+/** A verdict for an older version says nothing about the current one. */
+function voidIfOutdated(grade: OwnedGrade): OwnedGrade {
+  return grade.isOutdated ? { ...grade, result: 'undecided', score: null } : grade;
+}
+
+/** The best of a student's files counts. A self-reported or an outdated grade never replaces another. */
 export function bestGrades(grades: readonly Grade[]): StudentGrade[] {
   const assignments = new Set(grades.map(({ assignment }) => assignment));
   return [...assignments].flatMap((id) => {
@@ -230,6 +251,7 @@ export function bestGrades(grades: readonly Grade[]): StudentGrade[] {
 function compareGrades(one: Grade, other: Grade): number {
   return (
     Number(one.isSelfReported) - Number(other.isSelfReported) ||
+    Number(one.isOutdated ?? false) - Number(other.isOutdated ?? false) ||
     (other.score ?? 0) - (one.score ?? 0) ||
     GRADE_RESULTS.indexOf(one.result) - GRADE_RESULTS.indexOf(other.result) ||
     compareStrings(one.file, other.file)

@@ -27,7 +27,7 @@ async function openTab(page: Page, address = page.url()): Promise<Student> {
   return new Student(tab, 'laptop');
 }
 
-async function gradeSavedFile(student: Student, id: string): Promise<number> {
+async function gradeSavedFile(student: Student, id: string): Promise<number | null> {
   const download = student.page.waitForEvent('download');
   await student.action('save-file').click();
   return (await cli(['run', id, '--solution', await (await download).path()])).code;

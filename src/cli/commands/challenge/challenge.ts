@@ -19,7 +19,6 @@ import { withReportOutput } from '../report-output.js';
 import type { RunFlags } from '../run/run-flags.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import { BreakGame } from './break-game.js';
-import { draftPath } from './draft.js';
 import { openExtraServer } from './extra-servers.js';
 import { FixGame } from './fix-game.js';
 import { type Game, type GameContext, runToEnd } from './game.js';
@@ -103,7 +102,7 @@ function newGame(context: GameContext, savesDraft: boolean): Game {
   const challenge = assertDefined(scenario.challenge, 'challenge');
   if (challenge.kind === 'break') return new BreakGame(context, challenge);
   if (challenge.kind === 'schedule') return new ScheduleGame(context, challenge);
-  return new FixGame(context, challenge, savesDraft ? draftPath(scenario.id, challenge.parts) : null);
+  return new FixGame(context, challenge, savesDraft);
 }
 
 /** Esc, `q` and end of input quit normally. Ctrl-C is rethrown. */

@@ -4,7 +4,7 @@ import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
 import { removeFile } from '../../../common/platform/node/remove.js';
 import { isObject } from '../../../simulator/course/progress.js';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
-import { statePath, writeState } from '../../files/state-folder.js';
+import { statePath, tryStateChange, writeState } from '../../files/state-folder.js';
 
 /**
  * Returns the draft's path. It includes a hash of the starter code, because two courses may share a challenge id and an
@@ -26,7 +26,8 @@ export class Draft {
   texts: PartTexts = {};
   /** Whether the texts were changed after the solution had been shown. */
   followsSolution = false;
-  isSaved = false;
+  /** Why the last change could not be saved. */
+  saveFailure: string | null = null;
 
   constructor(
     private readonly parts: readonly ChallengePart[],
@@ -37,7 +38,6 @@ export class Draft {
       if (!isObject(stored) || !isObject(stored.texts)) return;
       this.texts = this.#onlyChanged(stored.texts);
       this.followsSolution = this.isChanged && stored.followsSolution === true;
-      this.isSaved = true;
     } catch {
       // Treat an unreadable file as no draft.
     }
@@ -54,15 +54,10 @@ export class Draft {
   change(texts: PartTexts, hasSeenSolution: boolean): void {
     this.texts = this.#onlyChanged({ ...this.texts, ...texts });
     this.followsSolution = this.isChanged && (this.followsSolution || hasSeenSolution);
-    if (this.path === null) return;
-    try {
-      if (this.isChanged)
-        writeState(this.path, { version: 1, texts: this.texts, followsSolution: this.followsSolution });
-      else removeFile(this.path);
-      this.isSaved = true;
-    } catch {
-      this.isSaved = false;
-    }
+    this.saveFailure = tryStateChange(this.path, (path) => {
+      if (this.isChanged) writeState(path, { version: 1, texts: this.texts, followsSolution: this.followsSolution });
+      else removeFile(path);
+    });
   }
 
   #onlyChanged(texts: Readonly<Record<string, unknown>>): PartTexts {

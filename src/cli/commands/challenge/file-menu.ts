@@ -10,7 +10,7 @@ import { solutionFileName } from '../../../app/challenge/solution-format.js';
 import { UsageError } from '../../../app/errors.js';
 import { limits } from '../../../common/base/limits.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import { isFolder, pathExists } from '../../files/legacy-names.js';
+import { isFolder } from '../../files/file-names.js';
 import { openNamedOutput } from '../../files/named-output.js';
 import { detectProtection } from '../../files/protection.js';
 import { readSolutionFile } from '../../files/read-solution.js';
@@ -114,8 +114,8 @@ export class FileMenu {
     const { files } = screen.texts;
     const answer = await this.#askPath();
     const completedPath = this.#completePath(answer);
-    const isFile = pathExists(answer) && !isFolder(answer);
-    const path = !isFile && pathExists(completedPath) ? completedPath : answer;
+    const isFile = existsSync(answer) && !isFolder(answer);
+    const path = !isFile && existsSync(completedPath) ? completedPath : answer;
     const file = readSolutionFile(path, loaded, limits.loadedSolutionBytes);
     const pending = 'errors' in file ? file : await this.work.prepareLoad(file);
     if ('errors' in pending) {

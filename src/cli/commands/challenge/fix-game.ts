@@ -4,7 +4,7 @@ import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import { solutionTexts } from '../../../app/challenge/soundness.js';
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
-import { Draft } from './draft.js';
+import { Draft, draftPath } from './draft.js';
 import { DraftGrader } from './draft-grader.js';
 import { CodeEditor, type EditTask } from './editor/code-editor.js';
 import { configuredEditor, editInFile } from './editor/external-editor.js';
@@ -30,12 +30,15 @@ export class FixGame implements Game {
   constructor(
     private readonly context: GameContext,
     private readonly challenge: FixChallenge,
-    draftPath: string | null,
+    private readonly savesDraft: boolean,
   ) {
     const partsWithSolution = challenge.parts.filter(({ solution }) => solution !== null);
     const sortRank = ({ kind }: ChallengePart) => (kind === 'schema' ? 1 : 0);
     this.#editableParts = partsWithSolution.toSorted((one, other) => sortRank(one) - sortRank(other));
-    this.#draft = new Draft(this.#editableParts, draftPath);
+    this.#draft = new Draft(
+      this.#editableParts,
+      savesDraft ? draftPath(context.loaded.scenario.id, challenge.parts) : null,
+    );
     this.#fileMenu = new FileMenu(context, {
       format: () => formatFixSolution(context.loaded.scenario.id, challenge.parts, this.#draft.texts),
       prepareLoad: (file) => this.#prepareLoad(file.unpaddedTexts),
@@ -66,7 +69,7 @@ export class FixGame implements Game {
 
   showFarewell(): void {
     const { screen } = this.context;
-    if (this.#draft.isChanged && this.#draft.isSaved) screen.say(screen.texts.editor.codeSaved);
+    if (this.#draft.isChanged && this.#draft.saveFailure === null) screen.say(screen.texts.editor.codeSaved);
   }
 
   stop(): Promise<void> {
@@ -134,10 +137,10 @@ export class FixGame implements Game {
 
   #showChanged(parts: readonly ChallengePart[]): undefined {
     const { screen } = this.context;
-    const { path, isChanged, isSaved } = this.#draft;
+    const { isChanged, saveFailure } = this.#draft;
     screen.show(parts.flatMap((part) => this.#view.renderPart(part)));
-    if (path !== null && isChanged && !isSaved)
-      screen.say(screen.texts.editor.codeNotSaved, screen.format.paint.warning);
+    if (this.savesDraft && isChanged && saveFailure !== null)
+      screen.say(screen.texts.editor.codeNotSaved(saveFailure), screen.format.paint.warning);
   }
 
   #replace(texts: PartTexts): undefined {

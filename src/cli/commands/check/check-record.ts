@@ -12,7 +12,9 @@ import type { CheckFlags } from './check-flags.js';
 export function recordCheck(results: readonly CaseResult[], { progress, course, lang }: CheckFlags): void {
   if (!progress || isInCi(process.env)) return;
   const score = { passed: results.filter(({ status }) => status === 'passed').length, total: results.length };
-  changeProgress(openProgressFile(process.env), currentCourse().id, (before) => withCheck(before, score));
-  if (process.stderr.isTTY)
+  const isSaved = changeProgress(openProgressFile(process.env), currentCourse().id, (before) =>
+    withCheck(before, score),
+  );
+  if (isSaved && process.stderr.isTTY)
     writeStderr(`${courseMessages().results.checkSaved}\n  ${suggestCommand('results', { course, lang })}\n`);
 }

@@ -9,7 +9,6 @@ import type { Submission } from '../../../simulator/course/class-results.js';
 import { type GradeReport, parseGradeReport } from '../../../simulator/course/grade-reports.js';
 import { courseLimits } from '../../../simulator/course/limits.js';
 import { parseResultsFile, type Results } from '../../../simulator/course/results-file.js';
-import { toSystemPath } from '../../files/legacy-names.js';
 import { listSubmittedFiles } from '../../files/submitted-files.js';
 import { expandWindowsWildcards } from '../../files/wildcards.js';
 
@@ -59,7 +58,8 @@ export function readResultsFolder(paths: readonly string[], course: string): Res
     else skipped.push({ file, reason: texts.otherCourse(escapeControlChars(content.results.course), course) });
   }
   const gradedChallenges = reports.flatMap(({ assignment }) => (assignment.kind === 'check' ? [] : assignment.cases));
-  const submittedChallenges = new Set([...solvedChallenges, ...reports.flatMap((report) => report.otherChallenges)]);
+  const otherSolutions = reports.flatMap((report) => report.otherSolutions);
+  const submittedChallenges = new Set([...solvedChallenges, ...otherSolutions.map(({ challenge }) => challenge)]);
   const ungradedChallenges = [...submittedChallenges].filter((id) => !gradedChallenges.includes(id)).sort();
   return { submissions, reports, ungradedChallenges, allFiles, inputs, skipped };
 }
@@ -68,13 +68,17 @@ export function readClassFile(file: string): FileContent {
   const isArchive = /\.(?:zip|rar|7z|tgz|gz|tar)$/i.test(file);
   if (isArchive) return { kind: 'unusable', reason: courseMessages().results.problems.archive };
   try {
-    const systemPath = toSystemPath(file);
-    const stats = statSync(systemPath);
+    const stats = statSync(file);
     if (stats.size === 0 && hasJsonName(file))
       return { kind: 'unusable', reason: courseMessages().results.problems.empty };
     const maxBytes = hasJsonName(file) ? courseLimits.reportBytes : courseLimits.resultsBytes;
-    const text = stats.isFile() && stats.size <= maxBytes ? decodeClassFile(readFileSync(systemPath)) : '';
-    return parseClassFile(text.replace(/^\ufeff/, ''), file);
+    const bytes = stats.isFile() && stats.size <= maxBytes ? readFileSync(file) : Buffer.alloc(0);
+    const text = decodeText(bytes);
+    if (text !== null) return parseClassFile(text.replace(/^\ufeff/, ''), file);
+    const isOurFile = hasJsonName(file) || bytes.includes('"inbox-sim/');
+    return isOurFile
+      ? { kind: 'unusable', reason: courseMessages().results.problems['not-text'] }
+      : { kind: 'unrelated' };
   } catch (error) {
     return { kind: 'unusable', reason: fileErrorText(error) };
   }
@@ -105,9 +109,4 @@ function isCsvClassReport(text: string): boolean {
   const [firstLine = ''] = text.split(/\r?\n/, 1);
   const heading = firstLine.replaceAll('"', '').replaceAll(';', ',');
   return Object.values(solutionMessages.columns).some((columns) => columns.join() === heading);
-}
-
-/** Falls back to Windows-1251, because an editor on Russian Windows may re-save the file as "ANSI". */
-export function decodeClassFile(bytes: Uint8Array): string {
-  return decodeText(bytes) ?? new TextDecoder('windows-1251').decode(bytes);
 }

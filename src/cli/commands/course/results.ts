@@ -51,6 +51,7 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
     ...folder.skipped.map(({ file, reason }) => texts.skipped(escapeControlChars(file), reason)),
     ...(roster ? [] : collectWarnings(students, outdatedLessons(course, submissions))),
     ...[...ungradedChallenges].map((id) => texts.ungraded(escapeControlChars(id))),
+    ...collectRegradeWarnings(gradebook),
     ...(rosterSummary ? collectRosterWarnings(rosterSummary) : collectGradeWarnings(gradebook, submissions.length > 0)),
   ];
   for (const line of warnings) writeStderr(`${line}\n`);
@@ -107,6 +108,22 @@ function collectWarnings(students: readonly StudentResult[], changedLessons: rea
     warnings.push(texts.outdated(outdatedCount, studentsWithOutdatedAnswers.length, lessonList));
   }
   return warnings;
+}
+
+function collectRegradeWarnings({ assignments, gradeGroups }: MatchedGradebook): string[] {
+  const { olderGrades, notReached } = courseMessages().results;
+  const trustedGrades = gradeGroups.flat().filter(({ isSelfReported }) => !isSelfReported);
+  return assignments.flatMap(({ id }) => {
+    const grades = trustedGrades.filter(({ assignment }) => assignment === id);
+    const outdated = grades.flatMap(({ file, isOutdated }) => (isOutdated ? file : []));
+    const interrupted = grades.flatMap(({ file, isOutdated, isInterrupted }) =>
+      isInterrupted && !isOutdated ? file : [],
+    );
+    return [
+      ...(outdated.length > 0 ? [olderGrades(id, outdated.join(', '))] : []),
+      ...(interrupted.length > 0 ? [notReached(id, interrupted.join(', '))] : []),
+    ].map(escapeControlChars);
+  });
 }
 
 /** Without results files, every name comes from a path, which needs no warning. */

@@ -2,25 +2,26 @@ import { readFileSync, statSync } from 'node:fs';
 import { fileErrorText } from '../../../app/cli-messages.js';
 import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
+import { decodeText } from '../../../common/base/encoding.js';
 import { mayBeFormula } from '../../../common/text/csv.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { GradeSummary } from '../../../simulator/course/grade-summary.js';
 import { courseLimits } from '../../../simulator/course/limits.js';
 import { parseRoster, type Roster, type RosterStudent } from '../../../simulator/course/roster.js';
-import { decodeClassFile } from './results-folder.js';
 
 /** @throws UsageError */
 export function readRoster(path: string): Roster {
   const texts = courseMessages().results.roster;
   const invalid = (reason: string) => new UsageError(texts.invalid(escapeControlChars(path), reason));
-  let text: string | null;
+  let bytes: Buffer | null;
   try {
     const stats = statSync(path);
-    text = stats.isFile() && stats.size <= courseLimits.reportBytes ? decodeClassFile(readFileSync(path)) : null;
+    bytes = stats.isFile() && stats.size <= courseLimits.reportBytes ? readFileSync(path) : null;
   } catch (error) {
     throw invalid(fileErrorText(error));
   }
-  if (text === null || text.includes('\0')) throw invalid(texts.notCsv);
+  const text = bytes && decodeText(bytes);
+  if (text === null) throw invalid(bytes === null || bytes.includes(0) ? texts.notCsv : texts.notUtf8);
   const roster = parseRoster(text);
   if ('problem' in roster) throw invalid('row' in roster ? texts[roster.problem](roster.row) : texts[roster.problem]);
   return roster;

@@ -4,7 +4,7 @@ import type { StudentResult } from '../../../simulator/course/class-results.js';
 import { type Course, courseLessons } from '../../../simulator/course/course.js';
 import type { Gradebook } from '../../../simulator/course/gradebook.js';
 import { courseWordings } from '../../wording/course-wordings.js';
-import { countLessons, percent } from './tables.js';
+import { countLessons, describeResult, percent } from './tables.js';
 
 /**
  * Renders CSV with one row per student: the name, the grades, and the self-reported columns. Without grades, the
@@ -16,7 +16,7 @@ export function renderResultsCsv(
   language: Language,
   separator: Separator,
 ): string {
-  const { columns, outOf, gradeResults, selfReported } = courseWordings[language].results;
+  const { columns, outOf, selfReported } = courseWordings[language].results;
   const hasResultsFiles = students.some(({ files }) => files.length > 0);
   const reported = hasResultsFiles ? selfReportedColumns(course, students, language) : { heading: [], rows: [] };
   const heading = [
@@ -31,7 +31,7 @@ export function renderResultsCsv(
     ...assignments.flatMap(({ id }) => {
       const grade = grades.find(({ assignment }) => assignment === id);
       if (!grade) return [null, null, null];
-      const result = gradeResults[grade.result];
+      const result = describeResult(grade, language);
       return [grade.score, grade.isSelfReported ? selfReported(result) : result, grade.file];
     }),
     ...(reported.rows[index] ?? []).map((cell) => (files.length > 0 ? cell : null)),

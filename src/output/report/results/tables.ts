@@ -79,11 +79,17 @@ function gradeTables({ students, assignments }: Gradebook, language: Language, d
   ];
 }
 
-function gradeCell({ result, score, isSelfReported }: StudentGrade, total: number, language: Language): string {
-  const { gradeResults, selfReported } = courseWordings[language].results;
+export function describeResult({ result, isOutdated }: StudentGrade, language: Language): string {
+  const { gradeResults, olderVersion } = courseWordings[language].results;
+  return isOutdated ? olderVersion : gradeResults[result];
+}
+
+function gradeCell(grade: StudentGrade, total: number, language: Language): string {
+  const { result, score, isSelfReported } = grade;
+  const { selfReported } = courseWordings[language].results;
   const hasCount = total > 1 && score !== null && result !== 'error';
   const parts = hasCount ? [`${score}/${total}`] : [];
-  if (!hasCount || result === 'undecided') parts.push(gradeResults[result]);
+  if (!hasCount || result === 'undecided') parts.push(describeResult(grade, language));
   return isSelfReported ? selfReported(parts.join(', ')) : parts.join(', ');
 }
 

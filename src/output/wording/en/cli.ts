@@ -10,7 +10,16 @@ import { stepping } from './stepping.js';
 import { usage } from './usage.js';
 
 /** The file system error codes that have a translation. */
-type FileErrorCode = 'ENOENT' | 'EACCES' | 'EPERM' | 'EROFS' | 'ENOSPC' | 'EISDIR' | 'ENOTDIR' | 'ENAMETOOLONG';
+type FileErrorCode =
+  | 'ENOENT'
+  | 'EACCES'
+  | 'EPERM'
+  | 'EROFS'
+  | 'ENOSPC'
+  | 'EDQUOT'
+  | 'EISDIR'
+  | 'ENOTDIR'
+  | 'ENAMETOOLONG';
 
 const replay: Readonly<
   Record<
@@ -35,6 +44,7 @@ export const en = {
     EPERM: 'permission denied',
     EROFS: 'the file system is read-only',
     ENOSPC: 'no space is left on the device',
+    EDQUOT: 'the disk quota is exceeded',
     EISDIR: 'it is a folder',
     ENOTDIR: 'a part of the path is not a folder',
     ENAMETOOLONG: 'the name is too long',
@@ -76,6 +86,11 @@ export const en = {
   notRegularFile: (name: string) => `${name} is not a regular file; a scenario is a YAML file`,
   tooLarge: (name: string, mebibytes: string, max: number) =>
     `${name} is ${mebibytes} MiB; the limit for a scenario is ${max} MiB`,
+  nameNotUtf8: (name: string) =>
+    `the name ${name} is not in UTF-8; rename it, or unpack its archive again with the right encoding, such as "unzip -O CP866" for Russian Windows`,
+  noStateFolder: 'neither HOME nor XDG_STATE_HOME is set',
+  progressNotSaved: (reason: string) =>
+    `warning: your progress cannot be saved, so your answers and wins will be lost: ${reason}. Fix that, or set XDG_STATE_HOME to a writable folder.`,
   notUtf8: (name: string) => `${name} is not UTF-8 text; save it as UTF-8`,
   nothingMatches: (pattern: string) => `no file matches ${pattern}`,
   isComposeFile: (file: string, argument: string) =>

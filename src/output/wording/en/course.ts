@@ -72,6 +72,7 @@ export const en = {
       file: 'file',
     },
     gradeResults: { won: 'passed', lost: 'failed', error: 'cannot run', undecided: 'undecided' },
+    olderVersion: 'older version',
     selfReported: (column: string) => `${column} [self-reported]`,
     gradedHeading: 'Graded, from reports',
     selfReportedHeading: 'Self-reported, from results files',
@@ -119,6 +120,7 @@ export const en = {
       'answers-file': 'it was written by --answers; ask for a file from "results --save" or from the page',
       newer: 'it was saved by a newer inbox-sim; upgrade to read it',
       'no-name': 'it has no student name',
+      'not-text': 'it is not UTF-8 text; save it as UTF-8, or ask for the original file',
       archive: 'it is an archive; unpack it',
       empty: 'it is empty; if it should be a report, grade the work again',
       'damaged-report': 'it is a damaged or incomplete report; grade the work again',
@@ -127,6 +129,10 @@ export const en = {
     },
     ungraded: (id: string) =>
       `warning: the solutions of ${id} have no report. To grade them: inbox-sim run ${id} --solution FOLDER --out ${id}.json`,
+    olderGrades: (id: string, files: string) =>
+      `warning: not counted: these solutions were graded only for an older version of ${id}; grade them again: ${files}`,
+    notReached: (id: string, files: string) =>
+      `warning: the grading of ${id} was interrupted before these solutions; grade them again: ${files}`,
     ownRow: (name: string, files: string) =>
       `warning: "${name}" matches no results file, and has a separate row: ${files}. If this student has another row, use that name for the file or folder.`,
     nameless: (file: string, assignment: string) =>
@@ -149,7 +155,8 @@ export const en = {
     },
     roster: {
       invalid: (path: string, reason: string) => `cannot read the roster ${path}: ${reason}`,
-      notCsv: 'it is not a CSV file; save the sheet as CSV',
+      notCsv: 'it is not a CSV file; save the sheet as CSV in UTF-8',
+      notUtf8: 'it is not in UTF-8; in Excel, choose "Save As" and the file type "CSV UTF-8"',
       'no-headings': 'it needs the heading "Full name", or "First name" and "Last name"',
       'no-students': 'it has no students',
       'broken-row': (row: number) => `row ${row} has an unpaired quote, or more cells than there are headings`,

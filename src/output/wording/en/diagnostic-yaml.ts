@@ -48,12 +48,14 @@ export const yamlParts = {
       '\u2014': 'an em dash',
       '\u2022': 'a bullet',
     };
-    return `${names[character] ?? 'a look-alike character'} (${formatCodePoint(character)})`;
+    const kind = /[\p{Pi}\p{Pf}\p{Ps}]/u.test(character) ? 'a typographic quote' : 'a look-alike character';
+    return `${names[character] ?? kind} (${formatCodePoint(character)})`;
   },
   oddCharacterFix: {
     blank: 'type an ordinary space',
     unseen: 'delete this invisible character',
     colon: 'type an ordinary colon',
     dash: 'type "-"',
+    quote: 'type a straight quote',
   } satisfies Record<Exclude<OddCharacter, 'fence'>, string>,
 };

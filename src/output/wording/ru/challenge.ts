@@ -143,7 +143,7 @@ export const challenge: ChallengeWording = {
     failed: (editor) => `${editor} завершился с ошибкой, поэтому код не изменён.`,
     codeRestored: 'Это ваш код с прошлого раза. «Начать заново» вернёт исходный.',
     codeSaved: 'Ваш код сохранён до следующего раза.',
-    codeNotSaved: 'Сохранить код не удалось: после выхода он пропадёт.',
+    codeNotSaved: (reason) => `Код не сохранён и после выхода пропадёт: ${reason}.`,
     confirmDiscard: 'Сбросить ваши изменения?',
     keepChanges: 'Нет, оставить',
     discard: 'Да, начать заново',

@@ -17,6 +17,7 @@ export const ru = {
     EPERM: 'нет прав доступа',
     EROFS: 'файловая система доступна только для чтения',
     ENOSPC: 'на устройстве не осталось места',
+    EDQUOT: 'превышена дисковая квота',
     EISDIR: 'это папка',
     ENOTDIR: 'часть пути — не папка',
     ENAMETOOLONG: 'слишком длинное имя',
@@ -51,6 +52,11 @@ export const ru = {
   scenarioIsFolder: (name) => `${name} — папка, а сценарий — это файл YAML`,
   notRegularFile: (name) => `${name} — не обычный файл, а сценарий — это файл YAML`,
   tooLarge: (name, mebibytes, max) => `${name} занимает ${mebibytes} MiB, а лимит для сценария — ${max} MiB`,
+  nameNotUtf8: (name) =>
+    `имя ${name} не в UTF-8; переименуйте его или распакуйте архив заново с нужной кодировкой, например "unzip -O CP866" для русской Windows`,
+  noStateFolder: 'не задана ни HOME, ни XDG_STATE_HOME',
+  progressNotSaved: (reason) =>
+    `предупреждение: прогресс не сохраняется, поэтому ответы и решённые задачи пропадут: ${reason}. Исправьте это или укажите в XDG_STATE_HOME папку, доступную для записи.`,
   notUtf8: (name) => `${name} — не текст в UTF-8; сохраните его в UTF-8`,
   nothingMatches: (pattern) => `под ${pattern} не подходит ни один файл`,
   isComposeFile: (file, argument) =>

@@ -47,12 +47,14 @@ export const yamlParts = {
       '\u2014': 'длинное тире',
       '\u2022': 'маркер списка',
     };
-    return `${names[character] ?? 'символ, похожий на другой'} (${formatCodePoint(character)})`;
+    const kind = /[\p{Pi}\p{Pf}\p{Ps}]/u.test(character) ? 'типографская кавычка' : 'символ, похожий на другой';
+    return `${names[character] ?? kind} (${formatCodePoint(character)})`;
   },
   oddCharacterFix: {
     blank: 'поставьте обычный пробел',
     unseen: 'удалите этот невидимый символ',
     colon: 'поставьте обычное двоеточие',
     dash: 'поставьте "-"',
+    quote: 'поставьте прямую кавычку',
   },
 } satisfies typeof en.yamlParts;

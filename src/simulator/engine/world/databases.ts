@@ -135,7 +135,8 @@ export function withSessionPath(schema: string): string {
   return mayUseSchemas(schema) ? `${schema}\n;SET search_path = ${everySchema}` : schema;
 }
 
-async function runDefinition(
+/** Runs a schema and inserts the `rows`. Throws what {@link createDatabase} throws. */
+export async function runDefinition(
   spec: DatabaseSpec,
   schema: string,
   server: DatabaseServer,

@@ -140,7 +140,7 @@ export const challenge = mapping({
     trueOrFalse,
   ),
   'skipped-trials': optionalKey(
-    'With "withheld": the derived searches and runs that could not test the solution. "site --no-solutions" writes this list.',
+    'With "withheld": the derived searches and runs that could not test the solution, and the initial rows that it does not keep. "site --no-solutions" writes this list.',
     list(text),
   ),
   'added-trials': optionalKey(

@@ -58,10 +58,15 @@ test.each(['make-boris-pay-twice', 'twice-without-a-crash', 'lose-an-order'])(
 test.each([
   ['a BOM and CRLF', `\ufeff${saved.replaceAll('\n', '\r\n')}`],
   ['UTF-16 LE', Buffer.from(`\ufeff${saved}`, 'utf16le')],
-  ['UTF-16 BE', Buffer.from(saved, 'utf16le').swap16()],
+  ['UTF-16 BE', Buffer.from(`\ufeff${saved}`, 'utf16le').swap16()],
   ['no first line', saved.replace(/.*\n/, '')],
 ])('a file with %s is accepted', (_, content) => {
   expect(parse(content)).toEqual({ texts, moves: [] });
+});
+
+test('within the code, pasted characters are left for the grader to replace', () => {
+  const code = 'SELECT\u00a0‘a’,\u00a0“b”';
+  expect(parse(`code: ${code}`)).toEqual({ texts: { 'code:billing': code }, moves: [] });
 });
 
 test.each([
@@ -69,7 +74,18 @@ test.each([
   [/^line 3: .*\btab/, saved.replaceAll('  ', '\t')],
   [/^line 4: .*\btab/, saved.replaceAll('    ', '\t')],
   [/not UTF-8/, Buffer.from('code: { billing: \xc1\xee }', 'latin1')],
+  [/not UTF-8/, Buffer.from(saved, 'utf16le')],
   [/top-level keys/, 'SELECT 1'],
+  [/^line 2: found a no-break space/, 'schema:\n  billing:\u00a0 CREATE TABLE payments ()'],
+  [/^line 2: found a no-break space/, 'code:\n  billing:\u00a0|\n    commit offset'],
+  [/^line 2: found a no-break space/, 'code:\n  billing: \u00a0|\n    commit offset'],
+  [/^line 2: found a no-break space/, 'code:\n  billing: |\u00a0\n    commit offset'],
+  [/^line 2: found a no-break space/, 'code:\n\u00a0\u00a0billing: commit offset'],
+  [/^line 1: found a no-break space/, 'code:\u00a0|\n  commit offset'],
+  [/^line 1: found a zero-width space/, '\u200bcode: commit offset'],
+  [/^line 2: found a full-width colon/, 'code:\n  billing\uff1a commit offset'],
+  [/^line 2: found a typographic quote/, 'code:\n  billing: “commit offset”'],
+  [/^line 1: found a typographic quote/, 'code: { “billing”: commit offset }'],
 ])('the error %s names the cause', (message, content) => {
   expect(parse(content)).toMatch(message);
 });

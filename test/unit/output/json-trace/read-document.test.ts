@@ -15,9 +15,12 @@ describe('readTraceDocument', () => {
     ['UTF-8 with BOM and CRLF', Buffer.from(windows)],
     ["PowerShell's UTF-16", Buffer.from(windows, 'utf16le')],
     ['big-endian UTF-16', Buffer.from(windows, 'utf16le').swap16()],
-    ['UTF-16 without a BOM', Buffer.from(text, 'utf16le')],
   ])('reads %s', (_, content) => {
     expect(readTraceDocument(content)).toEqual({ document });
+  });
+
+  it('refuses UTF-16 without a BOM', () => {
+    expect(readTraceDocument(Buffer.from(text, 'utf16le'))).toEqual(readTraceDocument(Buffer.from([0xe9])));
   });
 
   it('reads a trace of this release', async () => {
@@ -32,7 +35,7 @@ describe('readTraceDocument', () => {
   it.each(
     [
       ['is empty', 'пуст', '\r\n'],
-      ['not valid UTF-8', 'UTF-8', Buffer.from([0x7b, 0xcf, 0xf0])],
+      ['not UTF-8 text', 'UTF-8', Buffer.from([0x7b, 0xcf, 0xf0])],
       ['not JSON', 'не JSON', 'title: A scenario'],
       ['truncated', 'обрывается', text.slice(0, 500)],
       ['not a trace', 'не трейс', 'null'],

@@ -7,6 +7,7 @@ import { bundledCourse } from '../../../../src/simulator/course/current-course.j
 import { FileOwners } from '../../../../src/simulator/course/file-owners.js';
 import { type GradeReport, parseGradeReport } from '../../../../src/simulator/course/grade-reports.js';
 import { buildGradebook } from '../../../../src/simulator/course/gradebook.js';
+import { classReport } from '../../../support/class-report.js';
 
 const course = bundledCourse();
 
@@ -18,12 +19,6 @@ function checkText(statuses: Record<string, string>, endedBy: string | null = nu
 
 const checkReport = (file: string, statuses: Record<string, string>) =>
   parseGradeReport(checkText(statuses), file) as GradeReport;
-
-function classReport(challenge: string, results: Record<string, string>, file = 'reports/r.json'): GradeReport {
-  const solutions = Object.entries(results).map(([solution, result]) => ({ solution, result }));
-  const text = JSON.stringify({ format: 'inbox-sim/solutions', version: 1, challenge, solutions });
-  return parseGradeReport(text, file) as GradeReport;
-}
 
 const submissionsOf = (names: Record<string, string>) =>
   Object.entries(names).map(([file, name]) => ({ file, results: { course: course.id, name, done: [] } }));
@@ -42,9 +37,8 @@ describe('a report', () => {
     expect(parseGradeReport(text, 'a.json')).toEqual({
       file: 'a.json',
       assignment: { kind: 'check', cases: ['a', 'b'] },
-      isClassReport: false,
       grades: [{ file: 'a.json', result, score }],
-      otherChallenges: [],
+      otherSolutions: [],
     });
   });
 

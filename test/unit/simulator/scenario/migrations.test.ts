@@ -162,7 +162,7 @@ const utf16 = (text: string) => Buffer.from(text, 'utf16le');
 
 test.each([
   ['x.sql', 'UTF-16 with CRLF', utf16(`\ufeff-- схема\r\n${create}\r\n`), 'x.sql'],
-  ['x.sql', 'UTF-16 without a BOM', utf16(create), 'x.sql'],
+  ['x.sql', 'UTF-16 without a BOM', utf16(create), 'not-text'],
   ['x.sql', 'UTF-16 of a text below the limit', utf16(`\ufeff${create.padEnd(limits.scenarioBytes - 9)}`), 'x.sql'],
   ['x.sql', 'half a character of UTF-16', utf16(`\ufeff${create}`).subarray(0, -1), 'not-text'],
   ['x.sql', 'pg_dump -Fc', archive, 'dump-archive'],

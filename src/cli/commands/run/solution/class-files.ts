@@ -1,11 +1,12 @@
+import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
 import { cliMessages } from '../../../../app/cli-messages.js';
 import { UsageError } from '../../../../app/errors.js';
 import type { Language } from '../../../../common/model/text.js';
 import { escapeControlChars } from '../../../../common/text/visible.js';
-import { isFolder, pathExists } from '../../../files/legacy-names.js';
-import { listSubmittedFiles, realPathKey } from '../../../files/submitted-files.js';
+import { isFolder } from '../../../files/file-names.js';
+import { listSubmittedFiles } from '../../../files/submitted-files.js';
 import { expandWildcards } from '../../../files/wildcards.js';
 import { isYaml } from '../../../files/yaml-name.js';
 
@@ -17,7 +18,7 @@ export interface ClassFiles {
 
 /** Whether the `--solution` value is a folder or a pattern. An existing file is never a pattern. */
 export function isFolderOrPattern(path: string): boolean {
-  if (pathExists(path)) return isFolder(path);
+  if (existsSync(path)) return isFolder(path);
   if (hasWildcard(path)) return true;
   const [firstMatch] = expandWildcards(path);
   return firstMatch !== path;
@@ -48,7 +49,7 @@ export function findClassFiles(paths: readonly string[], excluded: readonly stri
 
 function expandPattern(path: string): string[] {
   const matches = expandWildcards(path);
-  if (matches[0] === path && hasWildcard(path) && !pathExists(path))
+  if (matches[0] === path && hasWildcard(path) && !existsSync(path))
     throw new UsageError(cliMessages().nothingMatches(escapeControlChars(path)));
   return matches;
 }
@@ -60,5 +61,5 @@ function hasWildcard(path: string): boolean {
 /** Resolves links in the folders only: a student whose file links to another one still gets a result. */
 function canonicalPath(path: string): string {
   const folder = dirname(path);
-  return pathExists(folder) ? join(realPathKey(folder), basename(path)) : path;
+  return existsSync(folder) ? join(realpathSync.native(folder), basename(path)) : path;
 }

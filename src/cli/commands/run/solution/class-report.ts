@@ -7,6 +7,7 @@ import { padEnd, truncateToWidth, widthOf } from '../../../../common/text/layout
 import { escapeControlChars } from '../../../../common/text/visible.js';
 import { block, type Formatter } from '../../../../output/report/formatter.js';
 import type { GradeRecord } from './grade.js';
+import type { ReportHeader } from './report-header.js';
 
 const RESULTS = ['won', 'lost', 'error', 'undecided'] as const;
 
@@ -57,9 +58,9 @@ export function renderClassTotals(
   return block(lines);
 }
 
-export function renderClassJson(records: readonly GradeRecord[], challenge: string): string {
+export function renderClassJson(records: readonly GradeRecord[], header: ReportHeader): string {
   const totals = countResults(records);
-  return `${toEscapedJson({ format: 'inbox-sim/solutions', version: 1, challenge, totals, solutions: records }, 2)}\n`;
+  return `${toEscapedJson({ format: 'inbox-sim/solutions', ...header, totals, solutions: records }, 2)}\n`;
 }
 
 export function renderClassCsv(records: readonly GradeRecord[], lang: Language, separator: Separator): string {

@@ -1,5 +1,7 @@
 // Grades the solutions of a whole class, one after another, on one PostgreSQL.
 
+import { lstatSync } from 'node:fs';
+import { extname } from 'node:path';
 import { platform } from '#platform';
 import type { PartTexts } from '../../../../app/challenge/edited-challenge.js';
 import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
@@ -19,6 +21,7 @@ import { exceeds } from '../../../../servers/postgres/watchdog.js';
 import { exitCodes } from '../../../exit-codes.js';
 import { resolveTableFormat, type TableFormat } from '../../../files/table-format.js';
 import { interruptSignal, onInterrupt, withoutSignalHandlers } from '../../../interrupt.js';
+import { fileOutput, type Output, resolveDestination } from '../../../output.js';
 import { scenarioInputPaths } from '../../../scenario-inputs.js';
 import { writeStderr } from '../../../stderr.js';
 import { hasStatusLine, StatusLine } from '../../../terminal/status-line.js';
@@ -31,6 +34,7 @@ import { findClassFiles } from './class-files.js';
 import { renderClassCsv, renderClassJson, renderClassTotals, renderGradeLine } from './class-report.js';
 import { type GradeRecord, toGradeRecord } from './grade.js';
 import { createGradingContext, gradeFile } from './grade-file.js';
+import { createReportHeader } from './report-header.js';
 
 const repeatStopMilliseconds = 100;
 
@@ -54,30 +58,61 @@ export async function gradeClass(
       writeStderr(`${texts.skipped(escapeControlChars(path), solutionMessages.notYaml[lang])}\n`);
     const context = createGradingContext(command, loaded, output);
     const layout = { format: context.screen.format, isTruncated: process.stdout.isTTY && out === undefined };
-    const printLine = (record: GradeRecord) => {
-      if (format === 'text') output.write(renderGradeLine(record, layout));
-    };
-    const graded = await gradeInOrder(solutions, context, flags, printLine);
-    // A report without grades must not replace an earlier one.
+    const header = createReportHeader(loaded);
+    // Only standard output shows a line at once. A file is chosen when it is known whether its report is complete.
+    const isLive = format === 'text' && out === undefined;
+    const renderLine = (record: GradeRecord) => renderGradeLine(record, layout);
+    const graded = await gradeInOrder(solutions, context, flags, (record) => {
+      if (isLive) output.write(renderLine(record));
+    });
     if (graded.length === 0 && out !== undefined) {
       writeStderr(`${solutionMessages.nothingGraded(escapeControlChars(out))[lang]}\n`);
       return signal.reason as number;
     }
+    const message = solutionMessages.notGraded[lang];
     const ungraded = solutions
       .slice(graded.length)
-      .map((solution): GradeRecord => ({ solution, result: 'undecided', message: solutionMessages.notGraded[lang] }));
-    for (const record of ungraded) printLine(record);
+      .map((solution): GradeRecord => ({ solution, result: 'undecided', message, interrupted: true }));
     const records = [...graded, ...ungraded];
     const separator = flags.separator ?? defaultSeparators[lang];
-    if (format === 'csv') output.write(renderClassCsv(records, lang, separator));
-    else if (format === 'json') output.write(renderClassJson(records, loaded.scenario.id));
-    else output.write(renderClassTotals(records, layout.format, suggestReport(graded, command)));
-    await output.finish();
-    if (out !== undefined) writeStderr(`${texts.written(escapeControlChars(out))}\n`);
-    if (out !== undefined && format === 'csv' && !flags.separator) writeStderr(`${texts.separators[separator]}\n`);
+    const renderers = {
+      csv: () => renderClassCsv(records, lang, separator),
+      json: () => renderClassJson(records, header),
+      text: () =>
+        (isLive ? ungraded : records).map(renderLine).join('') +
+        renderClassTotals(records, layout.format, suggestReport(graded, command)),
+    };
+    const partialPath = out !== undefined && ungraded.length > 0 ? choosePartialPath(out) : null;
+    await writeWhole(partialPath === null ? output : fileOutput(partialPath), renderers[format]());
+    if (out !== undefined) {
+      const name = escapeControlChars(out);
+      const partialNote = partialPath && solutionMessages.wrotePartial(escapeControlChars(partialPath), name)[lang];
+      writeStderr(`${partialNote ?? texts.written(name)}\n`);
+      if (format === 'csv' && !flags.separator) writeStderr(`${texts.separators[separator]}\n`);
+    }
     if (ungraded.length > 0) writeStderr(`${solutionMessages.interrupted(graded.length, records.length)[lang]}\n`);
     return signal.aborted ? (signal.reason as number) : classExitCode(records);
   });
+}
+
+/** Returns an unused name beside `out`, such as `grades.partial.json`. Null if `out` is a pipe or a device. */
+function choosePartialPath(out: string): string | null {
+  if (resolveDestination(out).file === null) return null;
+  const extension = extname(out);
+  const stem = out.slice(0, out.length - extension.length);
+  let path = `${stem}.partial${extension}`;
+  for (let number = 2; lstatSync(path, { throwIfNoEntry: false }); number++)
+    path = `${stem}.partial-${number}${extension}`;
+  return path;
+}
+
+async function writeWhole(output: Output, text: string): Promise<void> {
+  try {
+    output.write(text);
+    await output.finish();
+  } finally {
+    output.abandon();
+  }
 }
 
 /** After an interrupt, returns the grades that were finished before it. */

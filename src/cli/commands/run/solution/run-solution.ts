@@ -8,7 +8,7 @@ import { listDeclared } from '../../../../common/model/instance-name.js';
 import { escapeControlChars } from '../../../../common/text/visible.js';
 import { pathArgument, suggestCommand } from '../../../../library/suggest-command.js';
 import { exitCodes } from '../../../exit-codes.js';
-import { restoreArgument } from '../../../files/legacy-names.js';
+import { checkNameEncoding } from '../../../files/file-names.js';
 import { openNamedOutput } from '../../../files/named-output.js';
 import { withSavedMark } from '../../../files/saved-mark.js';
 import { findModulePath } from '../../../modules/module-option.js';
@@ -25,6 +25,7 @@ import type { Grade } from './grade.js';
 import { gradeClass } from './grade-class.js';
 import { createGradingContext, gradeFile } from './grade-file.js';
 import { parseHintCount, showHints } from './hint-option.js';
+import { createReportHeader } from './report-header.js';
 import { renderGradeJson, showSolutionErrors } from './solution-report.js';
 
 type Command = ScenarioCommand<RunFlags>;
@@ -36,7 +37,8 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
   const { flags, lang } = command;
   const { solution, format, save, out } = flags;
   const namedPaths = solution === undefined ? [] : [solution, ...(flags.moreSolutions ?? [])];
-  const [solutionPath, ...moreSolutions] = namedPaths.flatMap(restoreArgument);
+  for (const namedPath of namedPaths) checkNameEncoding(namedPath);
+  const [solutionPath, ...moreSolutions] = namedPaths;
   const modulePath = findModulePath(flags);
   const path = solutionPath ?? modulePath;
   if (path === undefined && save !== undefined) throw new UsageError(solutionMessages.saveNeedsSolution[lang]);
@@ -59,9 +61,10 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
     try {
       const context = createGradingContext(command, loaded, output);
       const { screen } = context;
+      const header = flags.format === 'json' && createReportHeader(loaded);
       const grade = await gradeFile(solutionPath ?? null, context, (texts) => gradeWithProgress(texts, context));
       const hintCount = 'result' in grade && grade.result === 'won' ? 0 : askedHintCount;
-      if (flags.format === 'json') output.write(await renderGradeJson(grade, path, loaded, hintCount));
+      if (header) output.write(await renderGradeJson(grade, path, loaded, header, hintCount));
       else if ('errors' in grade) {
         showSolutionErrors(grade, path, screen);
         showHints(hintCount, challenge, { offersNext: false }, screen);

@@ -8,20 +8,21 @@ import { blankUnsafe, escapeControlChars } from '../../../../common/text/visible
 import { hintFrameLines } from '../../../../output/report/challenge/code-hint.js';
 import type { Screen } from '../../challenge/screen.js';
 import { type GradeOrErrors, toGradeRecord } from './grade.js';
+import type { ReportHeader } from './report-header.js';
 
 /** Waits for the culprit of a loss. */
 export async function renderGradeJson(
   grade: GradeOrErrors,
   path: string,
   { scenario, lang }: LoadedScenario,
+  header: ReportHeader,
   hintCount: number,
 ): Promise<string> {
   const report = 'errors' in grade ? null : await grade.findCulprit?.();
   const record = toGradeRecord(grade, path, lang);
   const document = {
     format: 'inbox-sim/solution',
-    version: 1,
-    challenge: scenario.id,
+    ...header,
     ...record,
     ...(report && { culprit: report.record, missing: report.missing }),
     // The key `hints` is taken by the diagnosis of the code.

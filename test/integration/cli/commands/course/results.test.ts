@@ -218,10 +218,23 @@ test('warns about names that differ only in word order', () =>
     },
   ));
 
-test('accepts a Windows-1251 file', () =>
-  withFiles({ 'r/a.json': Buffer.from(fileOf('NAME').replace('NAME', '\xc0\xed\xed\xe0'), 'latin1') }, async (run) => {
-    expect(await run('results r')).toMatchObject({ code: 0, err: '', out: expect.stringContaining('\nАнна ') });
-  }));
+test('a file in another encoding is skipped, with a warning that says how to save it', () => {
+  const ansi = Buffer.from(fileOf('José'), 'latin1');
+  const files = {
+    'r/a.json': ansi,
+    'r/b.txt': ansi,
+    'r/c.json': fileOf('Anna'),
+    'r/photo.png': Buffer.from([0x89, 0]),
+  };
+  return withFiles(files, async (run) => {
+    const { err, out } = await run('results r --format json');
+    const reason = 'it is not UTF-8 text; save it as UTF-8, or ask for the original file';
+    expect([toForwardSlashes(err), JSON.parse(out).students.map(({ name }: { name: string }) => name)]).toEqual([
+      `warning: skipped r/a.json: ${reason}\nwarning: skipped r/b.txt: ${reason}\n`,
+      ['Anna'],
+    ]);
+  });
+});
 
 test('a lesson shows the wrong answer that most students chose, each student once', () => {
   const answers = ['None', 'One', 'Two'];

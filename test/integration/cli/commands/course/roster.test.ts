@@ -1,12 +1,8 @@
 import { expect, test } from 'vitest';
 import { renderResultsFile } from '../../../../../src/simulator/course/results-file.js';
+import { classReportText as report } from '../../../../support/class-report.js';
 import { cli, inFolder } from '../../../../support/cli.js';
 import { writeFiles } from '../../../../support/write-files.js';
-
-function report(challenge: string, results: Record<string, string>): string {
-  const solutions = Object.entries(results).map(([solution, result]) => ({ solution, result }));
-  return JSON.stringify({ format: 'inbox-sim/solutions', version: 1, challenge, solutions });
-}
 
 const resultsOf = (name: string) => renderResultsFile({ course: 'inbox-sim', name, done: [] });
 const moodle = (name: string, id: number) => `hw/${name}_${id}_assignsubmission_file/fix.yaml`;
@@ -19,15 +15,17 @@ function run(files: Parameters<typeof writeFiles>[1], flags = '--roster list.csv
   });
 }
 
-function toWindows1251(text: string): Buffer {
-  const characters = new TextDecoder('windows-1251').decode(Uint8Array.from({ length: 256 }, (_, byte) => byte));
-  return Buffer.from([...text].map((character) => characters.indexOf(character)));
-}
+test('a roster in a legacy encoding is refused, with the way to save it', async () => {
+  expect(await run({ 'list.csv': Buffer.from('Name\nJosé Müller', 'latin1') })).toEqual({
+    code: 2,
+    err: 'inbox-sim: cannot read the roster list.csv: it is not in UTF-8; in Excel, choose "Save As" and the file type "CSV UTF-8"\n',
+    rows: [''],
+  });
+});
 
 const sheet = '№;Ф.И.О.;Заметка;Номер зачётки;Адрес\r\n1;Ким Алёна Ильинична;"a;""b""\nc";007;+A@x.example\r\n;;;;\r\n';
 
 test.each([
-  ['Windows-1251', toWindows1251(sheet)],
   ['UTF-8 with a BOM and a title', `\ufeffГруппа 1;;;;\r\n${sheet}`],
   ['UTF-16 with tabs', Buffer.from(`\ufeff${sheet.replaceAll(';', '\t')}`, 'utf16le')],
   [

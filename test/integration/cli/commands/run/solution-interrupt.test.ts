@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { bin, ended, inFolder } from '../../../../support/cli.js';
+import { bin, cli, ended, inFolder } from '../../../../support/cli.js';
 import { writeFiles } from '../../../../support/write-files.js';
 
 const losing = 'code: { billing: commit offset }';
@@ -36,11 +36,13 @@ describe('interrupted class grading', { tags: ['posix', 'slow'], timeout: 90_000
         format: 'inbox-sim/solutions',
         version: 1,
         challenge: 'save-boris',
+        challengeVersion: expect.stringMatching(/^[\da-f]{12}$/),
+        gradedAt: expect.any(String),
         totals: { won: 0, lost: 1, error: 0, undecided: 2 },
         solutions: [
           expect.objectContaining({ solution: 'a.yaml', result: 'lost' }),
-          { solution: 'b.yaml', result: 'undecided', message },
-          { solution: 'c.yaml', result: 'undecided', message },
+          { solution: 'b.yaml', result: 'undecided', message, interrupted: true },
+          { solution: 'c.yaml', result: 'undecided', message, interrupted: true },
         ],
       });
     }));
@@ -49,12 +51,31 @@ describe('interrupted class grading', { tags: ['posix', 'slow'], timeout: 90_000
     inFolder(async (cwd) => {
       writeFiles(cwd, files);
       expect((await interruptGrading(cwd, ['--out', 'grades.csv'], ['SIGTERM', 'SIGTERM'])).code).toBe(143);
-      expect(readFileSync(join(cwd, 'grades.csv'), 'utf8').split('\r\n').slice(1)).toEqual([
+      expect(readFileSync(join(cwd, 'grades.partial.csv'), 'utf8').split('\r\n').slice(1)).toEqual([
         expect.stringMatching(/^"a.yaml","lost",0,/),
         `"b.yaml","undecided",,"${message}",`,
         `"c.yaml","undecided",,"${message}",`,
         '',
       ]);
+    }));
+
+  test('keeps the complete report, whose grades still count, and any file with the name of a partial one', () =>
+    inFolder(async (cwd) => {
+      writeFiles(cwd, { ...files, 'b.yaml': losing, 'out/grades.partial.json': '{ "format": "inbox-sim/class" }' });
+      await cli(['run', 'save-boris', '--solution', '*.yaml', '--out', 'out/grades.json'], { cwd });
+      const readKept = () => ['grades.json', 'grades.partial.json'].map((name) => readFileSync(join(cwd, 'out', name)));
+      const summarize = async () => (await cli(['results', 'out', '--summary'], { cwd })).out;
+      const before = { kept: readKept(), summary: await summarize() };
+      writeFiles(cwd, files);
+      const { code, err } = await interruptGrading(cwd, ['--out', 'out/grades.json'], ['SIGINT']);
+      expect({ code, names: readdirSync(join(cwd, 'out')), kept: readKept(), summary: await summarize() }).toEqual({
+        code: 130,
+        names: ['grades.json', 'grades.partial-2.json', 'grades.partial.json'],
+        ...before,
+      });
+      expect(err).toContain(
+        'Wrote the partial report to out/grades.partial-2.json, and left out/grades.json as it was.',
+      );
     }));
 
   test('keeps an earlier report if nothing was graded', () =>

@@ -1,17 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { stored } from '../../../../compat/stored.js';
-import { cli, inFolder, shell } from '../../../../support/cli.js';
+import { cli, inFolder } from '../../../../support/cli.js';
 import { writeFiles } from '../../../../support/write-files.js';
 
 const id = 'make-boris-pay-twice';
 const winning = 'moves: [{ step: 4, operation: commit-offset, fault: crash-before }]\n';
-const losing = winning.replace('before', 'after');
-
-function inCp866(folder: string, name: string): Buffer {
-  const alphabet = new TextDecoder('ibm866').decode(Uint8Array.from({ length: 256 }, (_, byte) => byte));
-  return Buffer.concat([Buffer.from(`${folder}/`), Buffer.from([...name].map((letter) => alphabet.indexOf(letter)))]);
-}
 
 function listResults(json: string): string[] {
   const solutions: { solution: string; result: string }[] = JSON.parse(json).solutions;
@@ -30,47 +23,33 @@ test.each(['.', '*.yaml'])('the files of %s are in alphabetical order', (path) =
   }),
 );
 
-describe('names in CP866', { tags: 'linux' }, () => {
-  // Node decodes the last two names to the same replacement characters.
-  const results = ['Группа/Абрамов.yaml won', 'Группа/Иванов.yaml won', 'Группа/Козлов.yaml lost'];
+describe('a name that is not in UTF-8', { tags: 'linux' }, () => {
+  const refusal = (name: string) => ({
+    code: 2,
+    signal: null,
+    out: '',
+    err: `inbox-sim: the name ${name} is not in UTF-8; rename it, or unpack its archive again with the right encoding, such as "unzip -O CP866" for Russian Windows\n`,
+  });
   const inClass = (use: (cwd: string) => Promise<void>) =>
     inFolder((cwd) => {
-      mkdirSync(inCp866(cwd, 'Группа'));
-      for (const [name, text] of Object.entries({ Абрамов: winning, Иванов: winning, Козлов: losing }))
-        writeFileSync(inCp866(cwd, `Группа/${name}.yaml`), text);
+      writeFiles(cwd, { 'files/anna.yaml': winning, 'folders/anna/a.yaml': winning });
+      const inWindows1252 = (path: string) => Buffer.concat([Buffer.from(`${cwd}/`), Buffer.from(path, 'latin1')]);
+      mkdirSync(inWindows1252('folders/José'));
+      for (const path of ['files/José.yaml', 'folders/José/a.yaml']) writeFileSync(inWindows1252(path), winning);
       return use(cwd);
     });
 
-  test.each(['.', '*', '*/*.yaml', '**/*ов.yaml', 'Группа', 'Группа/*.yaml'])('%s finds every file', (path) =>
-    inClass(async (cwd) => expect(await grade(path, cwd)).toEqual(results)),
+  test.each([
+    [`run ${id} --solution files`, 'files/Jos\ufffd.yaml'],
+    [`run ${id} --solution files/*.yaml`, 'files/Jos\ufffd.yaml'],
+    [`run ${id} --solution files/Jos\ufffd.yaml`, 'files/Jos\ufffd.yaml'],
+    [`run ${id} --solution folders`, 'folders/Jos\ufffd'],
+    [`run ${id} --solution folders/*/*.yaml`, 'folders/Jos\ufffd'],
+    ['results folders', 'folders/Jos\ufffd'],
+  ])('is refused by %s', (command, name) =>
+    inClass(async (cwd) => expect(await cli(command.split(' '), { cwd })).toEqual(refusal(name))),
   );
 
-  test('a pattern that the shell expands finds every file', { tags: 'slow' }, () =>
-    inClass(async (cwd) => {
-      const { out } = await shell(`inbox-sim run ${id} --solution */*.yaml --format json`, cwd);
-      expect(listResults(out)).toEqual(results);
-    }),
-  );
-
-  test('the name in the report selects one file', () =>
-    inClass(async (cwd) => {
-      const { out } = await cli(['run', id, '--solution', 'Группа/Козлов.yaml', '--format', 'json'], { cwd });
-      expect(JSON.parse(out)).toMatchObject({ format: 'inbox-sim/solution', result: 'lost' });
-    }));
-
-  test('the same name in UTF-8 is another file', () =>
-    inFolder(async (cwd) => {
-      writeFileSync(inCp866(cwd, 'Ёлкин.yaml'), winning);
-      writeFiles(cwd, { 'Ёлкин.yaml': losing });
-      expect(await grade('.', cwd)).toEqual(['Ёлкин (CP866).yaml won', 'Ёлкин.yaml lost']);
-    }));
-
-  test('results reads them too', () =>
-    inFolder(async (cwd) => {
-      const names = ['Иванов', 'Козлов'];
-      for (const name of names)
-        writeFileSync(inCp866(cwd, `${name}.json`), stored('v0.4.0/anna.json').replace('Anna', name));
-      const { out } = await cli(['results', '.', '--format', 'json'], { cwd });
-      expect(JSON.parse(out).students).toMatchObject(names.map((name) => ({ name })));
-    }));
+  test('does not matter to a pattern that it does not match', () =>
+    inClass(async (cwd) => expect(await grade('files/a*.yaml', cwd)).toEqual(['files/anna.yaml won'])));
 });

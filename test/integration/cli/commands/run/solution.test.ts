@@ -24,8 +24,9 @@ const grade = (id: string, content: string | Buffer, ...flags: string[]) =>
 
 async function gradeAsJson(id: string, content: string | Buffer, ...flags: string[]) {
   const ended = await grade(id, content, '--format', 'json', ...flags);
-  const { format, version, challenge, solution, ...rest } = JSON.parse(ended.out);
+  const { format, version, challenge, challengeVersion, gradedAt, solution, ...rest } = JSON.parse(ended.out);
   expect([format, version, challenge, solution]).toEqual(['inbox-sim/solution', 1, id, 's.yaml']);
+  expect(`${challengeVersion} ${gradedAt}`).toMatch(/^[\da-f]{12} [\d-]{10}T[\d:.]{12}Z$/);
   return { exitCode: ended.code, ...rest };
 }
 
@@ -66,7 +67,7 @@ test('a loss names the lines of the file', { tags: 'slow', timeout: 60_000 }, as
       ],
       "message": "Boris paid twice for order-2.",
       "missing": null,
-      "reason": "Line 5 never reached the server, and a failed offset commit is not retried, so order-2 was redelivered after the next restart. Nothing stopped line 4 from writing to payments again.",
+      "reason": "Line 5 never reached the server, and the code does not repeat a failed offset commit, so order-2 was redelivered after the next restart. Nothing stopped line 4 from writing to payments again.",
       "result": "lost",
       "violations": [
         {
