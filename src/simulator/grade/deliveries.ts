@@ -30,6 +30,10 @@ export interface Delivery {
   outcome: Outcome | null;
   /** Set if an external handler exited instead of answering. */
   hasExited?: true;
+  /** Set if the transaction was still open when the engine stopped waiting for an external handler's cleanup. */
+  leavesTransactionOpen?: true;
+  /** How many statements preceded a ROLLBACK on a connection without a transaction; absent if there was none. */
+  strayRollbackAfter?: number;
   /** Whether the event had an `effect` row at the time of the fetch. */
   readonly wasStored: boolean;
   /** How many `effect` rows had been inserted for the event at the time of the outcome. */
@@ -119,6 +123,12 @@ export function extractDeliveries(trace: readonly TraceEvent[]): Delivery[] {
     } else if (event.kind === 'program-failed' && event.problem.kind === 'exited') {
       const delivery = currentDeliveries.get(event.process);
       if (delivery) delivery.hasExited = true;
+    } else if (event.kind === 'transaction-left-open') {
+      const delivery = currentDeliveries.get(event.process);
+      if (delivery) delivery.leavesTransactionOpen = true;
+    } else if (event.kind === 'stray-rollback') {
+      const delivery = currentDeliveries.get(event.process);
+      if (delivery) delivery.strayRollbackAfter = delivery.statements.length;
     } else if (event.kind === 'concluded') {
       const storedRows = rowCount(event.process, event.record);
       const delivery = currentDeliveries.get(event.process);

@@ -11,6 +11,7 @@ export type DeliveryBug =
   | 'ticket-as-key'
   | 'other-key'
   | 'other-connection'
+  | 'stray-rollback'
   | 'no-inbox'
   | 'two-transactions'
   | 'row-before-marker'
@@ -52,6 +53,7 @@ const detectors = [
   detectMishandledDuplicate,
   detectIgnoredFailure,
   detectRepeatedWork,
+  detectStrayRollback,
   detectOpenTransaction,
   detectNoRecovery,
   detectNothingStored,
@@ -140,8 +142,9 @@ function detectTransactionBug({ statements, commits, outcome, wasStored }: Deliv
 function detectMishandledDuplicate({ statements, commits, outcome, storedRows }: Delivery): Detection {
   const marker = statements.findLast(({ name }) => name === 'tryInbox');
   if (!marker) return null;
-  const failure = statements.findLast((statement) => hasFailed(statement) && statement.name !== 'rollback');
-  const hitsUniqueKey = outcome === 'unknown' && failure?.error?.code === uniqueViolation && failure.fault === null;
+  // Any later failure, even of the cleanup, is a reason to answer unknown.
+  const failure = statements.findLast(hasFailed);
+  const hitsUniqueKey = outcome === 'unknown' && failure !== undefined && findsExistingKey(failure);
   const addsSecondRow = storedRows > 1 && commits.length > 0;
   const text = marker.sql?.text ?? '';
   const isQueryBeforeMarker = ({ id, name, sql }: OperationDone) =>
@@ -155,7 +158,11 @@ function detectMishandledDuplicate({ statements, commits, outcome, storedRows }:
 
 function detectIgnoredFailure({ statements, outcome, storedRows }: Delivery): Detection {
   if (outcome === null || !isApplied(outcome)) return null;
-  const failures = statements.filter((statement) => hasFailed(statement) && statement.name !== 'rollback');
+  // A conflict on the inbox key is a result, like the empty result of ON CONFLICT DO NOTHING.
+  const findsMarker = (statement: OperationDone) => statement.name === 'tryInbox' && findsExistingKey(statement);
+  const failures = statements.filter(
+    (statement) => hasFailed(statement) && statement.name !== 'rollback' && !findsMarker(statement),
+  );
   const lastStatement = statements.findLast(({ name }) => name !== 'rollback');
   const hasOnlyFailedCommits = failures.length > 0 && failures.every(({ name }) => name === 'commit');
   if (outcome === 'applied' && hasOnlyFailedCommits) {
@@ -184,15 +191,22 @@ function detectRepeatedWork({
   return ignoresFault ? 'swallowed-error' : 'applied-for-duplicate';
 }
 
-function detectOpenTransaction({ statements, statementsAfterAnswer, outcome }: Delivery): Detection {
-  const beginIndex = statements.findLastIndex((statement) => statement.name === 'begin' && !hasFailed(statement));
+/** After a lost connection, a driver that reconnects may send the ROLLBACK on the new one. That is no bug. */
+function detectStrayRollback({ statements, strayRollbackAfter = 0 }: Delivery): Detection {
+  const precedingStatements = statements.slice(0, strayRollbackAfter);
+  const beginIndex = precedingStatements.findLastIndex(
+    (statement) => statement.name === 'begin' && !hasFailed(statement),
+  );
   const endsTransaction = (statement: OperationDone) =>
     statement.name === 'commit' || statement.name === 'rollback' || losesConnection(statement);
+  return beginIndex >= 0 && !precedingStatements.slice(beginIndex).some(endsTransaction) ? 'stray-rollback' : null;
+}
+
+/** The statements alone cannot show an open transaction, because closing the connection ends it too. */
+function detectOpenTransaction({ statementsAfterAnswer, outcome, leavesTransactionOpen }: Delivery): Detection {
   const commitsLater = statementsAfterAnswer.some(({ name, ofProgram }) => name === 'commit' && !ofProgram?.isPassive);
   if (outcome === 'applied' && commitsLater) return 'answer-before-commit';
-  const staysOpen =
-    beginIndex >= 0 && ![...statements.slice(beginIndex), ...statementsAfterAnswer].some(endsTransaction);
-  return outcome !== null && staysOpen ? 'transaction-left-open' : null;
+  return leavesTransactionOpen ? 'transaction-left-open' : null;
 }
 
 function detectNoRecovery({ statements, outcome, hasExited }: Delivery, previous?: Delivery): Detection {
@@ -205,6 +219,11 @@ function detectNothingStored({ outcome, storedRows, statements }: Delivery): Det
   if (storedRows > 0 || outcome === null || !isApplied(outcome)) return null;
   if (outcome === 'applied') return 'nothing-stored';
   return statements.length === 0 ? 'memory-decides' : 'other-duplicate-test';
+}
+
+/** Whether PostgreSQL itself, and not an injected fault, raised a unique violation. */
+function findsExistingKey({ error, fault }: OperationDone): boolean {
+  return error?.code === uniqueViolation && fault === null;
 }
 
 function losesConnection({ client, error }: OperationDone): boolean {

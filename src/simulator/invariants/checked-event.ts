@@ -17,6 +17,7 @@ const checkedKinds = {
   'program-failed': false,
   'program-log': false,
   'transaction-left-open': true,
+  'stray-rollback': false,
   'rows-committed': true,
   'record-queued': true,
   'record-appended': true,

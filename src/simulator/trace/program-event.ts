@@ -45,4 +45,13 @@ interface TransactionLeftOpen {
   readonly record: string;
 }
 
-export type ProgramEvent = ProgramFailed | ProgramLog | TransactionLeftOpen;
+/**
+ * While it handled a record, an external handler sent ROLLBACK on a connection without a transaction, and its previous
+ * statement ran in a transaction on another connection.
+ */
+interface StrayRollback {
+  readonly kind: 'stray-rollback';
+  readonly process: string;
+}
+
+export type ProgramEvent = ProgramFailed | ProgramLog | TransactionLeftOpen | StrayRollback;

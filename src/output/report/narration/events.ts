@@ -125,6 +125,7 @@ const momentBuilders: { readonly [Event in OtherEvent as Event['kind']]: MomentB
   'program-failed': null,
   'program-log': null,
   'transaction-left-open': null,
+  'stray-rollback': null,
   'transaction-began': null,
 };
 

@@ -158,6 +158,7 @@ function toPictureChanges(event: TraceEvent, worldBefore: WorldState): PictureCh
     case 'program-failed':
     case 'program-log':
     case 'transaction-left-open':
+    case 'stray-rollback':
     case 'drain-began':
     case 'run-stopped':
     case 'run-ended':

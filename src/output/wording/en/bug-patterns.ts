@@ -91,6 +91,12 @@ export const bugPatterns: Readonly<Record<BugPatternKind, BugPatternText>> = {
     what: "A statement ran on a different connection from the transaction, so it commits separately and does not see the transaction's rows.",
     advice: 'Send every statement through the transaction (tx, client, session), not through the pool.',
   },
+  'stray-rollback': {
+    name: 'ROLLBACK on another connection',
+    what: 'The handler sent BEGIN on one connection and ROLLBACK on another. The likely cause is a transaction sent through the pool, as with pool.query. Under load, its writes can then use different connections and commit separately.',
+    advice:
+      'Take one connection from the pool, and use it for the whole transaction, from BEGIN to COMMIT or ROLLBACK.',
+  },
   'row-before-marker': {
     name: 'History row committed before the inbox row',
     what: 'The history row is committed without the inbox row, so after a failure between them the event looks new.',

@@ -44,6 +44,7 @@ export class StatementRunner {
       ? { operation: null, role: 'hidden' }
       : await this.host.classifier.classify(request, driver);
     this.#countAgainstLimits(classification, request);
+    if (classification.operation === 'rollback') this.#noteStrayRollback(driver, request);
     if (classification.role === 'hidden') return this.#runHidden(session, request, classification);
     // Let a short background transaction finish first, so that its timing does not affect the run.
     const hasNoOtherTransactions = () => this.host.connections.backgroundTransactions(driver).length === 0;
@@ -60,6 +61,14 @@ export class StatementRunner {
     if (statements >= limitMultiplier * handlerLimits.statements || errors >= limitMultiplier * handlerLimits.errors)
       this.host.fail({ kind: 'endless', statements, statement });
     counts.statements++;
+  }
+
+  #noteStrayRollback({ connection, transaction, usedBy }: DriverConnection, request: DriverRequest): void {
+    const { latest, process } = this.host.connections;
+    const mayBeBackgroundWork = request.isBetweenRecords || usedBy === 'other';
+    if (mayBeBackgroundWork || transaction !== 'none' || !latest || latest === connection) return;
+    if (latest.inTransaction || latest.lostInTransaction)
+      this.host.world.recorder.emit({ kind: 'stray-rollback', process });
   }
 
   async #runHidden(

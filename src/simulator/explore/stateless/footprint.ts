@@ -115,7 +115,7 @@ function footprintBefore(run: FreeRun, move: Move): Footprint {
 }
 
 function eventFootprint(event: TraceEvent, run: FreeRun): Footprint {
-  if (event.kind === 'program-log') return readFootprint();
+  if (event.kind === 'program-log' || event.kind === 'stray-rollback') return readFootprint();
   if (!hasTrait(event, 'has-footprint')) return 'everything';
   const { world } = run;
   // A database is one resource: triggers, foreign keys and functions hide which rows and locks a statement uses.

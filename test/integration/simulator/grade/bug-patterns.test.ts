@@ -15,7 +15,6 @@ it.each([
   ['no-inbox', 'duplicate-900', [['no-inbox at 5']]],
   ['no-rows-is-error', 'duplicate-900', [['no-rows-is-error at 6']]],
   ['save-after-false', 'duplicate-900', [['saves-duplicate at 6']]],
-  ['no-rollback', 'duplicate-900', [['transaction-left-open at 6']]],
   ['check-then-insert', 'select-then-insert-race', [['select-then-insert at 8'], ['select-then-insert at 8']]],
 ])('identifies the bugs of %s in %s', async (variant, lesson, expected) => {
   const runs = await runAllBranches(loadValidScenario(bundledText(lesson)), server, { variant });

@@ -44,6 +44,8 @@ it.each([
   ['readsAfterwards', 'commit-lost-in-network', 1],
   ['readsFirst', 'commit-never-arrived', 1],
   ['checksTablesAtStart', 'storage-unavailable', 5],
+  ['closesOnError', 'storage-unavailable', 5],
+  ['rollsBackAfterReconnect', 'storage-unavailable', 5],
   ['rollsBackAfterAnswer', 'crash-before-offset-commit', 1],
 ] as const)('%s passes %s', async (handler, lesson, schedules) => {
   expect(await grade(correct[handler], lesson)).toEqual({ failure: null, bugs: [], schedules });
@@ -54,6 +56,7 @@ it.each([
   ['doesNothing', 'duplicate-900', ['nothing-stored']],
   ['alwaysUnknown', 'select-then-insert-race', ['never-stored']],
   ['autocommits', 'split-transaction-bug', ['two-transactions']],
+  ['splitsAndCatchesConflict', 'duplicate-900', ['two-transactions']],
   ['selects', 'select-then-insert-race', ['select-then-insert']],
   ['offsetKey', 'duplicate-900', ['offset-as-key']],
   ['ticketKey', 'two-events-901', ['ticket-as-key']],
@@ -78,6 +81,7 @@ it.each([
   ['commitsAfterSavepoint', 'storage-unavailable', ['commit-after-error']],
   ['keepsLatestRow', 'two-events-901', ['deletes-row']],
   ['answersFirst', 'two-events-901', ['answer-before-commit']],
+  ['noRollback', 'duplicate-900', ['transaction-left-open']],
   ['noRollback', 'crash-before-offset-commit', ['transaction-left-open']],
 ] as const)('%s fails %s', async (handler, lesson, expected) => {
   const { failure, bugs } = await grade(wrong[handler], lesson);
@@ -87,6 +91,7 @@ it.each([
 it.each([
   ['exitsOnError', 'commit-never-arrived', 'program', 'exits-on-error'],
   ['autocommits', 'two-events-901', undefined, 'two-transactions'],
+  ['sendsAllThroughPool', 'storage-unavailable', undefined, 'stray-rollback'],
 ] as const)('identifies the bug of %s, which violates no invariant', async (handler, lesson, kind, mistake) => {
   const { failure, bugs } = await grade(wrong[handler], lesson);
   expect([failure?.kind, bugs]).toEqual([kind, [mistake]]);
@@ -106,6 +111,8 @@ describe('the test cases', () => {
 
   it.each([
     ['readsAfterwards', 'each-fault'],
+    ['needsRollback', 'each-fault'],
+    ['closesOnError', 'each-fault'],
     ['rejectsInvalid', 'invalid-records'],
     ['retries', 'retries-run-out'],
     ['retries', 'error-in-a-race'],

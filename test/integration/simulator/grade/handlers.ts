@@ -84,7 +84,54 @@ const answering =
 
 const exit = { kind: 'exited', code: 1, signal: null } as const;
 
+/** Like `pool.query` of node-postgres: it closes the connection after any error, and opens another for the next query. */
+function poolQuery({ host }: FakeContext): Query {
+  let session = host.connect();
+  let query = queryOn(() => session);
+  return (...args) =>
+    query(...args).catch((error) => {
+      session.close();
+      session = host.connect();
+      query = queryOn(() => session);
+      throw error;
+    });
+}
+
+/** Relies on error 23505 to find a duplicate, and answers `unknown` if its ROLLBACK fails. */
+const catchingConflict =
+  ({ commitsMarker }: { commitsMarker: boolean }): FakeHandler =>
+  async (record, { query }) => {
+    await query('BEGIN');
+    try {
+      await query(plainInsert, eventOf(record).event_id ?? null);
+      if (commitsMarker) await query('COMMIT').then(() => query('BEGIN'));
+      await saveHistory(query, record);
+      await query('COMMIT');
+      return 'applied';
+    } catch (error) {
+      await query('ROLLBACK');
+      if ((error as Error).message !== '23505') throw error;
+      return 'already-applied';
+    }
+  };
+
 export const correct = {
+  needsRollback: catchingConflict({ commitsMarker: false }),
+  rollsBackAfterReconnect: (record, context) =>
+    inboxHandler(record, context).catch(async (error) => {
+      await context.query('ROLLBACK');
+      throw error;
+    }),
+  closesOnError: perProcess((context) => {
+    const query = poolQuery(context);
+    return async (record) => {
+      await query('BEGIN');
+      const isNew = await tryInbox(query, record);
+      if (isNew) await saveHistory(query, record);
+      await query('COMMIT');
+      return isNew ? 'applied' : 'already-applied';
+    };
+  }),
   readsAfterwards: async (record, context) => {
     const outcome = await inboxHandler(record, context);
     await isStored(context.query, record).catch(() => {});
@@ -246,6 +293,11 @@ export const wrong = {
         query: (text, ...values) => (/^[A-Z]+$/.test(text) ? pool : context.query)(text, ...values),
       });
   }),
+  sendsAllThroughPool: perProcess((context) => {
+    const query = poolQuery(context);
+    return (record) => inboxHandler(record, { ...context, query });
+  }),
+  splitsAndCatchesConflict: catchingConflict({ commitsMarker: true }),
   commitsAfterSavepoint: (record, context) =>
     edited(/history_events/, async (send) => {
       await context.query('SAVEPOINT s');
