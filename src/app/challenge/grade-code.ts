@@ -20,6 +20,7 @@ import { planGrading } from './grading-plan.js';
 import { type GradingOptions, GradingRecord } from './grading-record.js';
 import type { GradingResult } from './grading-result.js';
 import { checkInitialRows, InitialRowError } from './initial-rows.js';
+import { checkKeptValues } from './kept-values.js';
 import { runOnServers } from './run-on-servers.js';
 import { challengeTexts, joinSentences } from './texts.js';
 import { undecided } from './undecided.js';
@@ -54,6 +55,7 @@ export async function gradeCode(
       return { ...setback, why: { en: append('en'), ru: append('ru') } };
     }
     if (setback) return setback;
+    await checkKeptValues(loaded, record.faultFreeRuns, server);
     const lateLoss = record.skipsInnerRaces ? await gradeWithBlockingLocks(loaded, texts, server, laterOptions) : null;
     const { concurrencyLesson = findConcurrencyLesson(currentCourse(), loaded.file.target) } = options;
     return lateLoss ?? describeWin(record, concurrencyLesson);

@@ -36,7 +36,7 @@ export type GradingResult =
       readonly why: LocalText;
       /** Whether an error without a part is caused by a schema. */
       readonly blamesSchema?: boolean;
-      /** Whether the schema runs, but removes or changes an initial row. */
+      /** Whether the solution runs, but removes or changes an initial row. */
       readonly changesInitialRows?: boolean;
     }
   | Undecided;

@@ -13,7 +13,7 @@ import type { LoadedScenario } from '../load.js';
 import { StudentCodeError } from './code-errors.js';
 import { applyPartTexts } from './edited-challenge.js';
 
-/** Thrown if a student's schema removes or changes an initial row. */
+/** Thrown if a student's schema or code removes or changes an initial row. */
 export class InitialRowError extends StudentCodeError {}
 
 interface Table extends InitialTable {

@@ -11,6 +11,7 @@ import { StudentCodeError } from './code-errors.js';
 import { applyPartTexts } from './edited-challenge.js';
 import { GradingRecord } from './grading-record.js';
 import { listExemptRows } from './initial-rows.js';
+import { listKeptValues } from './kept-values.js';
 import type { SubtestLists } from './public-source.js';
 import { Searcher } from './searcher.js';
 import type { PlannedSubtest } from './subtest-plan.js';
@@ -62,7 +63,10 @@ export async function checkSubtests(loaded: LoadedScenario, server: DatabaseServ
   server.setDefaultScenarioLimit?.(limits.grading.milliseconds);
   try {
     const lists = survives ? await tryAuthorsSolution(loaded.file, server, new AbortController().signal) : emptyLists;
-    return { ...lists, skippedSubtests: [...lists.skippedSubtests, ...(await listExemptRows(loaded, server))] };
+    return {
+      skippedSubtests: [...lists.skippedSubtests, ...(await listExemptRows(loaded, server))],
+      addedSubtests: [...lists.addedSubtests, ...(await listKeptValues(loaded, server))],
+    };
   } finally {
     server.setDefaultScenarioLimit?.(limits.engine.scenarioMilliseconds);
   }

@@ -144,7 +144,7 @@ export const challenge = mapping({
     list(text),
   ),
   'added-trials': optionalKey(
-    'With "withheld": the optional searches and runs that the solution passed. "site --no-solutions" writes this list.',
+    'With "withheld": the optional searches, runs and checks that the solution passed. "site --no-solutions" writes this list.',
     list(text),
   ),
   'must-win': optionalKey(

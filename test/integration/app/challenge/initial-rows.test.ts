@@ -23,19 +23,20 @@ interface Variation {
   readonly start?: string;
   readonly solution?: string;
   readonly rows?: object;
+  readonly invariants?: readonly object[];
   /** More keys of `challenge`. */
   readonly keys?: object;
 }
 
-/** No invariant reads `accounts`, so only the rule about initial rows decides. */
-function load({ start = starter, solution = start, rows = {}, keys = {} }: Variation = {}) {
+/** By default, no invariant reads `accounts`, so only the rule about initial rows decides. */
+function load({ start = starter, solution = start, rows = {}, invariants = [], keys = {} }: Variation = {}) {
   const scenario = {
     id: 'bank',
     databases: { bank: { schema: `${deposits} ${start}`, rows } },
     topics: { deposits: { partitions: 1, records: [{ value: { event_id: 'd1' } }] } },
     groups: { ledger: { topic: 'deposits', reset: 'earliest' } },
     processes: { ledger: { program: 'handler', database: 'bank', group: 'ledger', code: 'commit offset' } },
-    invariants: [{ 'once-per-fact': { table: 'bank.deposits', fact: 'event_id', topic: 'deposits' } }],
+    invariants: [{ 'once-per-fact': { table: 'bank.deposits', fact: 'event_id', topic: 'deposits' } }, ...invariants],
     steps: [{ run: 'ledger' }, { advance: '1h' }],
     challenge: {
       goal: 'Store each deposit once.',
@@ -147,4 +148,52 @@ describe("what the author's solution does not keep", () => {
 test('an entry of must-lose may remove the initial rows', async () => {
   const empty = { schema: { bank: deposits + accounts }, code: { ledger: code } };
   expect(await validateChallenge(load({ keys: { 'must-lose': { empty } } }), server)).toEqual([]);
+});
+
+describe('while the code runs', () => {
+  const credit = `BEGIN
+INSERT INTO deposits VALUES (:event_id) ON CONFLICT DO NOTHING
+if row
+  UPDATE accounts SET balance = balance + 10 WHERE id = 'ann'
+end
+COMMIT
+commit offset`;
+  const start = `${starter} CREATE TABLE jobs (id integer); INSERT INTO jobs VALUES (1);`;
+  const invariant = {
+    name: 'credited',
+    sql: "SELECT 1 FROM accounts WHERE id = 'ann' AND balance <> 110",
+    message: 'No.',
+  };
+  const loaded = load({ start, invariants: [invariant], keys: { solution: { code: { ledger: credit } } } });
+  const gradeLines = async (challenge: LoadedScenario, lines: string) => {
+    const result = await gradeAndDiagnose(challenge, { 'code:ledger': lines }, server);
+    return result.kind === 'mistake' ? result.why.en.replace(/.* reads /, '') : result.kind;
+  };
+  const erased = (column: string) => `accounts.${column}, but your code deletes its rows or sets it to NULL`;
+  const replaced = 'accounts.id, but your code replaces its initial values';
+
+  test.each([
+    [`DELETE FROM accounts\n${code}`, erased('id')],
+    [`TRUNCATE accounts\n${code}`, erased('id')],
+    [`UPDATE accounts SET balance = NULL\n${code}`, erased('balance')],
+    [`UPDATE accounts SET id = upper(id)\n${code}`, replaced],
+    [credit, 'won'],
+    [`UPDATE accounts SET note = 'seen'\nDELETE FROM jobs\n${credit}`, 'won'],
+    [`DELETE FROM accounts WHERE id = 'ann'\nINSERT INTO accounts VALUES ('ann', 110)\n${code}`, 'won'],
+  ])('%j', async (lines, expected) => {
+    expect(await gradeLines(loaded, lines)).toBe(expected);
+  });
+
+  test('a copy without the solution has the same rule', async () => {
+    const challenge = assertDefined(loaded.scenario.challenge, 'challenge');
+    const copy = loadText(withoutSolutions(loaded.file.text, challenge, await checkSubtests(loaded, server)));
+    const results = [await gradeLines(copy, `DELETE FROM accounts\n${code}`), await gradeLines(copy, credit)];
+    expect(results).toEqual([erased('id'), 'won']);
+  });
+
+  test("what the author's solution deletes may be deleted", async () => {
+    const lines = `DELETE FROM accounts\n${code}`;
+    const deleting = load({ invariants: [invariant], keys: { solution: { code: { ledger: lines } } } });
+    expect(await gradeLines(deleting, `TRUNCATE accounts\n${code}`)).toBe('won');
+  });
 });
