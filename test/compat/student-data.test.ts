@@ -8,6 +8,7 @@ import { loadFile } from '../../src/app/load.js';
 import { readScenario } from '../../src/app/scenario-files.js';
 import { Drafts } from '../../src/page/playground/state/drafts.js';
 import { WorkStore } from '../../src/page/work/work-store.js';
+import { renderResultsFile } from '../../src/simulator/course/results-file.js';
 import { MemoryStorage } from '../support/browser/storage.js';
 import { cli, inFolder } from '../support/cli.js';
 import { openServer } from '../support/server.js';
@@ -75,4 +76,27 @@ const links: { lesson: string; address: string }[] = ['v0.4.0', 'v0.5.0', 'v0.6.
 test.each(links)('a link to $lesson opens the same run', async ({ lesson, address, ...shown }) => {
   const store = await openLink(lesson, address, server);
   expect({ error: store.state.error, ...summarizeRun(store) }).toEqual({ error: null, ...shown });
+});
+
+test('the page restores all work of 0.13.0, also after a change', () => {
+  const storage = new MemoryStorage(JSON.parse(stored('v0.13.0/browser.json')));
+  const store = new WorkStore('inbox-sim', () => storage);
+  store.setText('save-boris', 'schema:billing', 'SELECT 1');
+  const drafts = new Drafts('inbox-sim:texts:kafka-from-zero:inbox-sim', () => storage).list();
+  expect({
+    results: renderResultsFile({ ...store.readProgress(), course: 'inbox-sim' }),
+    solutions: store.readProgress().solutions,
+    challenge: store.readChallenge('save-boris'),
+    drafts,
+  }).toEqual({
+    results: stored('v0.13.0/class/answers/anna/results.json'),
+    solutions: ['save-boris'],
+    challenge: {
+      texts: { 'code:billing': "SELECT 'черновик'", 'schema:billing': 'SELECT 1' },
+      hints: 3,
+      moves: [],
+      schedule: [],
+    },
+    drafts: [{ id: 1, text: 'id: mine\ntitle: Мой сценарий\nsteps:\n  - say: Hello\n' }],
+  });
 });
