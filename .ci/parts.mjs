@@ -113,11 +113,11 @@ export const slowParts = [
   },
   {
     name: 'slow-browser',
-    budget: 9,
-    summary: 'every other page feature, on a sample of the lessons',
+    budget: 12,
+    summary: 'every other page feature, on a sample of the lessons, and Firefox',
     isSlow: true,
     projects: ['browser'],
-    tools: ['chromium'],
+    tools: ['chromium', 'firefox'],
   },
 ];
 
