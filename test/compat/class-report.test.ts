@@ -5,7 +5,7 @@ import { pathOf, stored } from './stored.js';
 import { parseWithoutWording } from './without-wording.js';
 
 const releases = ['v0.6.0', 'v0.8.0', 'v0.9.0'];
-const courseTotals = ['lessons', 'questions', 'challenges'];
+const courseTotals = ['lessons', 'questions', 'challenges', 'wrongAnswers'];
 const sentences = ['message', 'reason', 'details'];
 
 async function gradeClass(release: string, ...flags: string[]) {
@@ -58,8 +58,8 @@ test('a report without a version and a results file give the gradebook of 0.13.0
   const { out } = await cli(['results', 'answers', 'grades.json', '--format', 'json'], {
     cwd: pathOf('v0.13.0/class'),
   });
-  const { students, assignments } = JSON.parse(stored('v0.13.0/class/gradebook.json'));
   // The course may gain lessons, questions and challenges.
-  const scores = students.map((student: object) => parseWithoutWording(JSON.stringify(student), courseTotals));
-  expect(JSON.parse(out.replaceAll('\\\\', '/'))).toMatchObject({ students: scores, assignments });
+  expect(parseWithoutWording(out.replaceAll('\\\\', '/'), courseTotals)).toMatchObject(
+    parseWithoutWording(stored('v0.13.0/class/gradebook.json'), courseTotals),
+  );
 });
