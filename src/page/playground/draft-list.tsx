@@ -1,24 +1,31 @@
+import { findDraftTitle } from './state/draft-title.js';
+import type { Draft } from './state/drafts.js';
 import type { Playground } from './use-playground.js';
 
 /** Lists the user's saved drafts, except the one in the editor. */
-export function DraftList({ playground: { store, words } }: { playground: Playground }) {
+export function DraftList({ playground: { store, words, lang } }: { playground: Playground }) {
   const others = store.drafts.list().filter(({ id }) => id !== store.state.draft?.id);
   if (others.length === 0) return null;
-  const remove = (id: number) => {
-    if (!confirm(words.confirmRemove(id))) return;
-    store.drafts.remove(id);
+  const titleOf = ({ id, text }: Draft) => findDraftTitle(text, lang) ?? words.draft(id);
+  const describe = ({ text, savedAt }: Draft) => {
+    const date = savedAt && new Date(savedAt).toLocaleString(lang, { dateStyle: 'medium', timeStyle: 'short' });
+    return [date, words.lines(text.trimEnd().split('\n').length)].filter(Boolean).join(' · ');
+  };
+  const remove = (draft: Draft) => {
+    if (!confirm(words.confirmRemove(`${titleOf(draft)} (${describe(draft)})`))) return;
+    store.drafts.remove(draft.id);
     store.onChange();
   };
   return (
     <details class="playground-drafts">
       <summary>{words.drafts(others.length)}</summary>
       <ul>
-        {others.map(({ id, text }) => (
-          <li key={id}>
-            <button type="button" class="link" onClick={() => store.edit(text)}>
-              {words.draft(id, text.trimEnd().split('\n').length)}
+        {others.map((draft) => (
+          <li key={draft.id}>
+            <button type="button" class="link" onClick={() => store.edit(draft.text)}>
+              {titleOf(draft)} <small>{describe(draft)}</small>
             </button>
-            <button type="button" class="link" onClick={() => remove(id)}>
+            <button type="button" class="link" onClick={() => remove(draft)}>
               {words.remove}
             </button>
           </li>

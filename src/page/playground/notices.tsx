@@ -9,9 +9,9 @@ export function Notices({ playground }: { playground: Playground }) {
   const { address, set } = store.state;
   const isRunUnknown = [address.run, address.vs].some((id) => id && !set.runs.some((run) => run.id === id));
   const notices = playground.runResult?.notices.map((notice) => notice[playground.lang]) ?? [];
-  const warnings = [...notices, isRunUnknown && words.unknownRun, !store.drafts.isStored && words.notStored].filter(
-    Boolean,
-  );
+  // The editor has its own warning.
+  const isDraftUnsaved = !store.drafts.isStored && panel !== 'write';
+  const warnings = [...notices, isRunUnknown && words.unknownRun, isDraftUnsaved && words.notStored].filter(Boolean);
   return (
     <div class="playground-notices">
       <ChangeMark playground={playground} />

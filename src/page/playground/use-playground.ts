@@ -91,6 +91,12 @@ function useStore(data: PlaygroundData, client: PlaygroundClient): PlaygroundSto
     const listeners = new AbortController();
     const options = { signal: listeners.signal };
     addEventListener('popstate', () => void store.open(), options);
+    // Back may restore the page from the browser's cache, after the user chose a language on another page.
+    const updateLanguage = ({ persisted }: PageTransitionEvent) => {
+      if (persisted) store.update({ lang: browserTab.read().address.lang ?? '' });
+    };
+    addEventListener('pageshow', updateLanguage, options);
+    addEventListener('storage', () => store.keepDraft(), options);
     const warnAboutUnsavedDraft = (event: Event) => {
       if (!store.drafts.isStored) event.preventDefault();
     };

@@ -72,7 +72,7 @@ it("does not intercept the editor's keys, and keeps invalid text after a reload 
   await page.goBack();
   await page.getByText('Your other drafts (1)').click();
   expect(await typed.count()).toBe(0);
-  await press(page, /^Draft 1/);
+  await press(page, / · \d+ lines$/);
   await page.locator('.cm-content').press('Control+Home');
   await typed.waitFor();
   expect(await axeFindings(page)).toEqual([]);

@@ -111,7 +111,9 @@ export const determinismRule: Rule = (sources) =>
     .filter(
       ({ path }) =>
         !['cli', 'library', 'modules', 'common/processes', 'servers/wire', 'verify'].includes(folderOf(path)) &&
-        path !== 'build.ts',
+        path !== 'build.ts' &&
+        // A draft's date is only shown in a list, and never reaches a run.
+        path !== 'page/playground/state/drafts.ts',
     )
     .flatMap((source) =>
       nondeterministic.flatMap(([pattern, instead]) =>

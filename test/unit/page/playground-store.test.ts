@@ -3,6 +3,7 @@ import type { PlaygroundRunResult } from '../../../src/app/playground/play.js';
 import type { Edit, RunSpec } from '../../../src/app/playground/run-spec.js';
 import type { PageCourse } from '../../../src/output/json-trace/page-data.js';
 import type { UrlState } from '../../../src/page/player/use-address.js';
+import { findDraftTitle } from '../../../src/page/playground/state/draft-title.js';
 import { type Draft, Drafts } from '../../../src/page/playground/state/drafts.js';
 import { textOf } from '../../../src/page/playground/state/run-set.js';
 import { PlaygroundStore } from '../../../src/page/playground/state/store.js';
@@ -66,6 +67,7 @@ const seen = ({ run, state: { origin, draft, isOutdated } }: PlaygroundStore) =>
   isOutdated,
 });
 const texts = (drafts: Drafts) => drafts.list().map(({ text }) => text);
+const savedAt = expect.any(Number);
 const asWritten = { ...lesson, origin: 'page', isOutdated: false };
 
 it('runs a linked variant that the page does not include', async () => {
@@ -200,9 +202,33 @@ it("keeps another tab's text that was stored while this tab's text did not fit",
   other.save('second', other.list()[0] ?? null);
   one.save('short', huge);
   expect(other.list()).toEqual([
-    { id: 1, text: 'short' },
-    { id: 2, text: 'second' },
+    { id: 1, text: 'short', savedAt },
+    { id: 2, text: 'second', savedAt },
   ]);
+});
+
+it.each([
+  ['changes', (drafts: Drafts) => drafts.save('broken too', drafts.list()[0] ?? null), ['broken', 'broken too']],
+  ['deletes', (drafts: Drafts) => drafts.remove(1), ['broken']],
+])('keeps the text in the editor across a reload if another tab %s its draft', async (_, change, expected) => {
+  const tab = newTab();
+  const store = await tab.load();
+  await type(store, 'broken');
+  change(new Drafts('inbox-sim:texts:demo', () => tab.storage));
+  store.keepDraft();
+  const reloaded = await tab.load();
+  expect([reloaded.state.draft?.text, texts(reloaded.drafts)]).toEqual(['broken', expected]);
+});
+
+it.each([
+  ['id: a\ntitle: One, two # note\nsteps:', 'One, two'],
+  ['title:\n  en: One\n  ru: "Раз: два"\nsteps:', 'Раз: два'],
+  ['title: { ru: Раз, en: One }', 'Раз'],
+  ['title:\r\n  en: >-\r\n    One\r\n    two\r\n', 'One two'],
+  ['id: a\ntitle:\nbranches:\n  - title: b', 'a'],
+  ['steps: [', undefined],
+])('finds the Russian title of the draft %j', (text, title) => {
+  expect(findDraftTitle(text, 'ru')).toBe(title);
 });
 
 it('keeps a text in the tab if the browser forbids storage', () => {
@@ -210,7 +236,7 @@ it('keeps a text in the tab if the browser forbids storage', () => {
     throw new Error('SecurityError');
   });
   drafts.save('mine', null);
-  expect([drafts.list(), drafts.isStored]).toEqual([[{ id: 1, text: 'mine' }], false]);
+  expect([drafts.list(), drafts.isStored]).toEqual([[{ id: 1, text: 'mine', savedAt }], false]);
 });
 
 it('preserves a text that the user overwrites completely', () => {

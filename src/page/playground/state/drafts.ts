@@ -1,6 +1,8 @@
 export interface Draft {
   readonly id: number;
   readonly text: string;
+  /** In milliseconds since 1970. Drafts of earlier releases have none. */
+  readonly savedAt?: number;
 }
 
 const MAX_DRAFTS = 20;
@@ -47,7 +49,7 @@ export class Drafts {
     const replaced = drafts.find((candidate) =>
       isSameDraft ? candidate.id === previous.id && candidate.text === previous.text : candidate.text === text,
     );
-    const draft = { id: replaced?.id ?? nextId(drafts), text };
+    const draft = { id: replaced?.id ?? nextId(drafts), text, savedAt: Date.now() };
     this.write([draft, ...drafts.filter((stored) => stored !== replaced)].slice(0, MAX_DRAFTS));
     return draft;
   }
@@ -58,11 +60,14 @@ export class Drafts {
 
   /** Merges in drafts from other tabs, because the next successful write replaces the whole list. */
   private addFromOtherTabs(stored: readonly Draft[]): void {
-    for (const { id, text } of stored) {
-      const lastSeen = this.lastRead.find((draft) => draft.id === id);
-      if (lastSeen?.text === text) continue;
-      const others = this.current.filter((draft) => draft.text !== lastSeen?.text);
-      this.current = [{ id: others.some((draft) => draft.id === id) ? nextId(others) : id, text }, ...others];
+    for (const draft of stored) {
+      const lastSeen = this.lastRead.find(({ id }) => id === draft.id);
+      if (lastSeen?.text === draft.text) continue;
+      const others = this.current.filter(({ text }) => text !== lastSeen?.text);
+      this.current = [
+        { ...draft, id: others.some(({ id }) => id === draft.id) ? nextId(others) : draft.id },
+        ...others,
+      ];
     }
   }
 

@@ -207,6 +207,16 @@ export class PlaygroundStore {
     if (dropsEdits || draft.id !== previous?.id) this.saveToHistory({ isNewEntry: dropsEdits || previous === null });
   }
 
+  /** Stores the editor's text again if another tab changed or deleted its draft, because a reload would lose it. */
+  keepDraft(): void {
+    const { draft: previous } = this.state;
+    const draft =
+      previous &&
+      (this.drafts.list().find(({ text }) => text === previous.text) ?? this.drafts.save(previous.text, null));
+    this.setState({ draft });
+    if (draft?.id !== previous?.id) this.saveToHistory({ isNewEntry: false });
+  }
+
   /** Shows the edited run that typing replaced. The typed text remains in `drafts`. */
   async restoreEdits(): Promise<void> {
     const { discarded } = this.state;

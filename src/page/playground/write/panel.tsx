@@ -43,6 +43,11 @@ function Workspace({ playground, texts }: { playground: Playground; texts: Scena
           {words.notices[notice]}
         </p>
       )}
+      {!playground.store.drafts.isStored && (
+        <p class="playground-notice" data-kind="warning" role="alert">
+          {playground.words.notStored}
+        </p>
+      )}
       <EditsNotice playground={playground} />
       <div class="write-text" ref={host} />
       {editor && <ProblemList editor={editor} problems={problems} lang={lang} />}
