@@ -3,7 +3,7 @@
 import { LANGUAGES } from '../../common/model/text.js';
 import { toWindowsExample } from '../../common/text/windows-shell.js';
 import { showProgress, watchProgress } from './contents-progress.js';
-import { readerLanguage, rememberLanguage } from './language.js';
+import { entryLanguage, readerLanguage, rememberLanguage } from './language.js';
 import './course.css';
 import './path.css';
 import './recap.css';
@@ -43,10 +43,15 @@ for (const button of buttons) {
 // A chapter link overwrites the language in the URL fragment, so save it in the history state for Back.
 addEventListener('hashchange', () => history.replaceState(document.documentElement.lang, ''));
 
+// Back may restore the page from the browser's cache, after the user chose a language on another page.
+addEventListener('pageshow', ({ persisted }) => {
+  if (persisted) showLanguage(entryLanguage(undefined) ?? document.documentElement.lang);
+});
+
 watchProgress(() => showLanguage(document.documentElement.lang));
 
 const address = new URLSearchParams(location.hash.slice(1));
-const requested: unknown = address.get('lang') ?? history.state;
+const requested: unknown = entryLanguage(address.get('lang') ?? undefined) ?? history.state;
 const detected = document.querySelector('[data-detects-language]') && readerLanguage();
 showLanguage(LANGUAGES.find((lang) => lang === requested) ?? detected ?? document.documentElement.lang);
 showSection(address.get('to') ?? (location.hash === '#recap' ? 'recap' : ''));

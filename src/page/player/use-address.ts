@@ -1,4 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
+import { entryLanguage } from '../course/language.js';
 
 /**
  * The keys in the URL fragment. Anyone can edit them, so values may be invalid. Unknown keys are preserved. `vs` is the
@@ -6,7 +7,11 @@ import { useLayoutEffect, useState } from 'preact/hooks';
  */
 export type UrlState = Readonly<Partial<Record<'lang' | 'run' | 'vs' | 'at' | 'own' | 'panel', string>>>;
 
-export const readUrlState = (): UrlState => Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
+export function readUrlState(): UrlState {
+  const address: UrlState = Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
+  const lang = entryLanguage(address.lang);
+  return lang ? { ...address, lang } : address;
+}
 
 /** Builds the URL, omitting empty values. `own` comes first, so that a truncated link cannot lose it silently. */
 export function buildUrl(address: UrlState): URL {
@@ -18,7 +23,7 @@ export function buildUrl(address: UrlState): URL {
   return url;
 }
 
-export function writeUrlState(address: UrlState, state: unknown = null, isNewEntry = false): void {
+export function writeUrlState(address: UrlState, state: object = {}, isNewEntry = false): void {
   try {
     history[isNewEntry ? 'pushState' : 'replaceState'](state, '', buildUrl(address));
   } catch {
@@ -31,8 +36,10 @@ export function useAddress(): [UrlState, (change: UrlState) => void] {
   const [address, setAddress] = useState(readUrlState);
   useLayoutEffect(() => {
     const onChange = () => setAddress(readUrlState());
-    addEventListener('hashchange', onChange);
-    return () => removeEventListener('hashchange', onChange);
+    const listeners = new AbortController();
+    // Back may restore the page from the browser's cache, after the user chose a language on another page.
+    for (const event of ['hashchange', 'pageshow']) addEventListener(event, onChange, { signal: listeners.signal });
+    return () => listeners.abort();
   }, []);
   const update = (change: UrlState) => {
     setAddress({ ...address, ...change });
