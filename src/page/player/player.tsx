@@ -66,6 +66,7 @@ export function PlayerView({ playback, home, tools, children }: ViewProps) {
           data-sides={sides.length}
           data-screen={screen.id}
           data-pinned={isPinned}
+          data-asking={screen.kind === 'question'}
           data-first-reading={playback.isFirstReading}
         >
           <Header playback={playback} home={home}>

@@ -1,4 +1,6 @@
 import { useLayoutEffect } from 'preact/hooks';
+import { equalizeScrollRanges, linkScrolling, scrollAllTo } from './linked-scroll.js';
+import { findQuestionSubject } from './question-subject.js';
 import type { Playback } from './use-playback.js';
 
 const NEW_ROWS = 'tbody:not([data-session]) [data-sign], tbody[data-new="true"]';
@@ -24,7 +26,7 @@ const MARGIN = 6;
  * Scrolls each screen's new content into view. Returns whether a phone should fit the stage and the narration into one
  * screen. Avoids `scrollIntoView`, which would also scroll an iframe's parent page.
  */
-export function useFollow({ run, other, screen, index, lang }: Playback, hasTimeline: boolean): boolean {
+export function useFollow({ run, other, screen, index, lang, asked }: Playback, hasTimeline: boolean): boolean {
   const isPinned = index > 0 && screen.kind !== 'end' && !other;
   useLayoutEffect(() => {
     const sides = document.querySelector('.sides');
@@ -32,26 +34,41 @@ export function useFollow({ run, other, screen, index, lang }: Playback, hasTime
     for (const part of sides.querySelectorAll('.side-text, .side-place')) part.scrollTop = 0;
     // The mark of a changed run must stay in view.
     const { top } = (document.querySelector('.playground-mark') ?? sides).getBoundingClientRect();
-    if (matchMedia('(width < 760px)').matches && (isPinned || top < 0)) scrollBy(0, Math.floor(top));
-    if (screen.kind === 'start' || screen.kind === 'end') return undefined;
+    const isPhone = matchMedia('(width < 760px)').matches;
+    if (isPhone && (isPinned || top < 0)) scrollBy(0, Math.floor(top));
+    const stages = [...sides.querySelectorAll<HTMLElement>('.side-place')];
+    const isStep = screen.kind !== 'start' && screen.kind !== 'end';
+    const subject = asked && isPhone && isPinned ? findQuestionSubject(run.picture, asked.at) : [];
     const reveal = () => {
-      for (const selector of ['.code-lines', '.place-servers', '.side-place'])
-        for (const scroller of sides.querySelectorAll(selector)) revealChanges(scroller);
+      if (other) equalizeScrollRanges(stages);
+      if (!isStep) return;
+      for (const selector of ['.code-lines', '.place-servers'])
+        for (const scroller of sides.querySelectorAll(selector)) revealChanges(scroller, [...CHANGES, ...subject]);
+      // If the changes of two sides do not fit together, the side that acts takes priority.
+      for (const stage of screen.isActing[1] ? stages : stages.toReversed()) {
+        revealChanges(stage, [...CHANGES, ...subject]);
+        scrollAllTo(stages, stage);
+      }
     };
     reveal();
     // A new stage gets its final size only when its tables and logs know their widths.
     const observer = new ResizeObserver(reveal);
-    for (const element of sides.querySelectorAll('.code-lines, .side-place')) observer.observe(element);
-    return () => observer.disconnect();
-  }, [screen.id, run, lang, hasTimeline]);
+    const resizing = other ? '.code-lines, .side-place, .place' : '.code-lines, .side-place';
+    for (const element of sides.querySelectorAll(resizing)) observer.observe(element);
+    const unlink = other && linkScrolling(stages);
+    return () => {
+      observer.disconnect();
+      unlink?.();
+    };
+  }, [screen.id, run, other, lang, hasTimeline]);
   return isPinned;
 }
 
 /** If the changes do not all fit, the more important kind takes priority, and within a kind the last change. */
-function revealChanges(scroller: Element): void {
+function revealChanges(scroller: Element, changes: readonly string[]): void {
   if (scroller.scrollHeight <= scroller.clientHeight) return;
   const visible = scroller.getBoundingClientRect();
-  for (const selector of CHANGES) {
+  for (const selector of changes) {
     const boxes = [...scroller.querySelectorAll(selector)]
       .filter((element) => !scroller.contains(element.closest('.program[data-active="false"]')))
       .map((element) => element.getBoundingClientRect())
