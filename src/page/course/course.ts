@@ -2,6 +2,7 @@
 
 import { LANGUAGES } from '../../common/model/text.js';
 import { toWindowsExample } from '../../common/text/windows-shell.js';
+import { storeForOffline } from '../site/store-offline.js';
 import { showProgress, watchProgress } from './contents-progress.js';
 import { entryLanguage, readerLanguage, rememberLanguage } from './language.js';
 import './course.css';
@@ -11,6 +12,9 @@ import './duplicate-picture.css';
 
 // The playground is unavailable from `file://` and in a sandboxed frame.
 if (!origin.startsWith('http')) document.querySelector('.invitation')?.remove();
+
+const release = document.querySelector<HTMLElement>('.offline')?.dataset.release;
+if (release) void storeForOffline(release);
 
 // The site is static, so adapt the commands for Windows here. The .cmd shims also run where PowerShell blocks scripts.
 if (navigator.userAgent.includes('Windows'))

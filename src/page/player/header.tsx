@@ -1,10 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { LANGUAGES } from '../../common/model/text.js';
+import { LANGUAGES, type Language } from '../../common/model/text.js';
 import { CourseLink } from '../course/course-link.js';
 import { nextLink } from '../course/lesson-page.js';
 import { GlossaryButton } from '../popup/terms.js';
-import { languageNames } from './labels.js';
+import { isEmbeddedPage } from '../site/embedding.js';
+import { labels, languageNames } from './labels.js';
 import type { Playback } from './use-playback.js';
 import './header.css';
 
@@ -27,20 +28,26 @@ export function Header({
       </div>
       {children}
       <GlossaryButton label={words.glossary} />
-      <fieldset class="header-languages" aria-label={words.language}>
-        {LANGUAGES.map((language) => (
-          <button
-            key={language}
-            type="button"
-            lang={language}
-            aria-pressed={language === lang}
-            onClick={() => setLanguage(language)}
-          >
-            {languageNames[language]}
-          </button>
-        ))}
-      </fieldset>
+      <LanguageChoice lang={lang} onChoose={setLanguage} />
     </header>
+  );
+}
+
+export function LanguageChoice({ lang, onChoose }: { lang: Language; onChoose(chosen: Language): void }) {
+  return (
+    <fieldset class="header-languages" aria-label={labels[lang].language}>
+      {LANGUAGES.map((language) => (
+        <button
+          key={language}
+          type="button"
+          lang={language}
+          aria-pressed={language === lang}
+          onClick={() => onChoose(language)}
+        >
+          {languageNames[language]}
+        </button>
+      ))}
+    </fieldset>
   );
 }
 
@@ -63,8 +70,10 @@ export function Controls({ playback, focused }: { playback: Playback; focused: E
   });
   const lastIndex = screens.length - 1;
   const isFinished = index === lastIndex && !continuation;
-  const lesson = isFinished && nextLesson(playback);
-  const courseLink = isFinished && !playback.other ? nextLink(playback.wonCourse ?? playback.course, lang) : null;
+  const continuesInCourse = isFinished && !isEmbeddedPage();
+  const lesson = continuesInCourse && nextLesson(playback);
+  const courseLink =
+    continuesInCourse && !playback.other ? nextLink(playback.wonCourse ?? playback.course, lang) : null;
   const address = courseLink?.href ?? (lesson ? `${lesson.address}#lang=${lang}` : undefined);
   const continuesToBranch = index === lastIndex && !isFinished;
   let nextLabel: string = words.next[screen.kind];

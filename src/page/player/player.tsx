@@ -10,6 +10,7 @@ import { Request } from '../diagram/request.js';
 import { useView } from '../diagram/view.js';
 import { PopupHost } from '../popup/popup.js';
 import { TermsProvider } from '../popup/terms.js';
+import { NoPlaygroundNote } from '../site/without-playground.js';
 import { Timeline } from '../timeline/timeline.js';
 import { Controls, Header } from './header.js';
 import { Narration } from './narration.js';
@@ -25,15 +26,21 @@ export function Player(data: PageData) {
   const [address, update] = useAddress();
   const runs = useMemo(() => extractRuns(data.traces), [data.traces]);
   const playback = usePlayback(data, { runs, address, update });
-  // `own` holds a modified run, which only the playground can execute.
-  if (!address.own) return <PlayerView playback={playback} />;
   return (
-    <main class="player-error" lang={playback.lang}>
-      <h1>{playback.words.needsPlayground}</h1>
-      <button type="button" class="link" onClick={() => update({ own: '', run: '', vs: '', at: '' })}>
-        {playback.words.withoutChanges}
-      </button>
-    </main>
+    <>
+      {/* `own` holds a modified run, which only the playground can execute. */}
+      {address.own ? (
+        <main class="player-error" lang={playback.lang}>
+          <h1>{playback.words.needsPlayground}</h1>
+          <button type="button" class="link" onClick={() => update({ own: '', run: '', vs: '', at: '' })}>
+            {playback.words.withoutChanges}
+          </button>
+        </main>
+      ) : (
+        <PlayerView playback={playback} />
+      )}
+      {data.lab && <NoPlaygroundNote lang={playback.lang} />}
+    </>
   );
 }
 

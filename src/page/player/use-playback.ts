@@ -3,6 +3,7 @@ import { LANGUAGES, type Language } from '../../common/model/text.js';
 import type { PageCourse, PageData } from '../../output/json-trace/page-data.js';
 import { rememberLanguage } from '../course/language.js';
 import { isChallengePage } from '../course/lesson-page.js';
+import { isEmbeddedPage } from '../site/embedding.js';
 import { openStore } from '../work/open-store.js';
 import { sharedLength } from './align.js';
 import { labels } from './labels.js';
@@ -30,8 +31,6 @@ interface RunSource {
   update(change: UrlState): void;
   /** Replaces the heading before the first step. */
   readonly startPrompt?: string | undefined;
-  /** An embedded page is read outside its course, so it has its tools from the start. */
-  readonly isEmbedded?: boolean;
   /** Actions offered at the end of a run instead of terminal commands. */
   readonly offers?: readonly { readonly label: string; readonly text: string; open(): void }[];
   /** The course of a challenge that the user has won. Next continues in it from the end of a run. */
@@ -66,7 +65,8 @@ export function usePlayback(page: PageData, source: RunSource) {
     return asked !== null && quiz.stateOf(asked.question, asked.at).status === 'open';
   });
   const screen = screens[index] as Screen;
-  const needsTools = screen.kind === 'end' || Boolean(address.panel || address.own || other || source.isEmbedded);
+  // An embedded page is read outside its course, so it has its tools from the start.
+  const needsTools = screen.kind === 'end' || Boolean(address.panel || address.own || other || isEmbeddedPage());
   const isFirstReading = useFirstReading(page.course, needsTools);
   const firstDifference = useMemo(
     () => firstDifferenceScreen(run.picture.moments, other?.picture.moments),

@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useReducer, useState } from 'preact/hooks';
 import type { RunSpec } from '../../app/playground/run-spec.js';
 import { resolveLanguage, usePlayback } from '../player/use-playback.js';
+import { isEmbeddedPage } from '../site/embedding.js';
 import { PlaygroundClient } from './client/client.js';
 import type { PlaygroundError } from './client/playground-error.js';
 import { labels, PANELS, type PanelName } from './labels.js';
@@ -15,7 +16,7 @@ export function usePlayground(data: PlaygroundData) {
   const [client] = useState(() => new PlaygroundClient(new URL(data.lab.assets, location.href)));
   const store = useStore(data, client);
   const { address, set, origin, draft, opening, isPlaying, error } = store.state;
-  const isEmbedded = new URLSearchParams(location.search).has('embed');
+  const isEmbedded = isEmbeddedPage();
   const words = labels[resolveLanguage(address, data)];
   const openPanel = (name: PanelName | null) => store.update({ panel: name ?? '' });
   const [isPanelLarge, setPanelLarge] = useState(false);
@@ -27,7 +28,6 @@ export function usePlayground(data: PlaygroundData) {
       text: `${words.purposes[name]}.`,
       open: () => openPanel(name),
     })),
-    isEmbedded,
     address,
     runs: set.runs,
     update: (change) => store.update(change),

@@ -1,6 +1,6 @@
 // Keeps a site working offline. Assets are served from the cache; pages are served from it only if the network fails.
 
-import { type OfflineVersion, serviceWorkerAddress } from '../../output/report/html/offline.js';
+import { type OfflineReply, type OfflineVersion, serviceWorkerAddress } from '../../output/report/html/offline.js';
 
 /** The site build prepends this constant to the bundle. */
 declare const OFFLINE_FILES: OfflineVersion;
@@ -14,7 +14,7 @@ declare const self: {
   setTimeout(callback: (nothing: undefined) => void, milliseconds: number): number;
   oninstall: Handler;
   onactivate: Handler;
-  onmessage: Handler<{ data: string; source: { postMessage(release: string): void } }>;
+  onmessage: Handler<{ data: string; source: { postMessage(reply: OfflineReply): void } }>;
   onfetch: Handler<{ request: Request; respondWith(response: Promise<Response>): void }>;
 };
 
@@ -44,7 +44,7 @@ self.onactivate = (event) => event.waitUntil(removeOtherVersions().then(() => se
 
 self.onmessage = (event) =>
   event.waitUntil(
-    precacheSite(pageAt(event.data)).then((isComplete) => isComplete && event.source.postMessage(release)),
+    precacheSite(pageAt(event.data)).then((isComplete) => event.source.postMessage(isComplete ? release : null)),
   );
 
 self.onfetch = (event) => {

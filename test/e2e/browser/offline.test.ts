@@ -4,7 +4,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { useBrowser } from '../../support/browser/browser.js';
+import { axeFindings, useBrowser } from '../../support/browser/browser.js';
 import { serve, startHost, startOpen, tempFolder } from '../../support/browser/files.js';
 import { loseReply, writeSmallSite } from '../../support/browser/small-site.js';
 
@@ -19,7 +19,7 @@ const workers = (page: Page) =>
   page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map(({ active }) => active?.scriptURL));
 
 async function loaded(page: Page): Promise<Page> {
-  await page.locator('html[data-stored] [data-status=ready]').waitFor({ state: 'attached', ...slowly });
+  await page.locator('html[data-offline=ready] [data-status=ready]').waitFor({ state: 'attached', ...slowly });
   return page;
 }
 
@@ -129,4 +129,24 @@ it('shows the scenario of the latest `open` on a port, and runs it with its file
   expect(await page.title()).toBe(title);
   await loseReply(page);
   expect(await page.locator('.break-changes li').textContent()).toBe('C1 · commit-offset: the reply is lost');
+});
+
+it('stores the course from its index, and says when it is ready or that a download failed', async () => {
+  const host = await startHost(await writeSmallSite(tempFolder()));
+  // The host sends its own page instead of the lesson.
+  host.failures.set(lesson, 200);
+  const page = await visit(host.address);
+  const status = page.locator('.offline span:visible');
+  await page.locator('html[data-offline=failed]').waitFor(slowly);
+  expect(await status.textContent()).toBe('The course is not saved for offline use yet. Reload the page to try again.');
+  host.failures.clear();
+  await page.reload();
+  await page.locator('html[data-offline=ready]').waitFor(slowly);
+  expect([await status.textContent(), await axeFindings(page)]).toEqual(['✓ The course is ready for offline use.', []]);
+
+  host.isDown = true;
+  await page.reload();
+  await page.locator('html[data-offline=ready]').waitFor(slowly);
+  await page.getByRole('link', { name: 'Cause a failure yourself' }).click();
+  expect(await loseReply(page)).toBe('holds');
 });

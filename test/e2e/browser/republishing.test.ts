@@ -47,7 +47,7 @@ async function storeCourse(worker = 'this release') {
   // These tests cause failed requests, which Chromium logs as errors.
   page.context().removeAllListeners('console');
   await page.goto(host.address + pageOf(0));
-  await page.locator('html[data-stored]').waitFor({ state: 'attached', ...slowly });
+  await page.locator('html[data-offline=ready]').waitFor({ state: 'attached', ...slowly });
   const cacheNames = () => page.evaluate(() => caches.keys());
   const [firstCache] = await cacheNames();
   return {

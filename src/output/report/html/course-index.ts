@@ -37,6 +37,22 @@ const playgroundLinkLabels = {
   search: { en: 'Search for a bug', ru: 'Найти баг' },
 } satisfies Record<string, LocalText>;
 
+const offlineLabels = {
+  saving: { en: 'Saving the course for offline use…', ru: 'Сохраняем курс для работы офлайн…' },
+  ready: { en: '✓ The course is ready for offline use.', ru: '✓ Курс доступен офлайн.' },
+  failed: {
+    en: 'The course is not saved for offline use yet. Reload the page to try again.',
+    ru: 'Курс пока не сохранён для работы офлайн. Обновите страницу, чтобы повторить.',
+  },
+} satisfies Record<string, LocalText>;
+
+interface IndexOptions {
+  readonly installHtml?: string | undefined;
+  readonly detectsLanguage?: boolean;
+  /** The playground directory, if the page stores the whole course for offline use. */
+  readonly offlineRelease?: string | undefined;
+}
+
 /**
  * Renders the course's table of contents in both languages. `src/page/course` shows one language and fills in the
  * reader's progress. Lesson summaries and ids are not shown, because they may reveal quiz answers.
@@ -45,8 +61,7 @@ export function renderCourseIndex(
   course: Course,
   lang: Language,
   code: PageCode,
-  installHtml = '',
-  detectsLanguage = false,
+  { installHtml = '', detectsLanguage = false, offlineRelease }: IndexOptions = {},
 ): string {
   const { id, title, about, chapters, homework } = course;
   const path = pathParts(course);
@@ -74,7 +89,7 @@ ${about ? `<p>${renderBilingual(about)}</p>` : ''}
 <p class="no-storage" role="note" hidden>${renderBilingual(labels.noStorage)}</p>
 <a class="start" data-lesson href="${lessonUrl(firstLesson)}">${renderBilingual(labels.start)}</a>
 <a class="totals" href="#your_results"></a>
-${path ? '' : playgroundLinks}
+${offlineRelease ? renderOfflineStatus(offlineRelease) : ''}${path ? '' : playgroundLinks}
 </div>
 <nav aria-labelledby="all_chapters">
 ${path?.navigation ?? `<h2 id="all_chapters">${renderBilingual(labels.chapters)}</h2>`}
@@ -87,6 +102,13 @@ ${homework.length > 0 ? homeworkSection(course) : ''}
 ${installHtml}${resultsSection}</div>
 </main>`;
   return htmlDocument({ lang, title: title[lang], body, ...code });
+}
+
+function renderOfflineStatus(release: string): string {
+  const statuses = Object.entries(offlineLabels).map(
+    ([status, text]) => `<p data-status="${status}">${renderBilingual(text)}</p>`,
+  );
+  return `<div class="offline" aria-live="polite" data-release="${release}">${statuses.join('')}</div>\n`;
 }
 
 function renderPlaygroundLinks(lesson: string): string {

@@ -28,3 +28,6 @@ export interface OfflineVersion extends OfflineFiles {
     readonly sizes: Readonly<Record<string, number | undefined>>;
   };
 }
+
+/** The reply to a page that sent its URL: the worker's `release` once all files are cached, or null if one is missing. */
+export type OfflineReply = string | null;

@@ -79,7 +79,11 @@ export function courseSite(
   }
   if (pack) site.set(tarballFileName, pack);
   site.set(indexAddress, () =>
-    renderCourseIndex(contents, lang, plainCode(indexCode.code), pack && installSection(), detectsLanguage),
+    renderCourseIndex(contents, lang, plainCode(indexCode.code), {
+      installHtml: pack && installSection(),
+      detectsLanguage,
+      offlineRelease: storesAllLessons ? assets.folder : undefined,
+    }),
   );
   const pages = [indexAddress, ...lessons.map(({ address }) => address)];
   const offline = {

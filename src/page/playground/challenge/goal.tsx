@@ -1,15 +1,23 @@
-import type { LocalText } from '../../../common/model/text.js';
+import type { Language } from '../../../common/model/text.js';
+import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
 import { splitGoal } from '../../../output/report/challenge/goal.js';
 import { Prose } from '../../popup/terms.js';
 import type { Game } from './use-challenge.js';
 
 export function Goal({ game: { challenge, words, lang, winStatus } }: { game: Game }) {
-  const { kind, goal, folded } = challenge;
   return (
     <div class="challenge-goal">
       <h2>
-        {words.kinds[kind]} {winStatus.isWon && <small>✓ {words.isWon}</small>}
+        {words.kinds[challenge.kind]} {winStatus.isWon && <small>✓ {words.isWon}</small>}
       </h2>
+      <GoalText challenge={challenge} lang={lang} />
+    </div>
+  );
+}
+
+export function GoalText({ challenge: { goal, folded }, lang }: { challenge: PageChallenge; lang: Language }) {
+  return (
+    <>
       {splitGoal(goal[lang]).map((block) =>
         Array.isArray(block) ? (
           <List items={block} />
@@ -22,14 +30,14 @@ export function Goal({ game: { challenge, words, lang, winStatus } }: { game: Ga
       {folded && (
         <details>
           <summary>{folded.line[lang]}</summary>
-          <List items={folded.items} />
+          <List items={folded.items.map((item) => item[lang])} />
         </details>
       )}
-    </div>
+    </>
   );
 }
 
-function List({ items }: { items: readonly (LocalText | string)[] }) {
+function List({ items }: { items: readonly string[] }) {
   return (
     <ul>
       {items.map((item) => (

@@ -4,6 +4,7 @@ import type { PageChallenge } from '../../../output/json-trace/page-challenge.js
 import type { Picture } from '../../../output/picture/picture.js';
 import { useAddress } from '../../player/use-address.js';
 import { usePlayback } from '../../player/use-playback.js';
+import { isEmbeddedPage } from '../../site/embedding.js';
 import { useStore } from '../../work/use-store.js';
 import type { ChallengeWork } from '../../work/work-store.js';
 import { PlaygroundClient } from '../client/client.js';
@@ -18,7 +19,7 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
   // `lab` is the stored name of the playground's data.
   const { course, traces, lang, lab: playground } = data;
   const [client] = useState(() => new PlaygroundClient(new URL(playground.assets, location.href)));
-  const isEmbedded = new URLSearchParams(location.search).has('embed');
+  const isEmbedded = isEmbeddedPage();
   useEffect(() => {
     if (!isEmbedded) client.start();
   }, []);
