@@ -59,7 +59,7 @@ export async function query({ spec, at, database, sql }: Query, context: Playgro
     },
   );
   if (!answer) throw new UsageError(words.notSql);
-  if ('problems' in answer) throw new UsageError(explainRefusal(answer, sql, lang));
+  if ('problems' in answer) throw new UsageError(explainRejection(answer, sql, lang));
   const { result, error, blockedBy } = answer.operation;
   if (blockedBy) throw new UsageError(words.blocked(blockedBy.join(', ')));
   if (result?.kind !== 'sql') throw new UsageError(`ERROR ${error?.code}: ${truncateValue(answer.message ?? '')}`);
@@ -68,7 +68,7 @@ export async function query({ spec, at, database, sql }: Query, context: Playgro
 }
 
 /** The simulator checks the statement as a step, but its diagnostics advise the author of a scenario file. */
-function explainRefusal({ problems: [problem], refused }: ManualRunFailure, sql: string, lang: Language): string {
+function explainRejection({ problems: [problem], refused }: ManualRunFailure, sql: string, lang: Language): string {
   const words = editMessages[lang];
   const cannotRun = (statement: string, why: UnsupportedSqlCode) =>
     words.refusedSql(escapeControlChars(statement), wordings[lang].failure.unsupportedSql[why].why);
