@@ -2,6 +2,13 @@ id: commit-lost-in-network
 title:
   en: The reply to COMMIT is lost
   ru: Ответ на COMMIT потерялся
+intro:
+  en: >-
+    A support agent resolves ticket-42, and the history service must record that exactly once. It keeps the ids of
+    processed events in the inbox table.
+  ru: >-
+    Сотрудница поддержки решает ticket-42, и сервис history должен записать это ровно один раз. Id обработанных событий
+    он хранит в таблице inbox.
 teaches:
   en: >-
     PostgreSQL stored the event, but its reply was lost. This is an ambiguous commit: history could not know the result,
@@ -39,13 +46,6 @@ invariants:
 
 steps:
   - publisher: { produce: event-ticket-900 }
-    say:
-      en: >-
-        A shop's support desk resolves Boris's ticket 42. The history service records each ticket change, and keeps the
-        ids of processed events in an inbox.
-      ru: >-
-        Поддержка магазина решила тикет Бориса (ticket-42). Сервис history записывает изменения тикетов, а id
-        обработанных событий хранит в inbox.
   - run: history
     fault: { commit: lost-reply }
     expect: { outcome: unknown }

@@ -2,13 +2,20 @@ id: duplicate-900
 title:
   en: The same event arrives twice
   ru: Одно событие приходит дважды
+intro:
+  en: >-
+    A support agent resolves ticket-42, and Kafka delivers the event to the history service twice. An extra row would
+    count her work twice in the team's report.
+  ru: >-
+    Сотрудница поддержки решает ticket-42, а сервис history получает это событие из Kafka дважды. Если появится лишняя
+    строка, в отчёте будет два тикета.
 teaches:
   en: >-
-    Two deliveries, one row. At-least-once delivery causes duplicates, so an idempotent consumer stores each event id in
-    an inbox and skips known ids.
+    A retry duplicated the event: this is at-least-once delivery. history is an idempotent consumer: it saves the event
+    id with the row, and skips known ids.
   ru: >-
-    Доставок две, строка одна. При at-least-once дубли неизбежны, поэтому идемпотентный консьюмер хранит id событий в
-    inbox и пропускает повторы.
+    Ретрай создал дубль: это доставка at-least-once. Но консьюмер идемпотентен: он сохраняет id события вместе со
+    строкой и пропускает повторы.
 
 databases:
   history: { schema: history }
@@ -39,23 +46,17 @@ invariants:
 
 steps:
   - publisher: { produce: event-ticket-900 }
-    say:
-      en: "As in lesson 2, an inbox helps Boris: history must store his ticket once."
-      ru: "Как в уроке 2, Бориса спасёт inbox: history должен записать тикет один раз."
   - crash: publisher
     say:
-      en: "New: the sender causes the duplicate. It had not marked the event as sent."
-      ru: "Новое: дубль создаст отправитель. Он не успел отметить, что событие ушло."
+      en: It has not marked the event as sent yet, so it will send the event again.
+      ru: Он не успел отметить, что событие отправлено, и поэтому отправит его снова.
   - restart: publisher
   - publisher: { produce: event-ticket-900 }
-    say:
-      en: "The inbox stores each event id, as a marker. New: we call that step tryInbox."
-      ru: "В inbox пишется маркер — id события. Новое: этот шаг назовём tryInbox."
   - run: history
     expect: { outcome: applied }
     say:
-      en: In short form, tryInbox is the marker's INSERT, and saveHistory the data's.
-      ru: В краткой форме tryInbox — это INSERT маркера, а saveHistory — INSERT данных.
+      en: The inbox table holds the ids of processed events. tryInbox adds a new id.
+      ru: В таблице inbox хранятся id обработанных событий. tryInbox добавляет новый.
   - run: history
     expect: { outcome: already-applied }
     ask:

@@ -47,8 +47,8 @@ steps:
   - run: history
     fault: { saveHistory: crash-before }
     say:
-      en: The marker and the row use two transactions. history crashes in the second.
-      ru: У маркера и у строки истории свои транзакции. Процесс падает на второй.
+      en: history commits the marker (the event id in the inbox table), then crashes.
+      ru: history коммитит маркер (id события в таблице inbox) и сразу падает.
   - restart: history
   - run: history
     expect: { outcome: already-applied }

@@ -165,7 +165,7 @@ branches:
         no-rollback: [repository-contract]
         split-inbox-first: [marker-with-row, no-lost-event, honest-outcome]
   commit-timeout:
-    title: { en: "commit times out, rollback follows", ru: "таймаут commit, затем rollback" }
+    title: { en: commit times out, ru: таймаут commit }
     steps:
       - run: history
         fault: { commit: { kind: lost-reply, connection: kept } }

@@ -50,6 +50,20 @@ describe.each(cases)('$name', (suiteCase) => {
     expect(validate.errors).toBeNull();
   });
 
+  test("shows the author's narration only for the variant that it describes", () => {
+    const report = { scenario, runs, options: { target: name, variant, lang: 'en' } } as const;
+    const steps = scenario.branches.flatMap((branch) => branch.steps);
+    const narration = [scenario.intro, scenario.teaches, ...steps.flatMap(({ say, ask }) => [say, ask])];
+    const sentences = narration.flatMap((sentence) => (sentence ? sentence.en.replace(/\s+/g, ' ') : []));
+    const terminal = renderText(report, { ...text, columns: 80 }).replace(/\s+/g, ' ');
+    const { picture, branches } = traceDocument(report);
+    const page = JSON.stringify([picture, ...branches.map((branch) => branch.picture)]);
+    const shown = sentences.filter(
+      (sentence) => terminal.includes(sentence) || page.includes(JSON.stringify(sentence)),
+    );
+    expect(shown).toEqual(variant === null ? sentences : []);
+  });
+
   const widths = [
     [20, 40],
     [80, 80],

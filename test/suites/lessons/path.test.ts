@@ -5,7 +5,7 @@ import { brokerId } from '../../../src/output/picture/nodes.js';
 import { buildPicture } from '../../../src/output/report/picture/picture.js';
 import { renderText } from '../../../src/output/report/run-report/render.js';
 import { buildScreens } from '../../../src/page/player/screens.js';
-import { bundledIds, bundledScenario } from '../../support/bundled.js';
+import { bundledIds, bundledScenario, bundledText } from '../../support/bundled.js';
 import { runCached } from '../../support/cached-run.js';
 import { openServer } from '../../support/server.js';
 
@@ -21,6 +21,14 @@ const PATH = [
   'relay-sends-again',
   'two-billings-race',
   'poison-record',
+];
+
+/** The README suggests these lessons to a reader who has seen no other. */
+const README_LESSONS = [
+  'duplicate-900',
+  'crash-before-offset-commit',
+  'commit-lost-in-network',
+  'split-transaction-bug',
 ];
 
 const server = openServer();
@@ -52,8 +60,10 @@ describe.each(PATH)('%s', (id) => {
   });
 });
 
-test('each lesson off the path has an intro, and no actor has a name like W1', () => {
-  expect(bundledIds().filter((id) => !bundledScenario(id).intro)).toEqual(PATH.toSorted());
+test('each lesson off the path or in the README has an intro, and no actor has a name like W1', () => {
+  expect(bundledIds().filter((id) => !bundledScenario(id).intro)).toEqual(
+    PATH.filter((id) => !README_LESSONS.includes(id)).sort(),
+  );
   const names = bundledIds().flatMap((id) => bundledScenario(id).actors.map(({ name }) => name));
   expect(names.filter((name) => /^.\d*$/.test(name))).toEqual([]);
 });
@@ -75,9 +85,8 @@ test('in two-billings-race, the check that finds nothing returns no rows, and in
   expect(text).not.toMatch(/keyed_inbox|_marker/);
 });
 
-test.each(['duplicate-900', 'commit-lost-in-network'])("%s opens with Boris's support ticket", (id) => {
-  const say = bundledScenario(id).branches[0]?.steps[0]?.say;
-  expect(say).toEqual({ en: expect.stringContaining('Boris'), ru: expect.stringContaining('Борис') });
+test.each(README_LESSONS)('%s does not refer to earlier lessons', (id) => {
+  expect(bundledText(id)).not.toMatch(/lesson|New:|Boris|урок|Новое:|Борис/i);
 });
 
 test.each(['outbox-keeps-the-order', 'relay-sends-again'])('in %s, the relay sends a numeric amount', async (id) => {

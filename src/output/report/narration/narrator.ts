@@ -1,7 +1,5 @@
 import { scenarioStart } from '../../../common/base/time.js';
 import { type CodeTrace, findCodePosition } from '../../../simulator/engine/listings/trace-code.js';
-import { isScenarioVariant, overriddenProcesses } from '../../../simulator/engine/participants/running-variants.js';
-import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
 import { withoutIdleRecovery } from '../../../simulator/trace/recovery-events.js';
@@ -10,6 +8,7 @@ import { emptyFetchReason, isEmptyPoll, transientGroupStates } from '../../../si
 import { eventsOf, operationsSentByStep, type StepEvents } from '../../../simulator/trace/steps.js';
 import type { RecordAppended } from '../../../simulator/trace/store-event.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
+import { showsAuthorTexts } from './author-texts.js';
 import { eventMoment, timeMoment } from './events.js';
 import { flushMoment, groupBrokerEventsByCall, withElectionsFirst } from './kafka-events.js';
 import type { Moment, StepContext } from './moment.js';
@@ -27,9 +26,7 @@ export interface NarratedStep extends StepEvents {
 
 /** Converts a run's steps, in order, into moments. Every report format takes its text from these moments. */
 export class Narrator {
-  /** The processes whose variant `--variant` changed. The author's texts describe the original variant. */
-  readonly #overriddenProcesses: ReadonlySet<string>;
-  #hidesAuthorTexts: boolean;
+  readonly #hidesAuthorTexts: boolean;
   #alwaysShowsQuestions = false;
   /** After a failure, the answers of a quiz may no longer be true. */
   #hasFailed = false;
@@ -49,8 +46,7 @@ export class Narrator {
     lookahead?: Lookahead,
   ) {
     this.setLookahead(lookahead);
-    this.#overriddenProcesses = overriddenProcesses(scenario, variant);
-    this.#hidesAuthorTexts = isScenarioVariant(scenario, variant) || listExternalHandlers(scenario).size > 0;
+    this.#hidesAuthorTexts = !showsAuthorTexts(scenario, variant);
   }
 
   /** Sets the lookahead. Use it if the verdicts become available only after narration has started. */
@@ -63,9 +59,6 @@ export class Narrator {
 
   narrate(step: StepEvents, world: WorldState): NarratedStep {
     const moments = this.#buildMoments(step, world);
-    this.#hidesAuthorTexts ||= eventsOf(step.events, 'operation').some(({ actor }) =>
-      this.#overriddenProcesses.has(actor),
-    );
     this.#hasFailed ||= moments.some(({ kind }) => kind === 'failure');
     const showsQuestions = this.#alwaysShowsQuestions || !this.#hidesAuthorTexts;
     const violations = this.#violations?.take(step.began.step, showsQuestions) ?? [];

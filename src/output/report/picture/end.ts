@@ -1,6 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
 import { quoteForPosix } from '../../../common/text/visible.js';
-import { runsDefaultVariants } from '../../../simulator/engine/participants/running-variants.js';
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
 import { invariantTraits } from '../../../simulator/invariants/registry.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
@@ -9,6 +8,7 @@ import type { PictureEnd } from '../../picture/picture.js';
 import { problemsOf } from '../../stored/problems/problems.js';
 import { describeHandlerBugs } from '../findings/external-handler.js';
 import { explainNotExercised } from '../findings/not-exercised.js';
+import { showsAuthorTexts } from '../narration/author-texts.js';
 import type { Report } from '../report.js';
 import { deadLetterTexts } from '../run-report/dead-letters.js';
 import { missingIdTexts } from '../run-report/missing-ids.js';
@@ -38,7 +38,7 @@ export function buildPictureEnd(report: Report, run: Run): PictureEnd {
       ...describeHandlerBugs(run, format.wording),
       blocked && format.wording.atEnd.stillBlocked(blocked),
     ]),
-    teaches: runsDefaultVariants(scenario, options.variant) && run.verdict === 'as-expected' ? scenario.teaches : null,
+    teaches: showsAuthorTexts(scenario, options.variant) && run.verdict === 'as-expected' ? scenario.teaches : null,
     next: buildSuggestions(report),
   };
 }

@@ -9,6 +9,7 @@ import type { SessionHistory } from '../../../simulator/trace/session-history.js
 import { groupBySteps, type StepEvents } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Moment, Picture } from '../../picture/picture.js';
+import { showsAuthorTexts } from '../narration/author-texts.js';
 import { describeLineResult } from '../narration/code-position.js';
 import { actionHeading } from '../narration/heading.js';
 import { isInlineProgram } from '../narration/inline-program.js';
@@ -56,7 +57,8 @@ export function buildPicture(report: Report, run: Run, sessions: SessionHistory)
   const cast = buildNodes(run, moments);
   const picture = {
     title: report.scenario.title,
-    ...(report.scenario.intro && { intro: report.scenario.intro }),
+    ...(report.scenario.intro &&
+      showsAuthorTexts(report.scenario, report.options.variant) && { intro: report.scenario.intro }),
     ...(run.branch.isAlwaysShown && { alwaysShown: true }),
     branchTitle: run.branch.name === null ? null : localText((format) => branchTitle(run.branch, format)),
     variantSummary: variantSummary(report, new Set(cast.map(({ id }) => id))),

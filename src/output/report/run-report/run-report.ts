@@ -2,11 +2,7 @@ import { isLoss } from '../../../common/model/fault.js';
 import { widthOf } from '../../../common/text/layout.js';
 import { withoutColors } from '../../../common/text/paint.js';
 import { quoteArgument } from '../../../common/text/shell.js';
-import {
-  hasExpectationsFor,
-  overriddenProcesses,
-  runningVariants,
-} from '../../../simulator/engine/participants/running-variants.js';
+import { hasExpectationsFor, runningVariants } from '../../../simulator/engine/participants/running-variants.js';
 import { overallVerdict, type Run } from '../../../simulator/engine/run.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
@@ -16,6 +12,7 @@ import { StepCollector } from '../../../simulator/trace/step-collector.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { block, Formatter, indent, type TextOptions } from '../formatter.js';
+import { showsAuthorTexts } from '../narration/author-texts.js';
 import { scenarioHeading } from '../narration/heading.js';
 import { isIdleDrain, type NarratedStep, Narrator } from '../narration/narrator.js';
 import { collapsesRoutines } from '../narration/routines.js';
@@ -121,9 +118,12 @@ export class RunReport {
 
   /** The intro and the data flow diagram. Neither reveals a quiz answer. */
   overview(world: WorldState): string[] {
-    const { scenario, format } = this;
+    const { scenario, options, format } = this;
     const shownBranches = scenario.branches.filter((branch) => this.shows(branch));
-    const intro = scenario.intro ? format.prose(scenario.intro[format.language], 0) : [];
+    const intro =
+      scenario.intro && showsAuthorTexts(scenario, options.variant)
+        ? format.prose(scenario.intro[format.language], 0)
+        : [];
     return [...intro, ...dataFlowLines(scenario, shownBranches, world, format)];
   }
 
@@ -245,7 +245,7 @@ export class RunReport {
     const verdictText = this.#hasExternalHandler
       ? wording.programReport.verdict[verdict]
       : runVerdictText(runs, wording);
-    const showsTakeaway = isExpected && overriddenProcesses(scenario, options.variant).size === 0;
+    const showsTakeaway = isExpected && showsAuthorTexts(scenario, options.variant);
     const conclusion = [
       ...(showsTakeaway && scenario.teaches ? format.prose(scenario.teaches[options.lang]) : []),
       ...this.#verdictLines(runs, isExpected ? verdictText : null),

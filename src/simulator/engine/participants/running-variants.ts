@@ -27,19 +27,10 @@ export function hasExpectationsFor({ processes, branches }: Scenario, variant: s
   return branches.some(({ end }) => Object.hasOwn(end.violates?.byVariant ?? {}, variant));
 }
 
-/** The names of the processes whose variant `override` changes. */
-export function overriddenProcesses({ processes }: Scenario, override: string | null): ReadonlySet<string> {
-  const changed = processes.filter(
-    (spec) => processVariant(spec, override ?? undefined).variant.name !== processVariant(spec, undefined).variant.name,
+/** Whether `override` changes neither a process's variant nor the steps. */
+export function runsDefaultVariants({ processes, variants }: Scenario, override: string | null): boolean {
+  if (variants?.some(({ name }) => name === override)) return false;
+  return processes.every(
+    (spec) => processVariant(spec, override ?? undefined).variant.name === processVariant(spec, undefined).variant.name,
   );
-  return new Set(changed.map(({ name }) => name));
-}
-
-/** Whether `override` is a variant that the scenario defines, with different steps. */
-export function isScenarioVariant({ variants }: Scenario, override: string | null): boolean {
-  return variants?.some(({ name }) => name === override) === true;
-}
-
-export function runsDefaultVariants(scenario: Scenario, override: string | null): boolean {
-  return overriddenProcesses(scenario, override).size === 0 && !isScenarioVariant(scenario, override);
 }

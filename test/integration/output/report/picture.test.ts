@@ -67,11 +67,7 @@ test('asks a question before the operation that reveals the answer, and suggests
     ['commit', 2],
     ['tryInbox', 0],
   ]);
-  expect(moments.filter(({ say }) => say).map(({ label }) => label.en)).toEqual([
-    'produce',
-    'what is stored',
-    'restart',
-  ]);
+  expect(moments.filter(({ say }) => say).map(({ label }) => label.en)).toEqual(['what is stored', 'restart']);
   expect(end.next.map(({ lesson, variant }) => variant ?? lesson)).toEqual([
     'twice-without-a-crash',
     'unknown-advances',
@@ -80,10 +76,8 @@ test('asks a question before the operation that reveals the answer, and suggests
 });
 
 test("omits the author's texts for another variant", async () => {
-  const { moments, end } = await pictureOf(bundledText('commit-lost-in-network'), 'unknown-advances');
-  // Step 1 comes before the variant's first operation, so its introduction still applies.
-  expect(moments.filter(({ question, say }) => question || say).map(({ step }) => step)).toEqual([1]);
-  expect(end.teaches).toBeNull();
+  const { intro, moments, end } = await pictureOf(bundledText('commit-lost-in-network'), 'unknown-advances');
+  expect([intro, moments.filter(({ question, say }) => question || say), end.teaches]).toEqual([undefined, [], null]);
   expect(
     end.invariants.filter(({ verdict }) => verdict === 'violated').map(({ text, expected }) => [text.en, expected]),
   ).toEqual([['An offset is committed past a record that may be unprocessed.', true]]);

@@ -58,7 +58,10 @@ test.each(['en', 'ru'])('a lesson ends with one command that explains its first 
   const story = (text: string) => text.slice(0, text.search(/Try next|Что попробовать/));
   expect(story(lesson.out)).toBe(story(file.out));
   const command = /inbox-sim (explain .*)\n$/.exec(lesson.out)?.[1]?.split(' ') ?? [];
-  const terms = lang === 'en' ? ['offset', 'partition', 'inbox', 'marker'] : ['offset', 'партиция', 'inbox', 'маркер'];
+  const terms =
+    lang === 'en'
+      ? ['offset', 'partition', 'inbox', 'committed-offset']
+      : ['offset', 'партиция', 'inbox', 'закоммиченный-offset'];
   expect(command).toEqual(['explain', ...terms, '--lang', lang]);
   expect((await cli(command)).code).toBe(0);
 });
