@@ -40,7 +40,7 @@ it('offers a comparison at the end, and stores it in the URL', async () => {
   ]);
   expect(await page.locator('html').getAttribute('lang')).toBe('ru');
   await page.evaluate('location.hash = "at=999&run=%&vs=gone&lang=de"');
-  await page.getByText('Press Start').waitFor();
+  await page.getByText('A support agent resolves ticket-42').waitFor();
 });
 
 it('links to a lesson of the course, and gives the command for a run that the page lacks', async () => {

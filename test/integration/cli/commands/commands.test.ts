@@ -329,12 +329,12 @@ describe('usage errors', () => {
       expect([code, out]).toEqual([2, '']);
       expect(err).toBe(`inbox-sim: bad.yaml is not a valid scenario (2 errors):
 
-bad.yaml:16:36 error wrong-value: expected a whole number from 1 to 1024; found "x"
- 16 |   tickets.status.v1: { partitions: x }
+bad.yaml:23:36 error wrong-value: expected a whole number from 1 to 1024; found "x"
+ 23 |   tickets.status.v1: { partitions: x }
     |                                    ^
 
-bad.yaml:29:1 error unknown-key: unknown key "procesess"; did you mean processes? Corrected line: processes:
- 29 | procesess:
+bad.yaml:36:1 error unknown-key: unknown key "procesess"; did you mean processes? Corrected line: processes:
+ 36 | procesess:
     | ^^^^^^^^^
 
 More about it, with examples: inbox-sim explain wrong-value
@@ -417,7 +417,7 @@ describe('a package whose data directory is damaged', { tags: 'slow' }, () => {
         }),
       );
       // A longer command leaves room for fewer terms in the last line.
-      const flush = (text: string) => text.replace(/(?<=^New terms.* marker).*/m, '');
+      const flush = (text: string) => text.replace(/(?<=^New terms.* committed-offset).*/m, '');
       expect({ code, out: flush(out), err }).toEqual({
         code: 0,
         out: flush(transcript('duplicate-900.en.txt')).replaceAll(' inbox-sim ', ' node bin/inbox-sim.js '),

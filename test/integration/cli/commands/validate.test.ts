@@ -101,7 +101,7 @@ steps:
       const paths = ['bad.yaml', 'good.yaml', 'latin1.yaml', 'missing.yaml', 'duplicat-900'];
       const { code, out, err } = await cli(['validate', ...paths], { cwd: folder });
       expect([code, err]).toEqual([2, '']);
-      expect(out).toMatch(/^bad\.yaml:29:1 [\s\S]*\n 29 \| procesess:\n/);
+      expect(out).toMatch(/^bad\.yaml:36:1 [\s\S]*\n 36 \| procesess:\n/);
       expect(out).toContain('\nlatin1.yaml is not UTF-8 text; save it as UTF-8\n');
       expect(out).toContain('\nmissing.yaml cannot be read: there is no such file or folder\n');
       expect(out).toContain('\nthere is no scenario "duplicat-900"; did you mean duplicate-900?\n');
@@ -123,9 +123,9 @@ steps:
             {
               code: 'unknown-key',
               severity: 'error',
-              line: 29,
+              line: 36,
               column: 1,
-              endLine: 29,
+              endLine: 36,
               endColumn: 10,
               message: expect.stringContaining('procesess'),
             },
