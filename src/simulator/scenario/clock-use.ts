@@ -63,7 +63,8 @@ export function hasOnlyClientTimers(scenario: Scenario, branch: BranchSpec): boo
   // The Kafka client of a function is ours, and has the timers that the scenario gives it.
   const others = processes.flatMap(({ module, ...spec }) => {
     if (module?.isEntry) return [];
-    return module ? { ...spec, programOptions: { code: '' } } : spec;
+    // Like a function, this code reads no clock, and does not auto-commit by default.
+    return module ? { ...spec, programOptions: { code: 'commit offset' } } : spec;
   });
   return !mayProgressWithTime({ ...scenario, processes: others }, { ...branch, processes: others });
 }

@@ -136,7 +136,8 @@ describe('a search without --depth', { tags: 'slow' }, () => {
     ['goes deeper if the code has a timer', () => new Promise((resolve) => setTimeout(resolve, 10)), {}, undefined],
   ])('pauses %s', async (_, beforeInsert, options, depth) => {
     const programs = { starter: createStarter(beforeInsert) };
-    const yaml = correct('survives: pauses');
+    // A member has timers of its own.
+    const yaml = correct('survives: pauses').replace('group: starter', '$&\n    subscribe: false');
     const { verdict, conditions } = await exploreScenario({ yaml }, { ...options, programs, faults: ['error'] });
     const [pauses] = conditions ?? [];
     expect([verdict, pauses?.depth, pauses?.notes.join().includes('--depth overrides')]).toEqual([
