@@ -1,75 +1,25 @@
 // The version of a challenge: a hash of everything in it that can affect a verdict. It is computed from the YAML, not
 // from the loaded scenario, so that it stays the same in later releases.
 
-import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import { platform } from '#platform';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { pairsOf, sourceOf, valueNode } from '../../common/yaml/reader.js';
-import { parseYaml } from '../../common/yaml/syntax.js';
-import { isCopyData, tokenize } from '../../servers/postgres/sql/lexer.js';
+import { normalizeSql, normalizeYaml } from '../../simulator/scenario/graded-content.js';
 import { filesToAttach } from '../attached-files.js';
 import type { LoadedScenario } from '../load.js';
 
 const versionLength = 12;
 
-/** In a path, `*` stands for any key, or for an item of a list. */
-const toPattern = (paths: readonly string[]) => new RegExp(`^/(?:${paths.join('|').replaceAll('*', '[^/]*')})$`);
-
-const stepLists = '(?:steps|branches/*/steps|define/*|variants/*/*)';
-
-/** What only people read, and what only `inbox-sim test` runs. */
-const ignoredPath = toPattern([
-  'title|intro|teaches',
-  'challenge/(?:goal|hints|losses|must-win|must-lose)',
-  'challenge/solution/(?:moves|schedule)',
-  'branches/*/(?:title|always-shown)',
-  '(?:branches/*/)?invariants/*/message',
-  `${stepLists}/*/(?:say|ask)`,
-]);
-
-const sqlPath = toPattern([
-  '(?:branches/*/)?(?:databases/*/schema|invariants/*/sql)',
-  'challenge/solution/schema(?:/*)?',
-]);
-const codePath = toPattern(['(?:branches/*/)?processes/*/code', 'challenge/solution/code(?:/*)?']);
-
 export function computeChallengeVersion({ file, scenario }: LoadedScenario): string {
   const { includes = [], databases, branches } = scenario;
   const attached = Object.entries(file.attached ?? filesToAttach(file));
   const includedTexts = includes.flatMap((name) => attached.find(([path]) => isSamePath(path, name))?.[1] ?? []);
-  const documents = [file.text, ...includedTexts].map((text) => parseYaml(normalizeSource(text)).document?.contents);
+  const documents = [file.text, ...includedTexts].map(normalizeYaml);
   const schemaFiles = [...databases, ...branches.flatMap((branch) => branch.databases ?? [])].flatMap(({ schema }) =>
     schema.kind === 'custom' && schema.from !== null ? normalizeSql(schema.sql, false) : [],
   );
-  const content = [documents.map((root) => root && normalizeNode(root, '')), schemaFiles];
+  const content = [documents, schemaFiles];
   return platform.sha256(JSON.stringify(content)).slice(0, versionLength);
 }
 
 function isSamePath(attachedPath: string, name: string): boolean {
   return attachedPath === name.replace(/(?<=^|\/)(?:\.?\/)+/g, '');
-}
-
-/** Keeps the order of keys, because that of branches and processes matters. */
-function normalizeNode(node: Node, path: string): unknown {
-  if (isSeq<Node>(node)) return node.items.map((item) => normalizeNode(item, `${path}/`));
-  if (isMap(node)) {
-    const entries = pairsOf(node).map((pair) => ({ key: String(pair.key), value: valueNode(pair) }));
-    const kept = entries.filter(({ key }) => !ignoredPath.test(`${path}/${key}`));
-    return { entries: kept.map(({ key, value }) => [key, normalizeNode(value, `${path}/${key}`)]) };
-  }
-  if (!isScalar(node) || node.value === null) return null;
-  const text = sourceOf(node);
-  if (typeof node.value !== 'string') return { literal: text };
-  return sqlPath.test(path) || codePath.test(path) ? normalizeSql(text, codePath.test(path)) : text;
-}
-
-/** Drops the comments and the layout. In inline code, a line break can end a statement. */
-function normalizeSql(text: string, keepsLines: boolean): string {
-  const tokens = tokenize(text).filter((token) => token.kind !== 'comment' || isCopyData(token));
-  const pieces = tokens.map((token, index) => {
-    const gap = text.slice(tokens[index - 1]?.end ?? token.start, token.start);
-    if (keepsLines && gap.includes('\n')) return `\n${token.text}`;
-    return keepsLines && gap === '' ? token.text : ` ${token.text}`;
-  });
-  return pieces.join('');
 }

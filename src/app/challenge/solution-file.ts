@@ -1,14 +1,13 @@
 // Parses a solution file, and maps errors to its lines.
 
-import { isScalar, type Node } from 'yaml';
 import { assertDefined } from '../../common/base/assert.js';
 import { decodeText } from '../../common/base/encoding.js';
-import type { Diagnostic, Span } from '../../common/model/diagnostic.js';
+import type { Diagnostic } from '../../common/model/diagnostic.js';
 import type { Language } from '../../common/model/text.js';
-import { openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
+import { listPlainTexts, openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
 import { findOddCharacters, findSwallowedSyntax } from '../../common/yaml/odd-characters.js';
-import { pairsOf, spanOf } from '../../common/yaml/reader.js';
+import { pairsOf } from '../../common/yaml/reader.js';
 import { withKeys } from '../../common/yaml/rewrite.js';
 import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
 import { LineIndex } from '../../output/report/errors/line-index.js';
@@ -119,12 +118,6 @@ function parseSolution(source: LineIndex, { scenario, lang }: LoadedScenario): S
   // Such a character in an indentation also causes an error on the line above.
   const causes = reader.diagnostics.filter(({ code }) => code === 'odd-character');
   return toInvalidSolution(causes.length > 0 ? causes : reader.diagnostics);
-}
-
-/** The unquoted values. */
-function listPlainTexts(node: Node): Span[] {
-  if (isScalar(node)) return node.type === 'PLAIN' ? [spanOf(node)] : [];
-  return pairsOf(node).flatMap(({ value }) => (value ? listPlainTexts(value) : []));
 }
 
 function explainShape(source: LineIndex, challenge: Challenge, lang: Language): InvalidSolution {

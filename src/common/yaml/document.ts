@@ -1,8 +1,8 @@
-import { type Node, visit } from 'yaml';
+import { isScalar, type Node, visit } from 'yaml';
 import { type Diagnostic, isWarning, type Span } from '../model/diagnostic.js';
 import { normalizeSource } from './normalize-source.js';
 import { findOddCharacterInValue, findOddCharacters } from './odd-characters.js';
-import { Reader, spanOf } from './reader.js';
+import { pairsOf, Reader, spanOf } from './reader.js';
 import { parseUnexpanded, parseYaml } from './syntax.js';
 
 export type OpenedDocument =
@@ -56,6 +56,12 @@ export function reportOddCharacters(text: string, reader: Reader): void {
 
 function findInValues(text: string, diagnostics: readonly Diagnostic[]): Diagnostic<'odd-character'>[] {
   return diagnostics.flatMap(({ code, span }) => (!isWarning(code) && findOddCharacterInValue(text, span)) || []);
+}
+
+/** The unquoted values of nested mappings. */
+export function listPlainTexts(node: Node): Span[] {
+  if (isScalar(node)) return node.type === 'PLAIN' ? [spanOf(node)] : [];
+  return pairsOf(node).flatMap(({ value }) => (value ? listPlainTexts(value) : []));
 }
 
 function listBlocksAndQuotes(text: string): Span[] {
