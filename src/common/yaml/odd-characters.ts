@@ -64,12 +64,6 @@ function findCaptured(pattern: RegExp, text: string, start: number): Diagnostic<
   return kind ? { code: 'odd-character', args: { kind, character }, span } : null;
 }
 
-const inWord = new RegExp(`(${blank}|${invisible}|${quote})`, 'd');
-
-export function findOddCharacterInWord(word: string): Diagnostic<'odd-character'> | null {
-  return findCaptured(inWord, word, 0);
-}
-
 const inRejectedValue = new RegExp(`^[|>+\\w.-]*(${blank}|${invisible})[\\w.-]*$|^(${quote}).*${quote}$`, 'd');
 
 /** Finds the cause of an error about a name or a number that looks right, or that is in typographic quotes. */

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { cli, inFolder } from '../../support/cli.js';
+import { cli, inFolder, plain } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { codeBlocks, commandsOf, readText, translations } from '../../support/pages.js';
 import { smallWorld } from '../../support/play.js';
@@ -11,7 +11,7 @@ import { writeFiles } from '../../support/write-files.js';
 async function expectToRun(command: string, cwd: string): Promise<void> {
   const args = command.replace(/^(?:CI=true )?(?:npx )?inbox-sim /, '').split(' ');
   if (args.includes('--postgres')) args[args.indexOf('--postgres') + 1] = (await sharedServer()).url;
-  const env = command.startsWith('CI=true ') ? { CI: 'true' } : {};
+  const env = { XDG_STATE_HOME: plain.XDG_STATE_HOME, ...(command.startsWith('CI=true ') && { CI: 'true' }) };
   const input = /--predict|--answers/.test(command) ? '1\n1\n' : '';
   const { code, err } = await cli(args, { cwd, env, input });
   expect({ code, err }, command).toEqual(expectedEndOf(args));

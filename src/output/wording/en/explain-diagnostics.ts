@@ -53,8 +53,8 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     why: 'The rest of the statement would be lost. Quote the whole statement, or write it on the lines below a "|".',
   },
   'odd-character': {
-    means: 'The file has a look-alike or invisible character where YAML or SQL needs a space or punctuation.',
-    why: 'Text copied from web pages, chats and word processors often contains no-break spaces, zero-width spaces and typographic dashes and quotes. YAML and PostgreSQL treat them as letters.',
+    means: 'The file has a look-alike or invisible character where YAML needs a space or punctuation.',
+    why: 'Text copied from web pages, chats and word processors often contains no-break spaces, zero-width spaces and typographic dashes. YAML treats them as letters.',
   },
   'each-missing': {
     means: 'The step uses a value from "each" but does not say what to loop over.',

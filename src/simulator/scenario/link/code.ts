@@ -8,7 +8,6 @@ import { codeTexts } from '../../programs/inline/code-texts.js';
 import type { CodeRole } from '../../programs/inline/commands.js';
 import type { ParsedProcess } from '../grammar/process.js';
 import type { ProcessSpec } from '../setup.js';
-import { reportPastedSql } from './pasted-sql.js';
 import type { SymbolTable } from './symbol-table.js';
 
 export type LinkedCode = Pick<ProcessSpec, 'sendsTo' | 'codeLines'>;
@@ -39,11 +38,8 @@ export function linkCode(text: Located<string>, process: ParsedProcess, symbols:
   const topics = symbols.topics.map(({ name }) => name);
   const sendsTo = new Set<string>();
   for (const instruction of listInstructions(code)) {
-    if (instruction.kind === 'sql') {
-      const span = lineSpans[instruction.line - 1] ?? text.span;
-      reader.sqlTexts.push({ value: instruction.text, span });
-      reportPastedSql({ value: instruction.text, span: { start: span.start, end: text.span.end } }, reader);
-    }
+    if (instruction.kind === 'sql')
+      reader.sqlTexts.push({ value: instruction.text, span: lineSpans[instruction.line - 1] ?? text.span });
     if (instruction.kind !== 'send') continue;
     const { line, topic: explicitTopic } = instruction;
     const topic = explicitTopic ?? process.topic?.value;

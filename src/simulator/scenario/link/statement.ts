@@ -8,7 +8,6 @@ import { isWord } from '../../../servers/postgres/sql/split.js';
 import { describeDefinition, describeStatement } from '../../../servers/postgres/sql/statement.js';
 import { findIdCasts, idColumnsIn } from '../../../servers/postgres/sql/transaction-ids.js';
 import type { UnsupportedSql } from '../../../servers/postgres/sql/unsupported.js';
-import { reportPastedSql } from './pasted-sql.js';
 
 /** A statement whose expressions have become parameters. */
 export interface Statement {
@@ -28,7 +27,6 @@ export function linkSchemaTables(
   locate: (offset: number) => string | null,
   reader: Reader,
 ): readonly string[] | null {
-  if (locate(0) === null && reportPastedSql(definition, reader)) return null;
   const { unsupported, unrepeatable } = describeDefinition(definition.value);
   if (unsupported) reportUnsupported(definition, unsupported, 'definition', reader, locate(unsupported.start));
   for (const span of unrepeatable) reportUnrepeatable(definition, span, reader);
@@ -49,7 +47,6 @@ export function linkStatement(
   place: 'step' | 'invariant' = 'step',
   repeatable: readonly string[] = [],
 ): { readonly statement: Statement; readonly operation: SqlOperation } | undefined {
-  if (reportPastedSql(source, reader)) return undefined;
   const boundStatement = bindExpressions(source, params, reader);
   const { kind, second, unsupported, unrepeatable } = describeStatement(source.value, place);
   if (kind === 'empty') return reader.wrongValue(source.span, 'sql-statement');

@@ -18,19 +18,7 @@ function diagnosticsOf(...lines: readonly string[]): string[] {
 
 const rest = ['teaches: S', 'steps:', '  - say: x'];
 
-const withSchema = (sql: string) => ['databases:', '  db:', `    schema: ${sql}`];
-const database = withSchema('CREATE TABLE t (a text)');
-const withCode = (line: string) => [
-  ...database,
-  'processes:',
-  '  p:',
-  '    program: endpoint',
-  '    database: db',
-  '    code: |',
-  '      SELECT 1',
-  `      ${line}`,
-  ...rest,
-];
+const database = ['databases:', '  db:', '    schema: CREATE TABLE t (a text)'];
 
 test.each<[lines: readonly string[], ...expected: string[]]>([
   [['title: Lesson #3 on it', ...rest], '2:15 lost-words #3 on it'],
@@ -50,11 +38,6 @@ test.each<[lines: readonly string[], ...expected: string[]]>([
   [['title: T', ...rest, '```'], '6:1 odd-character fence `'],
   [[...database, 'actors: { A: { database: “db” } }', ...rest], '5:26 odd-character quote “'],
   [[...database, 'actors: { A: { database: db\u00a0 } }', ...rest], '5:28 odd-character blank \u00a0'],
-  [[...withSchema('CREATE TABLE t\u00a0(a text)'), ...rest], '4:27 odd-character blank \u00a0'],
-  [[...database, 'actors: { A: { database: db } }', 'steps:', '  - A: SELECT ‘a’'], '7:15 odd-character quote ‘'],
-  [withCode('SELECT\u200b 2'), '11:13 odd-character unseen \u200b'],
-  // In SQL strings and comments they are data.
-  [withCode(`SELECT '«a»\u00a0b' AS "“c”" -- d\u00a0e`)],
   // In prose they are ordinary characters.
   [['title: T \u2013 a\u00a0lesson\uff1a the first', ...rest]],
 ])('%j', (lines, ...expected) => {
