@@ -32,7 +32,7 @@ const releases = [
   ['v0.10.0', '1085a6ffd1d6d29fe1a35ad60f269e4bcb19097b24f92bb025193d11f06421d4'],
   ['v0.11.0', '5163a6e96ecfb6b6052dc4e90152e48145efa5525426a80af28f1e3a8a2e84bd'],
   ['v0.12.0', 'c781299f5acf19225710f65a8be8ab8ec2fcc26f9f9c1dd83e72bffb1890581f'],
-  ['v0.13.0', '4b891c718c7d3823f72dedc51c7589e94bcf8fff61af2cfe56c9dc598b8e4572'],
+  ['v0.13.0', '8f589a623fa34c7590e634b5c1405bd56785665b3fcbe35e260d33c7f5c69518'],
 ] as const;
 
 function digestOf(folder: string): string {

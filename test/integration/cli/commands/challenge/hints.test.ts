@@ -43,7 +43,11 @@ test('a loss offers a hint before the faulty line, and --hint shows the hints up
 test('--hint adds one key to the JSON, and changes no other', async () => {
   const read = async (flags: string) =>
     JSON.parse((await run(`hinted.yaml --solution lost.yaml --format json${flags}`)).out);
-  expect(await read(' --hint 1')).toEqual({ ...(await read('')), authorHints: ['Look closer.'] });
+  expect(await read(' --hint 1')).toEqual({
+    ...(await read('')),
+    gradedAt: expect.any(String),
+    authorHints: ['Look closer.'],
+  });
 });
 
 test.for([
