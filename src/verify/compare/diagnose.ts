@@ -1,28 +1,13 @@
 import { groupBy } from '../../common/base/groups.js';
 import type { State } from '../model/state.js';
+import { hasLostOtherRecord } from './dead-letter-scope.js';
+import type { DiagnosisInput } from './diagnosis-input.js';
 import type { Diagnosis, Sink } from './difference.js';
 import { type Entry, type Leaf, rowEntry, sinkKey } from './entries.js';
 import { type Cell, cellIds, type Fact } from './facts.js';
 import type { ChangedField, Mismatch } from './mismatches.js';
 import { isInputData } from './roles/input-data.js';
-import type { Roles } from './roles/roles.js';
 import { scanTokens } from './scan.js';
-
-export interface DiagnosisInput {
-  readonly mismatches: readonly Mismatch[];
-  readonly expected: readonly Fact[];
-  readonly found: readonly Fact[];
-  readonly roles: Roles;
-  /** All entries in the found state, including those that only record a failed attempt. */
-  readonly entries: readonly Entry[];
-  /** The baseline states before and after the input that the fault hit. */
-  readonly before: State;
-  readonly after: State;
-  /** The sink of each row, event and call that this input changes or adds in the baseline. */
-  readonly touchedSinks: readonly Sink[];
-  /** The topics that the service consumes. */
-  readonly readTopics: readonly string[];
-}
 
 /** The limit on changed rows, because a diagnosis looks up each of them in two states. */
 const MAX_CHANGED_ROWS = 200;
@@ -62,9 +47,10 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
   if (summary.isPossiblyTooFar && missing.length === 0 && !summary.isCertainlyShort) return { name: 'duplicated' };
 
   const lacksWork = missing.length > 0 || summary.isCertainlyShort || summary.isPossiblyShort;
-  const deadLetterSink = findDeadLetterSink(evidence, lacksWork);
-  if (deadLetterSink !== undefined) return { name: 'parked', sink: deadLetterSink };
-  if (mismatches.some((mismatch) => isRejectedStatus(mismatch, evidence))) return { name: 'different' };
+  const deadLetters = findDeadLetters(evidence, lacksWork);
+  const [deadLetter] = deadLetters;
+  if (deadLetter && !hasLostOtherRecord(deadLetters, evidence)) return { name: 'parked', sink: deadLetter.sink };
+  if (!deadLetter && mismatches.some((mismatch) => isRejectedStatus(mismatch, evidence))) return { name: 'different' };
   const diagnosis = diagnoseByCounts(evidence, { missing, extra, summary, isSurplus });
   // Earlier releases offered `known` entries with the less specific name.
   if (isPublishedWithoutWrites(evidence))
@@ -191,11 +177,8 @@ function phantomEventFilter(evidence: DiagnosisInput): (mismatch: Mismatch) => b
     entry.sink.kind === 'topic' && cells.some((cell) => refersToMissingRow(entry, cell));
 }
 
-/**
- * Finds where the service dead-lettered a message. A stored message also counts as a dead letter if it was never
- * processed.
- */
-function findDeadLetterSink({ mismatches, entries, roles }: DiagnosisInput, lacksWork: boolean): Sink | undefined {
+/** A stored message also counts as a dead letter if it was never processed. */
+function findDeadLetters({ mismatches, entries, roles }: DiagnosisInput, lacksWork: boolean): Entry[] {
   const waitingItems = new Set(
     mismatches.flatMap(({ kind, fact }) => (kind === 'missing' ? [] : JSON.stringify(fact.entry.item))),
   );
@@ -209,7 +192,7 @@ function findDeadLetterSink({ mismatches, entries, roles }: DiagnosisInput, lack
     const isUnprocessed = isWaiting && (isInDeadLetterSink(entry) || entry.table !== null);
     return (lacksWork || isUnprocessed) && roles.isDeadLettered(entry, { isWaiting });
   };
-  return entries.find(isParked)?.sink;
+  return entries.filter(isParked);
 }
 
 /** Whether the service turned a transient error into a different final status, such as "rejected". */

@@ -147,6 +147,10 @@ export function mapIdsToFound({ pairs }: Matching): Map<string, string> {
   );
 }
 
+/** Returns the text of an expected cell, with the ids that the found state has in their place. */
+export const textInFound = ({ parts }: Cell, counterparts: ReadonlyMap<string, string>): string =>
+  parts.map(({ id, text }) => counterparts.get(id ?? '') ?? text).join('');
+
 export function toDifference(
   mismatch: Mismatch,
   count: Difference['count'],
@@ -158,7 +162,7 @@ export function toDifference(
   const fields = mismatch.changes.map(({ path, found, expected }) => ({
     field: path,
     found: found?.leaf.text ?? null,
-    expected: expected?.parts.map(({ id, text }) => counterparts.get(id ?? '') ?? text).join('') ?? null,
+    expected: expected ? textInFound(expected, counterparts) : null,
   }));
   return { sink, kind: 'changed', item: identifyingFields(mismatch.fact, mismatch.changes), fields, count };
 }

@@ -53,6 +53,7 @@ const compareSinks = (one: Sink, other: Sink): number =>
 export class StateChecker {
   readonly roles: Roles;
   private readonly runs: StateCheckerOptions['runs'];
+  private readonly input: readonly Input[];
   private readonly readTopics: readonly string[];
   private readonly seed: Seed;
   private readonly ignoredByKey = new Map<string, IgnoredItem>();
@@ -68,6 +69,7 @@ export class StateChecker {
   constructor(options: StateCheckerOptions) {
     const { runs, input, answers, clock = Date.now } = options;
     this.runs = runs;
+    this.input = input;
     this.readTopics = options.readTopics;
     this.seed = new Seed(runs.flatMap((run) => run.slice(0, 1)));
     this.origin = runs.length > 0 ? this.seed : null;
@@ -208,6 +210,7 @@ export class StateChecker {
     return diagnose({
       ...comparison,
       mismatches,
+      input: this.input,
       readTopics: this.readTopics,
       roles: this.roles,
       entries,

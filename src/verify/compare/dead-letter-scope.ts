@@ -1,0 +1,136 @@
+// A dead letter excuses only its own work. This file finds missing work that belongs to another record.
+
+import { groupBy } from '../../common/base/groups.js';
+import type { DiagnosisInput } from './diagnosis-input.js';
+import { type Entry, fieldKey, type Leaf, sinkKey, splitName } from './entries.js';
+import { isTrivialValue } from './known-values.js';
+import { mapIdsToFound, textInFound } from './mismatches.js';
+
+/** One id field of the records in a topic, with the records that have each id. */
+type RecordsById = ReadonlyMap<string, readonly (readonly Leaf[])[]>;
+
+/** A row, event or call of the expected state, with the generated ids of the found state. */
+interface Work {
+  readonly entry: Entry;
+  readonly isMissing: boolean;
+}
+
+/** Equal numbers are often a coincidence, so a number is an id only together with the name of its field. */
+function toId({ name, text, column }: Leaf): string | null {
+  if (!text || column?.sequence) return null;
+  return Number.isNaN(Number(text)) ? text : `${splitName(name).join('')}=${text}`;
+}
+
+const idsIn = ({ leaves }: Entry): string[] => leaves.flatMap((leaf) => toId(leaf) ?? []);
+
+/**
+ * Whether a record that the service neither dead-lettered nor still stores has lost its work. That takes proof: a field
+ * of the expected state holds the id of a dead-lettered record and the id of this one, and the latter is gone.
+ */
+export function hasLostOtherRecord(deadLetters: readonly Entry[], evidence: DiagnosisInput): boolean {
+  if (!evidence.mismatches.some(({ kind }) => kind === 'missing')) return false;
+  const expectedWork = listExpectedWork(evidence);
+  const waitingTexts = listWaitingTexts(deadLetters, evidence);
+  return listIdFields(evidence).some((recordsById) => {
+    // A dead letter without a recognizable id may stand for any record.
+    if (!deadLetters.every((entry) => idsIn(entry).some((id) => recordsById.has(id)))) return false;
+    const deadIds = deadLetters.flatMap(idsIn).filter((id) => recordsById.has(id));
+    const unfinishedIds = deadIds.filter((id) => !isFinished(id, expectedWork, evidence));
+    const unfinishedRecords = unfinishedIds.flatMap((id) => recordsById.get(id) ?? []);
+    return findVanishedIds(deadIds, waitingTexts, expectedWork, evidence).some((id) => {
+      const records = recordsById.get(id);
+      return records !== undefined && !shareEntity(records, unfinishedRecords, evidence);
+    });
+  });
+}
+
+function listExpectedWork({ expected, matching, mismatches }: DiagnosisInput): Work[] {
+  const counterparts = mapIdsToFound(matching);
+  const missing = new Set(mismatches.flatMap(({ kind, fact }) => (kind === 'missing' ? fact : [])));
+  return expected.map((fact) => {
+    const leaves = fact.cells.map((cell) => ({
+      ...cell.leaf,
+      text: cell.leaf.text && textInFound(cell, counterparts),
+    }));
+    return { entry: { ...fact.entry, leaves }, isMissing: missing.has(fact) };
+  });
+}
+
+/** Covers the input records, and the records that the service sends to itself. A request may have been refused. */
+function listIdFields({ input, entries, readTopics, roles }: DiagnosisInput): RecordsById[] {
+  const inputRecords = roles.evidence.observed.knownValues.messages.flatMap(({ content, envelope }, index) => {
+    const item = input[index];
+    return item?.kind === 'send' ? { topic: item.topic, leaves: [...envelope, ...content] } : [];
+  });
+  const ownRecords = entries.flatMap(({ sink, leaves }) =>
+    sink.kind === 'topic' && readTopics.includes(sink.name) ? { topic: sink.name, leaves } : [],
+  );
+  const ids = [...inputRecords, ...ownRecords].flatMap(({ topic, leaves }) =>
+    leaves.flatMap((leaf) => {
+      const id = roles.mayHoldId(leaf.name) ? toId(leaf) : null;
+      return id === null ? [] : { field: `${topic} ${leaf.field}`, id, leaves };
+    }),
+  );
+  return [...groupBy(ids, ({ field }) => field).values()].map(
+    (fieldIds) =>
+      new Map([...groupBy(fieldIds, ({ id }) => id)].map(([id, uses]) => [id, uses.map(({ leaves }) => leaves)])),
+  );
+}
+
+/** Whether the record has work that bears its id, and none of that work is missing or wrong. */
+function isFinished(id: string, expectedWork: readonly Work[], { mismatches }: DiagnosisInput): boolean {
+  const ownWork = expectedWork.filter(({ entry }) => idsIn(entry).includes(id));
+  const isWrong = mismatches.some(({ kind, fact }) => kind === 'changed' && idsIn(fact.entry).includes(id));
+  return ownWork.length > 0 && !isWrong && !ownWork.some(({ isMissing }) => isMissing);
+}
+
+/** Returns the ids that are gone from a field in which a dead-lettered record leaves its id, and wait nowhere else. */
+function findVanishedIds(
+  deadIds: readonly string[],
+  waitingTexts: ReadonlySet<string | null>,
+  expectedWork: readonly Work[],
+  evidence: DiagnosisInput,
+): string[] {
+  const valuesOf = (entry: Entry) =>
+    entry.leaves.flatMap((leaf) => {
+      const id = toId(leaf);
+      return id === null ? [] : { id, text: leaf.text, field: fieldKey(entry, leaf) };
+    });
+  const deadIdFields = new Set(
+    expectedWork.flatMap(({ entry }) =>
+      valuesOf(entry).flatMap(({ id, field }) => (deadIds.includes(id) ? field : [])),
+    ),
+  );
+  const foundValues = new Set(
+    evidence.found.flatMap(({ entry }) => valuesOf(entry).map(({ id, field }) => `${field} ${id}`)),
+  );
+  return expectedWork
+    .flatMap(({ entry, isMissing }) => (isMissing ? valuesOf(entry) : []))
+    .filter(({ id, field }) => deadIdFields.has(field) && !foundValues.has(`${field} ${id}`))
+    .flatMap(({ id, text }) => (waitingTexts.has(text) ? [] : id));
+}
+
+/** A record may wait in any unexpected row, or behind a dead letter in the same table, whose status may be ignored. */
+function listWaitingTexts(deadLetters: readonly Entry[], { mismatches, entries }: DiagnosisInput): Set<string | null> {
+  const deadLetterSinks = new Set(deadLetters.map(({ sink }) => sinkKey(sink)));
+  const waitingEntries = [
+    ...mismatches.flatMap(({ kind, fact }) => (kind === 'missing' ? [] : fact.entry)),
+    ...entries.filter(({ sink }) => deadLetterSinks.has(sinkKey(sink))),
+  ];
+  return new Set(waitingEntries.flatMap(({ leaves }) => leaves.map(({ text }) => text)));
+}
+
+/** A record may depend on a dead letter if they share a key, an id, or a value that a business table stores. */
+function shareEntity(
+  records: readonly (readonly Leaf[])[],
+  deadRecords: readonly (readonly Leaf[])[],
+  { roles, after }: DiagnosisInput,
+): boolean {
+  const deadTexts = new Set(deadRecords.flat().map(({ text }) => text));
+  const businessTables = after.tables.filter(({ name }) => !roles.holdsOnlyMessages({ kind: 'table', name }));
+  const isStored = (text: string | null) => businessTables.some(({ rows }) => rows.some((row) => row.includes(text)));
+  const isShared = (leaf: Leaf) =>
+    deadTexts.has(leaf.text) &&
+    (roles.mayHoldId(leaf.name) ? leaf.text !== null : !isTrivialValue(leaf.text) && isStored(leaf.text));
+  return records.flat().some(isShared);
+}

@@ -1,0 +1,26 @@
+import type { State } from '../model/state.js';
+import type { Input } from '../service-file/service.js';
+import type { Sink } from './difference.js';
+import type { Entry } from './entries.js';
+import type { Fact } from './facts.js';
+import type { Matching } from './matching.js';
+import type { Mismatch } from './mismatches.js';
+import type { Roles } from './roles/roles.js';
+
+export interface DiagnosisInput {
+  readonly mismatches: readonly Mismatch[];
+  readonly expected: readonly Fact[];
+  readonly found: readonly Fact[];
+  readonly matching: Matching;
+  readonly input: readonly Input[];
+  readonly roles: Roles;
+  /** All entries in the found state, including those that only record a failed attempt. */
+  readonly entries: readonly Entry[];
+  /** The baseline states before and after the input that the fault hit. */
+  readonly before: State;
+  readonly after: State;
+  /** The sink of each row, event and call that this input changes or adds in the baseline. */
+  readonly touchedSinks: readonly Sink[];
+  /** The topics that the service consumes. */
+  readonly readTopics: readonly string[];
+}
