@@ -1,10 +1,11 @@
 import { groupBy } from '../../common/base/groups.js';
-import type { State } from '../model/state.js';
+import { findRow, isUnchangedRow } from './checkpoint-rows.js';
 import { hasLostOtherRecord } from './dead-letter-scope.js';
 import type { DiagnosisInput } from './diagnosis-input.js';
 import type { Diagnosis, Sink } from './difference.js';
-import { type Entry, type Leaf, rowEntry, sinkKey } from './entries.js';
+import { type Entry, type Leaf, sinkKey } from './entries.js';
 import { type Cell, cellIds, type Fact } from './facts.js';
+import { findFailedJobs } from './failed-jobs.js';
 import type { ChangedField, Mismatch } from './mismatches.js';
 import { isInputData } from './roles/input-data.js';
 import { scanTokens } from './scan.js';
@@ -47,7 +48,7 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
   if (summary.isPossiblyTooFar && missing.length === 0 && !summary.isCertainlyShort) return { name: 'duplicated' };
 
   const lacksWork = missing.length > 0 || summary.isCertainlyShort || summary.isPossiblyShort;
-  const deadLetters = findDeadLetters(evidence, lacksWork);
+  const deadLetters = [...findDeadLetters(evidence, lacksWork), ...findFailedJobs(evidence)];
   const [deadLetter] = deadLetters;
   if (deadLetter && !hasLostOtherRecord(deadLetters, evidence)) return { name: 'parked', sink: deadLetter.sink };
   if (!deadLetter && mismatches.some((mismatch) => isRejectedStatus(mismatch, evidence))) return { name: 'different' };
@@ -129,10 +130,7 @@ function hasRowsWithoutEvents(evidence: DiagnosisInput): boolean {
 function isPublishedWithoutWrites({ mismatches, touchedSinks, before, after, readTopics }: DiagnosisInput): boolean {
   const isUndone = (mismatch: Mismatch) => {
     if (mismatch.kind === 'missing') return findRow(after, mismatch.fact.entry) !== undefined;
-    if (mismatch.kind === 'extra') return false;
-    const rowBefore = findRow(before, mismatch.expected.entry);
-    const oldText = (path: string) => rowBefore?.leaves.find((leaf) => leaf.path === path)?.text;
-    return mismatch.changes.every(({ path, found }) => (found?.leaf.text ?? null) === oldText(path));
+    return isUnchangedRow(mismatch, before);
   };
   const undoneRowsBySink = groupBy(mismatches.filter(isRow).slice(0, MAX_CHANGED_ROWS).filter(isUndone), sinkOf);
   const mismatchesBySink = groupBy(mismatches, sinkOf);
@@ -287,18 +285,4 @@ function numericValue(text: string): number {
   if (text === '') return Number.NaN;
   const withoutDollarSign = text.replace(/^(-?)\$/, '$1');
   return Number(withoutDollarSign.replaceAll(',', ''));
-}
-
-/**
- * Finds the same row in another checkpoint of the same run. If the table has no primary key, the first column is used.
- */
-function findRow(state: State, entry: Entry): Entry | undefined {
-  const table = state.tables.find(({ name }) => name === entry.sink.name);
-  if (table === undefined) return undefined;
-  const keys = table.columns.flatMap(({ isKey }, index) => (isKey ? [index] : []));
-  const keyIndexes = keys.length > 0 ? keys : [0];
-  const values = entry.item.map(([, value]) => value);
-  const isSame = (row: readonly (string | null)[]) => keyIndexes.every((index) => row[index] === values[index]);
-  const row = table.rows.length === 1 && keys.length === 0 ? table.rows[0] : table.rows.find(isSame);
-  return row && rowEntry(table, row);
 }

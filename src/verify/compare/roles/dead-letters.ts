@@ -47,7 +47,7 @@ export const reportsFailure = (difference: Difference): boolean =>
   difference.kind === 'changed' && difference.fields.some(({ found }) => isFailureText(found ?? ''));
 
 /** Whether a column that the baseline fills now reports a failure, as `status = 'failed'` or `is_dead = true` does. */
-function isFailureStatus(leaf: Leaf, baselineValues: readonly Leaf[]): boolean {
+export function isFailureStatus(leaf: Leaf, baselineValues: readonly Leaf[]): boolean {
   const isFilledInBaseline = baselineValues.some(({ text }) => text !== null && text !== '');
   const isTrueFlag = leaf.text === 't';
   return isFilledInBaseline && isFailureText(isTrueFlag ? leaf.name : (leaf.text ?? ''));

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { event, state, table, trainChecker, uuid } from './states.js';
+import type { Call, Table } from '../../../../src/verify/model/state.js';
+import { call, commit, event, state, table, trainChecker, uuid } from './states.js';
 
 describe('a consumer that dead-letters a payment', () => {
   const anna = { id: 'e1', type: 'charge', account: 'anna' };
@@ -64,4 +65,39 @@ it('an outbox row may wait behind one that the relay gave up on', () => {
   });
 
   expect(name(state(orders, outbox('failed', 'new')))).toBe('parked outbox');
+});
+
+describe('a worker that marks a job in a business table as failed', () => {
+  const exports = (...statuses: string[]) =>
+    table(
+      'exports: id key, format, status, file',
+      ...statuses.map((status, index) => [`x${index + 1}`, 'csv', status, status === 'done' ? 'out.csv' : null]),
+    );
+  const credits = (left: number) => table('credits: id key, remaining int4', ['team', left]);
+  const upload = call('POST /files', { name: 'out.csv' });
+  const worker = (status: string) => table('workers: name key, status', ['w1', status]);
+  const workerCommits = [commit([worker('idle')], [worker('busy')]), commit([worker('busy')], [worker('idle')])];
+  const train = (steps: Table[][], calls: Call[], polled = ['exports']) =>
+    trainChecker(() => state(...steps.at(-1)!, worker('idle'), ...calls), {
+      start: state(...steps[0]!, worker('idle')),
+      given: ['{"id":"x1","format":"csv"}', '{"id":"x2","format":"csv"}'],
+      commits: [...steps.slice(1).map((tables, index) => commit(steps[index]!, tables)), ...workerCommits],
+      polled,
+    });
+  const alone = [[exports()], [exports('queued')], [exports('running')], [exports('done')]];
+  const two = [[exports()], [exports('queued', 'queued')], [exports('done', 'done')]];
+  const paid = alone.map((tables, index) => [...tables, credits(index < 3 ? 10 : 7)]);
+
+  it.each([
+    ['has parked it', train(alone, []), [exports('failed')], 'parked exports'],
+    ['has parked it before its call', train(alone, [upload]), [exports('failed')], 'parked exports'],
+    ['has parked it before its debit', train(paid, []), [exports('failed'), credits(10)], 'parked exports'],
+    ['is wrong after its call', train(alone, [upload]), [exports('failed'), upload], 'lost'],
+    ['is wrong after its debit', train(paid, []), [exports('failed'), credits(7)], 'lost'],
+    ['is wrong if nothing polls the table', train(alone, [], []), [exports('failed')], 'lost'],
+    ['does not excuse another job', train(two, []), [exports('failed', 'queued')], 'lost'],
+    ['differs from one that stays claimed', train(alone, []), [exports('running')], 'lost'],
+  ])('%s', (_title, { name }, found, diagnosis) => {
+    expect(name(state(...found, worker('idle')))).toBe(diagnosis);
+  });
 });
