@@ -1,5 +1,7 @@
+import { groupBy } from '../../common/base/groups.js';
 import type { State, Table } from '../model/state.js';
 import type { Entry, Row } from './entries.js';
+import type { Mismatch } from './mismatches.js';
 
 /**
  * Returns the last version of each row that is gone from the table. A row that was deleted and inserted again with the
@@ -24,4 +26,36 @@ export function deletedRowFilter({ deleted, tables }: State): (entry: Entry) => 
     const row = item.map(([, value]) => value);
     return deletedRowKeys.has(serialize(table?.name, row));
   };
+}
+
+/**
+ * Returns the extra rows among `mismatches` that only result from a missing DELETE. `listChanges` compares the
+ * expected and the found state with the state before the input.
+ */
+export function findUndeletedRows(
+  mismatches: readonly Mismatch[],
+  listChanges: () => [expected: readonly Mismatch[], found: readonly Mismatch[]],
+): Set<Mismatch> {
+  const rowsByTable = (changes: readonly Mismatch[], wanted: Mismatch['kind']) =>
+    groupBy(
+      changes.filter(({ kind, fact }) => kind === wanted && fact.entry.table !== null),
+      ({ fact }) => fact.entry.sink.name,
+    );
+  const extraRows = rowsByTable(mismatches, 'extra');
+  if (extraRows.size === 0) return new Set();
+  const [expectedChanges, foundChanges] = listChanges();
+  const expectedDeletes = rowsByTable(expectedChanges, 'missing');
+  const foundDeletes = rowsByTable(foundChanges, 'missing');
+  const serialize = ({ fact }: Mismatch) => JSON.stringify(fact.entry.item);
+  return new Set(
+    [...extraRows].flatMap(([table, rows]) => {
+      const missingDeletes = (expectedDeletes.get(table)?.length ?? 0) - (foundDeletes.get(table)?.length ?? 0);
+      const writes = foundChanges.filter(({ kind, fact }) => kind !== 'missing' && fact.entry.table?.name === table);
+      const newRows = new Set(writes.map(serialize));
+      // Of two equal rows, each comparison may take another one for the new one.
+      const mayBeNew = (row: Mismatch) =>
+        newRows.has(serialize(row)) || (newRows.size > 0 && row.kind === 'extra' && row.isCopy);
+      return rows.filter((row) => !mayBeNew(row)).slice(0, Math.max(0, missingDeletes));
+    }),
+  );
 }

@@ -23,16 +23,17 @@ const holdsMessages = (sink: Sink, evidence: DiagnosisInput): boolean =>
 
 /** Classifies a difference. Duplicated work is checked first, so that a mere warning cannot hide it. */
 export function diagnose(evidence: DiagnosisInput): Diagnosis {
-  const { mismatches } = evidence;
+  const { mismatches, undeleted } = evidence;
   const deviations = mismatches
     .filter(({ kind }) => kind === 'changed')
     .slice(0, MAX_CHANGED_ROWS)
     .flatMap((mismatch) => findDeviations(mismatch, evidence));
+  if (undeleted.size > 0) deviations.push({ direction: 'short', isCertain: true });
   const summary = summarizeDeviations(deviations);
   const missing = mismatches.filter(({ kind }) => kind === 'missing');
-  const extra = mismatches.filter(
-    ({ kind, fact }) => kind === 'extra' && !evidence.roles.isDeadLettered(fact.entry, { isWaiting: true }),
-  );
+  const extra = mismatches
+    .filter((mismatch) => mismatch.kind === 'extra' && !undeleted.has(mismatch))
+    .filter(({ fact }) => !evidence.roles.isDeadLettered(fact.entry, { isWaiting: true }));
   const events = [...extra, ...mismatches.filter(({ kind }) => kind === 'changed')];
   const phantoms = new Set(events.filter(phantomEventFilter(evidence)));
   const missingBySink = groupBy(missing, sinkOf);
@@ -127,10 +128,11 @@ function hasRowsWithoutEvents(evidence: DiagnosisInput): boolean {
  * Whether one of the input's events was published although none of its writes committed. An event that the service
  * consumes itself does not count, because the writes may be meant to follow it.
  */
-function isPublishedWithoutWrites({ mismatches, touchedSinks, before, after, readTopics }: DiagnosisInput): boolean {
+function isPublishedWithoutWrites(evidence: DiagnosisInput): boolean {
+  const { mismatches, undeleted, touchedSinks, before, after, readTopics } = evidence;
   const isUndone = (mismatch: Mismatch) => {
     if (mismatch.kind === 'missing') return findRow(after, mismatch.fact.entry) !== undefined;
-    return isUnchangedRow(mismatch, before);
+    return undeleted.has(mismatch) || isUnchangedRow(mismatch, before);
   };
   const undoneRowsBySink = groupBy(mismatches.filter(isRow).slice(0, MAX_CHANGED_ROWS).filter(isUndone), sinkOf);
   const mismatchesBySink = groupBy(mismatches, sinkOf);

@@ -21,6 +21,8 @@ export interface DiagnosisInput {
   readonly after: State;
   /** The sink of each row, event and call that this input changes or adds in the baseline. */
   readonly touchedSinks: readonly Sink[];
+  /** The extra rows that were there before the input, and that the service failed to delete. */
+  readonly undeleted: ReadonlySet<Mismatch>;
   /** The topics that the service consumes. */
   readonly readTopics: readonly string[];
 }

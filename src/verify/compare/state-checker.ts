@@ -6,6 +6,7 @@ import type { PeriodicRule } from '../model/periodic-rows.js';
 import type { State, Table } from '../model/state.js';
 import type { Input } from '../service-file/service.js';
 import { type Comparison, StateComparator } from './comparison.js';
+import { findUndeletedRows } from './deleted-rows.js';
 import { diagnose } from './diagnose.js';
 import type { Diagnosis, Difference, IgnoredItem, Question, Sink } from './difference.js';
 import { type Entry, type Leaf, rowEntry, sinkKey } from './entries.js';
@@ -196,11 +197,9 @@ export class StateChecker {
   ): Diagnosis {
     const run = this.runs.find((candidate) => candidate.includes(before));
     const nextCheckpoint = run?.[run.indexOf(before) + 1];
-    const sinksChangedUpTo = (after: State) =>
-      this.compareLeniently(before, after).mismatches.map(({ fact }) => fact.entry.sink);
-    const after =
-      nextCheckpoint !== undefined && sinksChangedUpTo(nextCheckpoint).length > 0 ? nextCheckpoint : expected;
-    const touchedSinks = sinksChangedUpTo(after);
+    const changesUpTo = (state: State) => this.compareLeniently(before, state).mismatches;
+    const after = nextCheckpoint !== undefined && changesUpTo(nextCheckpoint).length > 0 ? nextCheckpoint : expected;
+    const touchedSinks = changesUpTo(after).map(({ fact }) => fact.entry.sink);
     const entries = this.seed.entries(found, this.comparator(() => true).isCompared);
     // A failed request should have no effect. If it had a partial effect, compare with its full result to identify what
     // is missing.
@@ -210,6 +209,7 @@ export class StateChecker {
     return diagnose({
       ...comparison,
       mismatches,
+      undeleted: findUndeletedRows(mismatches, () => [changesUpTo(reference), changesUpTo(found)]),
       input: this.input,
       readTopics: this.readTopics,
       roles: this.roles,

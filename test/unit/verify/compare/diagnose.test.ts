@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { LogRecord } from '../../../../src/common/model/record.js';
 import type { State } from '../../../../src/verify/model/state.js';
 import { call, commit, createChecker, emptied, event, stamp, state, table, trainChecker, uuid } from './states.js';
 
@@ -322,5 +323,36 @@ describe('a request that writes an order, and then its event', () => {
   ])('%s data of an input in %s', (_, name, lacksData) => {
     const differences = checker.compare(first, second).filter(({ sink }) => sink.name === name);
     expect(checker.lacksInputData(differences, [first, second])).toBe(lacksData);
+  });
+});
+
+describe('a request that deletes a row', () => {
+  const members = (run: number, ...users: string[]) =>
+    table(
+      'members: id uuid key, name, joined_at timestamptz',
+      ...users.map((user, index) => [uuid(100 * run + 10 * index + user.length), user, stamp(run)]),
+    );
+  const left = (id: number) => event('member-events', 'boris', { id: uuid(id), left: 'boris' });
+  const train = (events: (run: number) => LogRecord[]) =>
+    trainChecker(() => state(), {
+      runs: [1, 2].map((run) => [
+        state(members(run)),
+        state(members(run, 'anna', 'boris')),
+        state(members(run, 'anna'), ...events(run)),
+      ]),
+      given: ['{"join":["anna","boris"]}', '{"leave":"boris"}'],
+    });
+  const publishing = train((run) => [left(run)]);
+  const silent = train(() => []);
+
+  it.each([
+    ['its event without the DELETE', publishing, [members(3, 'anna', 'boris'), left(3)], 'half-done phantom'],
+    ['the DELETE without its event', publishing, [members(3, 'anna')], 'half-done lost'],
+    ['neither', publishing, [members(3, 'anna', 'boris')], 'lost'],
+    ['no DELETE, if it has no event', silent, [members(3, 'anna', 'boris')], 'lost'],
+    ['its event twice', publishing, [members(3, 'anna', 'boris'), left(3), left(4)], 'duplicated'],
+    ['the DELETE and a copy of another row', silent, [members(3, 'anna', 'anna')], 'duplicated'],
+  ])('%s', (_title, { name }, found, diagnosis) => {
+    expect(name(state(...found))).toBe(diagnosis);
   });
 });
