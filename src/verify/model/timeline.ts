@@ -43,7 +43,10 @@ export type TimelineEvent = { readonly at: number } & (
       /** Set if one statement of the commit is held, before PostgreSQL receives it. */
       readonly shape?: string;
     }
-  /** The reply to a call is `withheld`. Then the client has `timed-out`, or the call is `answered` after all. */
+  /**
+   * The reply to a call is `withheld`. Then the client has `timed-out`, or the call is `answered` after all. A client may
+   * also time out while its call is `held`, and the release still executes that call.
+   */
   | { readonly kind: 'fault'; readonly change: SideEffect; readonly fault: 'withheld' | 'timed-out' | 'answered' }
   | { readonly kind: 'fault'; readonly change: SideEffect; readonly fault: 'error'; readonly code: string }
   /** `shape` is the normalized statement, or null for a login. `code` is null for a dropped connection. */
@@ -69,6 +72,8 @@ export type TimelineEvent = { readonly at: number } & (
 
 type WithoutTimestamp<Event> = Event extends unknown ? Omit<Event, 'at'> : never;
 export type UntimedEvent = WithoutTimestamp<TimelineEvent>;
+
+export const isTimeout = (event: UntimedEvent): boolean => event.kind === 'fault' && event.fault === 'timed-out';
 
 /** Whether the event is the injection of a fault, or the release of a held request. */
 export function isFaultEvent(event: UntimedEvent): boolean {

@@ -3,6 +3,7 @@
 // Services whose dependencies say "not now" or "never", or answer too late, and services that get unusual records.
 
 import { describe, expect, test } from 'vitest';
+import { firstFaultPoint } from '../../../src/verify/model/schedule.js';
 import type { Input, Service } from '../../../src/verify/service-file/service.js';
 import { outcomeName } from '../../../src/verify/verdict/severity.js';
 import { shop } from '../../support/verify/shop.js';
@@ -78,6 +79,17 @@ describe('a service that calls an API, as a whole', { tags: 'slow' }, () => {
       { kind: 'same', bound: { name: 'no-timeout', milliseconds: 25_000 } },
     ]);
     expect(results[0]?.timeline.filter(({ kind }) => kind === 'call')).toHaveLength(records.length);
+  });
+
+  test.concurrent('times out while its call is held', { timeout }, async () => {
+    const settings = { stubs, env: { ...env, CALL_TIMEOUT: '2000' } };
+    const { results } = await verify(pairedService('declines-timeout fixed', records, settings), {
+      scheduleFilter: (schedule) => schedule.kind === 'slow' && firstFaultPoint(schedule)?.change.kind === 'call',
+    });
+    const faults = results.map(({ timeline }) =>
+      timeline.flatMap((event) => (event.kind === 'fault' ? event.fault : [])),
+    );
+    expect([results.map(outcomeName), faults]).toEqual([['same'], [['held', 'timed-out', 'released']]]);
   });
 
   test.concurrent('gets only one 429 and one 400 from the supplements in a quick run', { timeout }, async () => {

@@ -163,7 +163,7 @@ export const does = {
   } as Step,
   produce: (offset = 0) => appended('order-events', 'shop', offset),
   call: { kind: 'call', call: { stub: 'payments', method: 'POST', path: '/charges', headers: {}, body: '{}' } } as Step,
-  fault: (change: SideEffect, fault: 'lost-request' | 'lost-reply' | 'held' | 'released'): Step => ({
+  fault: (change: SideEffect, fault: 'lost-request' | 'lost-reply' | 'held' | 'released' | 'timed-out'): Step => ({
     kind: 'fault',
     change,
     fault,

@@ -102,7 +102,10 @@ class MomentBuilder {
   add(timelineEvent: TimelineEvent, text: LocalText): void {
     const { schedule } = this.result;
     if (timelineEvent.kind === 'input') this.#step = timelineEvent.index + 1;
-    if (timelineEvent.kind === 'fault' && ['lost-reply', 'timed-out'].includes(timelineEvent.fault)) {
+    // A held call has no reply yet, so its timeout must not mark the reply to an earlier call.
+    const isHeld = this.#heldRequest?.isReleased === false;
+    const lostReplyFaults = isHeld ? ['lost-reply'] : ['lost-reply', 'timed-out'];
+    if (timelineEvent.kind === 'fault' && lostReplyFaults.includes(timelineEvent.fault)) {
       const momentIndex = this.#markReplyLost(timelineEvent.change, 'no-reply', 'lost-reply');
       if (momentIndex >= 0) {
         this.addNote(momentIndex, text);

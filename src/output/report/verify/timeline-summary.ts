@@ -6,7 +6,7 @@ import type { ScheduleResult } from '../../../verify/model/result.js';
 import { isOverlapWorkload, type OverlapWorkload } from '../../../verify/model/schedule.js';
 import { toCommitEffect, toSideEffect } from '../../../verify/model/side-effect.js';
 import { statementVerb } from '../../../verify/model/statement.js';
-import type { TimelineEvent } from '../../../verify/model/timeline.js';
+import { isTimeout, type TimelineEvent } from '../../../verify/model/timeline.js';
 import { faultTargetText, inputText, serverNames, sideEffectText } from './phrases.js';
 import type { ReportView } from './view.js';
 
@@ -106,6 +106,7 @@ function describeOverlapEvent(
   if (timelineEvent.kind === 'fetched') return narration.brief.fetchedUpTo(recordText(timelineEvent, view.lang));
   if (timelineEvent.kind === 'fault' && timelineEvent.fault === 'held')
     return narration.brief.held(faultTargetText(timelineEvent, view));
+  if (isTimeout(timelineEvent)) return narration.lateReply['timed-out'];
   const link = describeEvent(timelineEvent, new Set(), view);
   const ownerInput = attributeToInput(timelineEvent, workload, view.service);
   if (link === null) return null;

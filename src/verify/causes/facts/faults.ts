@@ -3,7 +3,7 @@
 import { firstFaultPoint, isPoison, isRefusedSend } from '../../model/schedule.js';
 import { isCommit, isSameSideEffect, isSend } from '../../model/side-effect.js';
 import { referencedTables } from '../../model/statement.js';
-import type { TimelineEvent } from '../../model/timeline.js';
+import { isTimeout, type TimelineEvent } from '../../model/timeline.js';
 import { type CauseContext, type Details, eventsUntil, type Fact, hasEffect, isError } from '../cause-context.js';
 
 /** Returns the errors that kept the side effect that went wrong from being applied. */
@@ -19,7 +19,7 @@ export function listFailedAttempts({ after, effect, origin }: CauseContext): Tim
 /** Returns the events while the side effect that went wrong was held, or null if it was not held. */
 export function eventsDuringHold({ after: [first, ...rest], effect }: CauseContext): readonly TimelineEvent[] | null {
   if (first?.kind !== 'fault' || first.fault !== 'held' || !isSameSideEffect(first.change, effect)) return null;
-  return eventsUntil(rest, ({ kind }) => kind === 'fault' || kind === 'service' || kind === 'exited');
+  return eventsUntil(rest, (event) => ['fault', 'service', 'exited'].includes(event.kind) && !isTimeout(event));
 }
 
 const statementOf = (event: TimelineEvent | undefined): string | undefined =>
@@ -56,7 +56,7 @@ export const faultFacts = {
     return isRefusedSend(fault) && { effect: fault.send };
   },
   timedOut({ after }) {
-    const timeout = after.find((event) => event.kind === 'fault' && event.fault === 'timed-out');
+    const timeout = after.find(isTimeout);
     return timeout?.kind === 'fault' && { effect: timeout.change };
   },
   rateLimited: ({ result }) =>
@@ -93,7 +93,7 @@ export const faultFacts = {
       !isSerial &&
       schedule.workload.way !== 'stress' &&
       isOnlyDelayed &&
-      !timeline.some(({ kind }) => kind === 'exited')
+      !timeline.some((event) => event.kind === 'exited' || isTimeout(event))
     );
   },
 

@@ -5,7 +5,7 @@ import { reportsFailure } from '../../compare/roles/dead-letters.js';
 import { isSuccess } from '../../harness/reply.js';
 import { firstFaultPoint, isOverlapWorkload, type SideEffect } from '../../model/schedule.js';
 import { isCommit, isSend, sideEffectsIn } from '../../model/side-effect.js';
-import type { TimelineEvent } from '../../model/timeline.js';
+import { isTimeout, type TimelineEvent } from '../../model/timeline.js';
 import { filledOutboxes } from '../../origin/operations.js';
 import { isBusinessEffect } from '../../plan/fault-points.js';
 import { type CauseContext, eventsUntil, type Fact, hasEffect, isError, isRestart } from '../cause-context.js';
@@ -176,8 +176,7 @@ export const lossFacts = {
   changedResultAfterTimeout({ finding, result, after }) {
     const call = firstFaultPoint(result.schedule)?.change ?? null;
     const isDifferent = finding?.diagnosis.name === 'different' && result.outcome.kind !== 'needs-restart';
-    const hasTimedOut = after.some((event) => event.kind === 'fault' && event.fault === 'timed-out');
-    return isDifferent && hasTimedOut && !hasEffect(after, call);
+    return isDifferent && after.some(isTimeout) && !hasEffect(after, call);
   },
 
   sentWithoutAcks({ finding, summary, result, after, lacksWork }) {

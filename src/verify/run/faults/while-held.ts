@@ -13,12 +13,19 @@ export function holdSideEffect(
   isExempt?: SideEffectAction['isExempt'],
 ): Injection {
   const { journal, servers, sessionExpiry } = context.harness;
+  const { change } = fault.faultPoint;
+  // The other faults stop the service, which also closes the connection.
+  let mayTimeOut = fault.kind === 'stall' || fault.kind === 'delay';
   const release = () => {
-    journal.add({ kind: 'fault', change: fault.faultPoint.change, fault: 'released' });
+    mayTimeOut = false;
+    journal.add({ kind: 'fault', change, fault: 'released' });
     servers.endHolds('release');
   };
+  const onClientGone = () => {
+    if (mayTimeOut) journal.add({ kind: 'fault', change, fault: 'timed-out' });
+  };
   const afterHit = () => sessionExpiry.disableDuring(() => work(release));
-  return new SideEffectInjection(fault, context, { wireFault: 'delay', afterHit, isExempt });
+  return new SideEffectInjection(fault, context, { wireFault: 'delay', afterHit, isExempt, onClientGone });
 }
 
 /** Holds back a side effect until a graceful shutdown has begun. */

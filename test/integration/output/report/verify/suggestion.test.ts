@@ -10,7 +10,16 @@ import { lessonIds } from '../../../../../src/verify/causes/lessons.js';
 import { toCommitEffect } from '../../../../../src/verify/model/side-effect.js';
 import { courseIds } from '../../../../support/bundled.js';
 import { causeSketches } from '../../../../support/verify/cause-sketches.js';
-import { changes, differs, does, made, ofFile, rows, type Sketch } from '../../../../support/verify/result-fixtures.js';
+import {
+  changes,
+  differs,
+  does,
+  made,
+  ofFile,
+  rows,
+  type Sketch,
+  type Step,
+} from '../../../../support/verify/result-fixtures.js';
 
 const { work, marked, offset, produce } = changes;
 const allCauses: readonly Cause[] = Object.values(causes);
@@ -46,6 +55,23 @@ test('each fact is used, and only the facts that a cause shows have a sentence',
     neverStated: english?.filter((fact) => !shown.includes(fact)),
     russian,
   }).toEqual({ unused: [], neverStated: [], russian: english });
+});
+
+test('a held call that the client abandons has failed', () => {
+  const { call } = changes;
+  const stalledWorker = (...duringHold: Step[]): Sketch => ({
+    ...causeSketches['missed-wake-up'],
+    usual: [call, marked, offset],
+    at: 0,
+    steps: [
+      [...does.record(), does.fault(call, 'held'), ...duringHold, does.fault(call, 'released'), does.call],
+      does.service('stopped', 'restarted'),
+    ],
+  });
+  expect([stalledWorker(), stalledWorker(does.fault(call, 'timed-out'))].map(fittingCauses)).toEqual([
+    ['missed-wake-up'],
+    ['stops-trying'],
+  ]);
 });
 
 test('no cause is a default: a difference with an empty timeline has none', () => {
