@@ -2,11 +2,12 @@ import { pausedAfter } from '../model/checkpoint.js';
 import { tested } from '../model/evidence.js';
 import { isRequest, mayRepeat } from '../model/inputs.js';
 import type { PlanningContext, ScheduleDraft } from '../plan/planning.js';
+import { findUnmarkedRequests } from '../plan/unmarked-requests.js';
 import { tolerateLateCopy } from '../run/late-copy.js';
 import type { KindDefinition } from './definition.js';
 import { requireDelivery } from './requirements.js';
 
-/** Sends the first record, or the first idempotent request, again after all the other inputs. */
+/** Sends the first record, the first idempotent request, or a request with its own id again after all the other inputs. */
 export const lateCopyKind: KindDefinition<never> = {
   plan: () => [],
   planSupplements: planLateCopies,
@@ -19,12 +20,13 @@ export const lateCopyKind: KindDefinition<never> = {
   isLikelyToExposeBug: () => false,
 };
 
-function planLateCopies({ service, baseline }: PlanningContext): ScheduleDraft<never>[] {
+function planLateCopies(planning: PlanningContext): ScheduleDraft<never>[] {
+  const { service, baseline } = planning;
   const earlierInputs = service.input.slice(0, -1);
   const pausedTopics = pausedAfter(baseline, earlierInputs.length);
   const firstRecord = earlierInputs.findIndex((input) => input.kind === 'send' && !pausedTopics.includes(input.topic));
   const firstRequest = earlierInputs.findIndex((input) => isRequest(input) && mayRepeat(input));
-  return [firstRecord, firstRequest].flatMap((input) =>
+  return [firstRecord, firstRequest, ...findUnmarkedRequests(planning)].flatMap((input) =>
     input < 0 ? [] : { workload: { way: 'late-copy', input }, faults: [] },
   );
 }

@@ -21,6 +21,8 @@ export type PolicyWarning =
   | { readonly name: 'ignores-refusal' }
   /** A bad input changed the result of inputs that may depend on it. */
   | { readonly name: 'affects-others'; readonly differences: readonly Difference[] }
+  /** A repeat of a request with its own id had an effect. The input's `idempotent` key says whether that is a bug. */
+  | { readonly name: 'not-idempotent'; readonly differences: readonly Difference[] }
   /** A late copy changed what later inputs had left. With `isRestored`, an earlier value or row is back. */
   | { readonly name: 'overwritten'; readonly isRestored: boolean; readonly differences: readonly Difference[] };
 
@@ -32,7 +34,7 @@ export function isPoisonHandlingAccepted(
 }
 
 export function isIntended({ intended = [] }: Service, name: PolicyWarning['name']): boolean {
-  return intended.includes(name);
+  return intended.some((policy) => policy === name);
 }
 
 /** Returns a jump past a record that was certainly not processed, unless the service file accepts that. */
@@ -51,7 +53,7 @@ export function warnOfSkippedRecord(jumps: readonly OffsetJump[], service: Servi
   return jump ? { name: 'skips-records', jump } : null;
 }
 
-/** Returns the service file line that declares the behavior as intended. */
-export function policyLine({ name }: PolicyWarning): string {
-  return `${policies[name].key}: ${policies[name].value}`;
+/** Returns the top-level line of the service file that declares the behavior as intended, if there is one. */
+export function policyLine({ name }: PolicyWarning): string | null {
+  return name === 'not-idempotent' ? null : `${policies[name].key}: ${policies[name].value}`;
 }

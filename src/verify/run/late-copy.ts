@@ -2,7 +2,7 @@ import type { Baseline } from '../baseline/baseline.js';
 import type { Difference } from '../compare/difference.js';
 import { rowEntry, sinkKey } from '../compare/entries.js';
 import type { Harness } from '../harness/harness.js';
-import { firstInputs, inputLeaves } from '../model/inputs.js';
+import { firstInputs, inputLeaves, mayRepeat } from '../model/inputs.js';
 import type { LateCopyWorkload, Schedule } from '../model/schedule.js';
 import { ExpectedState } from './expected-state.js';
 import { buildFinding, isFinding, type UnconfirmedFinding } from './recovery.js';
@@ -54,10 +54,19 @@ export class LateCopyDriver extends ScheduleDriver {
       const result = await this.attemptRecovery(expectedState, before, []);
       if (isFinding(result)) return result;
     }
-    await this.checkQuestionsAndOrder(expectedState, expectedState.after.state, { checksOrder: false });
+    if (!isUnmarked(this.workload, baseline))
+      await this.checkQuestionsAndOrder(expectedState, expectedState.after.state, { checksOrder: false });
     return 'same';
   }
 }
+
+/** Whether the copy is of a request that the service file does not require to be idempotent. */
+function isUnmarked({ input }: LateCopyWorkload, { resources }: Baseline): boolean {
+  const request = resources.service.input[input];
+  return request !== undefined && !mayRepeat(request);
+}
+
+const isNewItem = (difference: Difference): boolean => difference.kind === 'extra' && !difference.isCopy;
 
 /** Only duplicated work and a stuck service are failures. The copy may leave something new, such as a rejection. */
 export function tolerateLateCopy({
@@ -66,12 +75,17 @@ export function tolerateLateCopy({
   baseline,
 }: ToleranceContext): ToleratedDifference | null {
   const { diagnosis, differences } = candidate.finding;
-  if (workload.way !== 'late-copy' || diagnosis.name === 'stuck' || differences.length === 0) return null;
+  if (workload.way !== 'late-copy') return null;
+  if (isUnmarked(workload, baseline)) {
+    const isContained = diagnosis.name !== 'stuck' && differences.every(isNewItem);
+    return isContained ? { name: 'contains' } : { name: 'not-idempotent', differences };
+  }
+  if (diagnosis.name === 'stuck' || differences.length === 0) return null;
   if (differences.some((difference) => isCountedAgain(difference, workload.input, baseline))) return null;
   const restored = differences.filter((difference) => isRestored(difference, workload.input, baseline));
   if (restored.length > 0)
     return { name: 'overwritten', isRestored: true, differences: [...new Set([...restored, ...differences])] };
-  if (differences.every((difference) => difference.kind === 'extra' && !difference.isCopy)) return { name: 'contains' };
+  if (differences.every(isNewItem)) return { name: 'contains' };
   return diagnosis.name === 'duplicated' ? null : { name: 'overwritten', isRestored: false, differences };
 }
 

@@ -95,7 +95,8 @@ function createWorkloadDriver(harness: Harness, schedule: Schedule, context: Dri
     : new SerialDriver(harness, schedule, context);
 }
 
-const isPolicyWarning = (tolerated: ToleratedDifference): tolerated is PolicyWarning => tolerated.name in policies;
+const isPolicyWarning = (tolerated: ToleratedDifference): tolerated is PolicyWarning =>
+  tolerated.name in policies || tolerated.name === 'not-idempotent';
 
 function toScheduleRun(driver: ScheduleDriver, start: State, result: ScheduleRun['end']): ScheduleRun {
   const { harness, context, schedule, hasFired, fixedByRestart } = driver;

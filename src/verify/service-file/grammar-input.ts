@@ -90,7 +90,10 @@ export const http = mapping({
   bytes: key('The request body, as bytes.', bytes),
   headers: key('The request headers.', entries(headerName, data)),
   save: key('Response values to save for later inputs: body, json.PATH or header.NAME.', save('body')),
-  idempotent: key('Set to "true" if the request is safe to repeat. verify then also sends it twice.', trueOrFalse),
+  idempotent: key(
+    'Set to "true" if a repeat of the request must have no effect, or to "false" if verify must never repeat it.',
+    trueOrFalse,
+  ),
   repeat,
 });
 

@@ -207,6 +207,7 @@ function linkHttp(http: ParsedHttp, scope: Scope): HttpInput[] {
     headers: Object.fromEntries(headers),
     body,
     idempotent: http.idempotent?.value ?? false,
+    ...(http.idempotent?.value === false && { isSentOnce: true }),
     ...(content?.isBinary && { binary: ['content'] }),
     ...saves,
   };

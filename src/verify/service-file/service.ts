@@ -256,6 +256,8 @@ export interface HttpInput extends InputBase {
   readonly body: string | null;
   /** Whether the request is safe to repeat. */
   readonly idempotent: boolean;
+  /** Set if the file says `idempotent: false`. Otherwise a request with its own id may get one late copy. */
+  readonly isSentOnce?: true;
   readonly saves?: readonly SavedPart[];
 }
 

@@ -27,6 +27,7 @@ const knownNameByOutcome: Readonly<Record<OutcomeName, KnownBug['is'][number] | 
   'gives-up': null,
   'ignores-refusal': null,
   'affects-others': null,
+  'not-idempotent': null,
   overwritten: null,
   contained: null,
   kept: null,

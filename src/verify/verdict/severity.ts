@@ -62,6 +62,7 @@ export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
   'gives-up': 'warning',
   'ignores-refusal': 'warning',
   'affects-others': 'warning',
+  'not-idempotent': 'warning',
   overwritten: 'warning',
   interleaved: 'warning',
   'needs-restart': 'warning',

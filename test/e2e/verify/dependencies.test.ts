@@ -62,6 +62,9 @@ describe('a service that gets unusual or late input', { tags: 'slow' }, () => {
     ['last-id-as-status', { 'late-copy-1': 'duplicated' }, records, {}],
     ['last-write-wins', { twice: 'same', 'late-copy-1': 'overwritten' }, records, {}],
     ['last-write-wins fixed', { 'late-copy-1': 'same' }, records, {}],
+    ['webhook', { 'late-copy-1': 'not-idempotent' }, requests(), {}],
+    ['webhook', { 'late-copy-1': 'duplicated' }, requests(true), {}],
+    ['webhook fixed', { 'late-copy-1': 'same' }, requests(), {}],
     ['stale-write', { 'race-1': 'same', 'race-3': 'lost' }, requests(), {}],
     ['stale-write fixed', { 'race-1': 'same', 'race-3': 'same' }, requests(), {}],
   ]);

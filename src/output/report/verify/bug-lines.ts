@@ -10,7 +10,18 @@ import type { ReportView } from './view.js';
 
 /** The few facts that are shown for an entry that is not a failure. */
 const briefFactKeys: Partial<Record<FoundBug['severity'], readonly BugFact['key'][]>> = {
-  warning: ['difference', 'origin', 'fix', 'lesson', 'shownBy', 'replay', 'ifHarmless', 'ifIntended', 'accept'],
+  warning: [
+    'difference',
+    'origin',
+    'fix',
+    'addToInput',
+    'lesson',
+    'shownBy',
+    'replay',
+    'ifHarmless',
+    'ifIntended',
+    'accept',
+  ],
   known: ['shownBy'],
 };
 

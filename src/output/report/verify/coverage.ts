@@ -1,7 +1,7 @@
 // What a verification tested, and what the user can do to test more.
 
 import { groupBy } from '../../../common/base/groups.js';
-import { usesOnePartition } from '../../../verify/model/inputs.js';
+import { mayRepeat, usesOnePartition } from '../../../verify/model/inputs.js';
 import type { ScheduleResult } from '../../../verify/model/result.js';
 import { scheduleKinds } from '../../../verify/model/schedule.js';
 import { repeatCount } from '../../../verify/service-file/counter.js';
@@ -88,7 +88,11 @@ function adviceTexts(
   if (!service.allowsMultipleInstances) texts.push(words.oneInstance);
   else if (instancesSharePort(service) && !mentionsPort) texts.push(words.evidence.fixedPort);
   if (service.allowsMultipleInstances && usesOnePartition(service)) texts.push(words.onePartition);
-  if (service.input.some((input) => input.kind !== 'send' && !input.idempotent)) texts.push(words.requestsSentOnce);
+  const unmarkedInputs = service.input.flatMap((input, index) => (mayRepeat(input) ? [] : index));
+  const hasCopiedOne = results.some(
+    ({ schedule: { workload } }) => workload.way === 'late-copy' && unmarkedInputs.includes(workload.input),
+  );
+  if (unmarkedInputs.length > 0) texts.push(hasCopiedOne ? words.requestsNotRetried : words.requestsSentOnce);
   const hasQueue = baselineSummary && baselineSummary.groups.length + baselineSummary.outboxes.length > 0;
   const lacksRepeat = service.input.every((input) => repeatCount(input) === 0);
   const stressLackedInputCopies = stressSummaries(results).some((summary) => !summary.canUseCopies);

@@ -36,6 +36,8 @@ export const verify = {
       'After HTTP 429 or a timeout, a status stays pending, or nothing but that call is missing. This is a warning, unless the service file says "on-call-failure: gives-up".',
     'ignores-refusal':
       'A call got HTTP 400, but the tables and events are the same as after a success. This is a warning, unless the service file says "on-refusal: ignores".',
+    'not-idempotent':
+      'A repeat of a request with its own id had an effect. This is a warning. With "idempotent: true" on the input, duplicated work fails; with "idempotent: false", the request is never repeated.',
     'affects-others':
       'A refused input, a tombstone or an empty object changed the result of other inputs, which may depend on it. This is a warning, unless the service file says "on-bad-input: spreads".',
     overwritten:

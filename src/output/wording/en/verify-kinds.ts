@@ -158,7 +158,7 @@ export const kinds: Readonly<Record<Schedule['kind'], KindWording>> = {
     name: 'late copy',
     column: 'late copy',
     about:
-      'A copy of the first record, or of the first request with "idempotent: true", arrives after the other inputs. It must duplicate nothing. The ids are late-copy-1 and late-copy-2.',
+      'A copy of the first record, or of the first request with "idempotent: true", arrives after the other inputs. It must duplicate nothing. A request with its own id also gets a copy, which can only cause a warning. The ids start at late-copy-1.',
   },
   downtime: {
     name: 'long downtime',

@@ -18,6 +18,8 @@ export const policies = {
         return 'The service did not repeat the call. Nothing else differs.';
       case 'ignores-refusal':
         return 'The tables and events are the same as when the call succeeds.';
+      case 'not-idempotent':
+        return 'The request has its own id, so its sender may repeat it, as a webhook does.';
       case 'affects-others':
         return 'They may depend on the bad input, so this is a warning.';
       case 'overwritten':
@@ -48,6 +50,8 @@ export const policies = {
     'gives-up':
       'If the call matters, retry it after a 429 or a timeout, with the same idempotency key. If a webhook or a later job settles the status, make sure that it does so in this case too.',
     'ignores-refusal': 'Check the status of each response. After a 4xx that no retry can fix, record the failure.',
+    'not-idempotent':
+      'Store the id under a unique key, in the same transaction as the work, and skip a repeat. Add "idempotent: true" to the input, so that duplicated work fails. If the sender never repeats it, add "idempotent: false".',
     'affects-others': 'Reject a bad input before it changes anything that other inputs rely on.',
     overwritten:
       'Store a version or a timestamp of the input with the row, and skip an older input. Or remember the ids of all processed inputs, and keep a marker for a deleted row.',

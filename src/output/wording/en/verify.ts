@@ -69,6 +69,7 @@ export const verify = {
     contained: 'Contained',
     'gives-up': 'Gives up on a call',
     'ignores-refusal': 'Ignores a refusal',
+    'not-idempotent': 'Not idempotent',
     'affects-others': 'Affects other inputs',
     overwritten: 'Overwritten',
     'head-of-line': 'Head-of-line blocking',
@@ -225,6 +226,7 @@ export const verify = {
     'The input records share one partition, so races between partitions were not tested. To test them, give the topic "partitions: 2" in the service file, and send records to both ("partition", or "$partition" in a JSONL file).',
   exited: (process: string, ids: string) =>
     `The process ${process} exited after a fault (${ids}), and verify restarted it. Make sure that production restarts it too.`,
+  requestsNotRetried: 'Requests not marked "idempotent: true" in the service file were not retried after a fault.',
   requestsSentOnce: 'Requests not marked "idempotent: true" in the service file were sent only once.',
   reusedInstances: (count: number) =>
     `The service starts slowly, so ${countSchedules(count)} reused a running instance. Use --fresh to start a new instance for each schedule.`,

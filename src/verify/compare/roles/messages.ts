@@ -193,7 +193,7 @@ function findIdLeaf(leaves: readonly Leaf[], isTopLevel: (path: string) => boole
   );
 }
 
-function findMessageId(message: InputMessage): string | null {
+export function findMessageId(message: InputMessage): string | null {
   // An input's paths have an empty root, so a top-level field is `.id`.
   const isTopLevel = (path: string) => path.lastIndexOf('.') <= 0;
   return findIdLeaf(scalarLeaves(message), isTopLevel)?.text ?? null;

@@ -169,6 +169,13 @@ export const dependencies = {
       if (isFixed && !(await isNew(db, payment))) return;
       await db.query('UPDATE accounts SET balance = $2 WHERE name = $1', [payment.account, payment.amount]);
     }),
+  webhook: (isFixed) => ({
+    request: (payment) =>
+      transaction(async (db) => {
+        if (!isFixed || (await isNew(db, payment))) await debit(db, payment);
+        return 200;
+      }),
+  }),
   // Keeps the lowest balance. The comparison is in the code, and the write takes the row lock only after it.
   'stale-write': (isFixed) => ({
     request: ({ account, amount }) =>

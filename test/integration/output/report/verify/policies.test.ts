@@ -36,7 +36,7 @@ describe.each<PolicyWarning>([
   test('is one entry in each report, with the line that accepts it', async () => {
     const verification = createVerification(false);
     const view = new ReportView(ofFile, 'en');
-    const line = policyLine(warning);
+    const line = policyLine(warning)!;
     expect(new TextReport(view).end(verification).match(/(?<=If intended +)\S.*/g)).toEqual([line]);
     expect(new TextReport(view).end(verification)).toContain('line goes at the top level of service.yaml.');
     expect(renderVerificationHtml(verification, ofFile, 'en')).toContain(line);
@@ -44,4 +44,21 @@ describe.each<PolicyWarning>([
     expect(toSuiteSummary(verification, view)).toMatchObject({ results: [], skipped: [skipped, skipped] });
     expect(await loadAmong(serviceAround(line))).toMatchObject({ service: { intended: [warning.name] } });
   });
+});
+
+test('the warning about a repeated request shows the key for its input, and no top-level line', () => {
+  const outcome = { kind: 'policy', warning: { name: 'not-idempotent', differences: [] }, isAccepted: false } as const;
+  const results = [{ ...result, outcome }];
+  const verification = {
+    ...emptyComparisonSummary,
+    baselineSummary,
+    schedules: [result.schedule],
+    results,
+    stoppedBy: null,
+  };
+  const report = new TextReport(new ReportView(ofFile, 'en')).end(verification);
+  expect([verificationStatus(verification, ofFile), report.match(/(Add to input|If intended) +.*/g)]).toEqual([
+    'passed',
+    ['Add to input   idempotent: true'],
+  ]);
 });
