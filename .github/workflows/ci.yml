@@ -48,7 +48,7 @@ jobs:
           go-version-file: examples/service-go/go.mod
           cache-dependency-path: examples/*/go.sum
       - if: endsWith(matrix.part, 'verify') || endsWith(matrix.part, 'package')
-        name: Allow the user namespaces that --isolate needs
+        name: Allow the user namespaces that verify needs for isolation
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run ${{ matrix.part }}
 

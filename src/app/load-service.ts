@@ -93,7 +93,8 @@ export function loadServiceOrFail(args: ServiceArguments, { layout, onWarnings }
   return {
     ...service,
     recoveryTimeout: recoveryTimeout ?? service.recoveryTimeout,
-    isolate: args.isolate ?? service.isolate,
+    // A file may require isolation because the service has the addresses of real servers.
+    isolate: service.isolate || (args.isolate ?? service.isolate),
   };
 }
 

@@ -6,6 +6,7 @@ import type { Databases } from './database/databases.js';
 import type { SharedResources } from './harness/servers.js';
 import { openLauncher } from './launch/launcher.js';
 import { realClock } from './model/clock.js';
+import { mergeOutsideCalls, type OutsideCalls } from './model/outside-calls.js';
 import type { BaselineSummary, PipelineOptions, ScheduleResult, Verification } from './model/result.js';
 import type { Schedule } from './model/schedule.js';
 import type { RejectedRequest } from './model/setup-error.js';
@@ -39,6 +40,7 @@ interface VerificationState {
   schedules: readonly Schedule[];
   readonly results: Map<string, ScheduleResult>;
   instancePool: InstancePool | null;
+  outsideCalls: OutsideCalls | null;
   /** When the time budget runs out, on the scale of `performance.now()`. */
   readonly budgetEnd: number;
 }
@@ -62,6 +64,7 @@ export async function verify(
     schedules: [],
     results: new Map(),
     instancePool: null,
+    outsideCalls: null,
     budgetEnd,
   };
   const rejectedRequests = new Map<string, RejectedRequest>();
@@ -83,6 +86,9 @@ export async function verify(
       realKafka: options.kafka,
       signal,
       onRejected,
+      onOutsideCalls(calls) {
+        run.outsideCalls = mergeOutsideCalls(run.outsideCalls, calls);
+      },
       clock: options.clock ?? realClock,
     };
     baseline = await recordBaseline(resources, runsInParallel(service, options), options.onProgress);
@@ -99,6 +105,7 @@ export async function verify(
       ignoredItems: checker?.ignoredItems() ?? [],
       unusedEntries: checker?.roles.unusedEntries() ?? [],
       refused: [...rejectedRequests.values()],
+      ...(run.outsideCalls && { outsideCalls: run.outsideCalls }),
       reuses: run.instancePool?.reuseCount ?? 0,
     });
     await launcher.close();

@@ -104,9 +104,9 @@ export class ProcessTree {
     return this.#search().reduce((sum, { pid }) => sum + 1024 * readKibibytes(pid), 0);
   }
 
-  /** Whether one of the processes has a TCP socket with this local port. Always false without `/proc`. */
+  /** Whether one of the processes has a TCP socket with this local port, in its own network namespace. Always false without `/proc`. */
   ownsPort(port: number): boolean {
-    const sockets = ['tcp', 'tcp6'].flatMap((file) => socketsAt(port, readProc(process.pid, `net/${file}`)));
+    const sockets = ['tcp', 'tcp6'].flatMap((file) => socketsAt(port, readProc(this.root.pid, `net/${file}`)));
     return this.#search().some(({ pid }) => openFiles(pid).some((file) => sockets.includes(file)));
   }
 

@@ -22,11 +22,14 @@ export interface VerifyOptions {
   readonly fresh?: boolean | undefined;
   /** Treats warnings as failures. */
   readonly strict?: boolean | undefined;
-  /** Runs each instance in its own network namespace (Linux only). `false` does not override the service file. */
+  /**
+   * Whether each instance runs in its own network namespace, as it does by default on Linux. `true` requires that.
+   * `false` does not override `isolate: true` in the service file.
+   */
   readonly isolate?: boolean | undefined;
   /**
-   * Like `--yes`: starts the service even if an `.env` file or a server on a default port could lead it to real data.
-   * Set it only if the service uses just the addresses that it is given.
+   * Like `--yes`: starts a service that is not isolated, although it could reach real servers. Set it only if the
+   * service uses just the addresses that it is given.
    */
   readonly allowDataRisks?: boolean | undefined;
   /** Stops the verification. The promise rejects with the signal's reason after the cleanup. */

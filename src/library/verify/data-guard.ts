@@ -1,47 +1,70 @@
 import { relative } from 'node:path';
 import { UsageError } from '../../app/errors.js';
+import type { Language } from '../../common/model/text.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import type { ReportView } from '../../output/report/verify/view.js';
 import { safetyWordings } from '../../output/wording/safety-wordings.js';
 import { type DataRisk, findDataRisks } from '../../verify/launch/data-risks.js';
 import { tryIsolation } from '../../verify/launch/isolation/namespace.js';
-import { CannotIsolate } from '../../verify/launch/isolation/programs.js';
+import { CannotIsolate, type IsolationProblem } from '../../verify/launch/isolation/programs.js';
 import { schedulesSharePort } from '../../verify/service-file/fixed-ports.js';
+import type { Service } from '../../verify/service-file/service.js';
 
 const serverNames = { postgres: 'PostgreSQL', kafka: 'Kafka' };
 
 const maxShownRisks = 8;
 
+export interface IsolationDecision {
+  readonly service: Service;
+  readonly whyNotIsolated?: string;
+}
+
 /**
- * Protects the user's real data. Returns only if the service is isolated or trusted, no risk was found, or `confirm`
- * accepts the risks by returning. The result is a note for the user; empty if there is none.
- * @throws UsageError if the service cannot be isolated.
+ * Isolates the service, unless the user has turned that off or the system does not allow it.
+ * @throws UsageError if the service requires isolation, and cannot get it.
+ */
+export async function decideIsolation(service: Service, lang: Language): Promise<IsolationDecision> {
+  if (service.isolate === false) return { service };
+  try {
+    await tryIsolation();
+    return { service: { ...service, isolate: true } };
+  } catch (error) {
+    if (!(error instanceof CannotIsolate)) throw error;
+    const whyNotIsolated = explainProblem(error.problem, lang);
+    if (service.isolate) throw new UsageError(safetyWordings[lang].isolation.required(whyNotIsolated));
+    return { service: { ...service, isolate: false }, whyNotIsolated };
+  }
+}
+
+function explainProblem(problem: IsolationProblem, lang: Language): string {
+  const words = safetyWordings[lang].isolation;
+  if (problem.reason === 'not-linux') return words.notLinux;
+  if (problem.reason === 'no-program') return words.noProgram(problem.program);
+  return words.refused(escapeControlChars(problem.detail.replaceAll('\n', ' ')));
+}
+
+/**
+ * Protects the user's real data. Returns only if the service is isolated or trusted, the user has turned isolation off
+ * and no risk was found, or `confirm` accepts the risks by returning. The result is a note for the user; empty if there
+ * is none.
  */
 export async function guardRealData(
   view: ReportView,
   isTrusted: boolean,
   confirm: (risks: readonly DataRisk[], view: ReportView) => Promise<void>,
 ): Promise<string> {
-  const { service } = view;
-  if (service.isolate) {
-    await requireIsolation(view);
-    return '';
-  }
+  const { service, subject } = view;
+  if (service.isolate) return '';
+  const isUnavailable = subject.whyNotIsolated !== undefined;
   const risks = isTrusted ? [] : await findDataRisks(service);
-  if (risks.length > 0) await confirm(risks, view);
-  if (process.platform !== 'linux' || !schedulesSharePort(service)) return '';
+  if (risks.length > 0 || (isUnavailable && !isTrusted)) await confirm(risks, view);
+  if (!couldIsolate(view) || !schedulesSharePort(service)) return '';
   return `${view.prose(safetyWordings[view.lang].isolation.fixedPort, 0).join('\n')}\n`;
 }
 
-async function requireIsolation({ lang }: ReportView): Promise<void> {
-  const words = safetyWordings[lang].isolation;
-  await tryIsolation().catch((error: unknown) => {
-    if (!(error instanceof CannotIsolate)) throw error;
-    const { problem } = error;
-    if (problem.reason === 'not-linux') throw new UsageError(words.notLinux);
-    if (problem.reason === 'no-program') throw new UsageError(words.noProgram(problem.program));
-    throw new UsageError(words.refused(escapeControlChars(problem.detail.replaceAll('\n', ' '))));
-  });
+/** Whether it is worth suggesting isolation for a service that runs without it. */
+export function couldIsolate({ subject }: ReportView): boolean {
+  return process.platform === 'linux' && subject.whyNotIsolated === undefined;
 }
 
 export function describeDataRisks(risks: readonly DataRisk[], view: ReportView): string[] {
@@ -51,8 +74,11 @@ export function describeDataRisks(risks: readonly DataRisk[], view: ReportView):
     const path = relative('.', risk.path) || '.';
     return risk.kind === 'env-file' ? words.envFile(path) : words.tooLarge(path);
   });
+  const { whyNotIsolated } = view.subject;
   return [
+    ...(whyNotIsolated === undefined ? [] : [...view.prose(words.unavailable(whyNotIsolated), 0), '']),
     ...view.prose(words.heading, 0),
+    ...(whyNotIsolated === undefined ? [] : view.item(words.anyServer)),
     ...view.truncateList(texts, maxShownRisks).flatMap((text) => view.item(text)),
     ...view.prose(words.explanation, 0),
   ];

@@ -23,7 +23,7 @@ export function verifyCommand(
     ...setup.flatMap((path) => flagArguments({ setup: path })),
     ...send.flatMap((input) => flagArguments({ send: input })),
     ...schema.flatMap((pair) => flagArguments({ schema: pair })),
-    ...(settings.isolate ? ['--isolate'] : []),
+    ...(settings.isolate === undefined ? [] : [settings.isolate ? '--isolate' : '--no-isolate']),
     ...flagArguments({
       kafka: settings.kafka && addressText(settings.kafka),
       'recovery-timeout': settings.recoveryTimeout,
@@ -33,7 +33,12 @@ export function verifyCommand(
   return suggestCommand(args.join(' '), { postgres: settings.postgres, lang: settings.lang });
 }
 
-export function createReportSubject(service: Service, invocation: Invocation, settings: VerifySettings): ReportSubject {
+export function createReportSubject(
+  service: Service,
+  invocation: Invocation,
+  settings: VerifySettings,
+  whyNotIsolated?: string,
+): ReportSubject {
   let part: 'quick' | 'failed' | null = null;
   if (settings.quick) part = 'quick';
   else if (settings.failed) part = 'failed';
@@ -46,6 +51,7 @@ export function createReportSubject(service: Service, invocation: Invocation, se
     shard: settings.shard ?? null,
     budget: settings.budget,
     isStrict: settings.strict ?? false,
+    whyNotIsolated,
     hasRealKafka: settings.kafka !== undefined,
     verifyCommand: (otherInvocation, replay) => verifyCommand(otherInvocation, settings, replay),
     lessonCommand: (lesson) => suggestCommand(`run ${lesson}`, { lang: settings.lang }),

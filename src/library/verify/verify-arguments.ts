@@ -67,7 +67,6 @@ export function toSettings(options: VerifyOptions): VerifySettings {
     budget: budget?.milliseconds ?? defaultBudget + stressMilliseconds,
     stress: stress?.milliseconds,
     recoveryTimeout: recoveryTimeout === undefined ? undefined : formatDuration(recoveryTimeout),
-    // As on the command line, the isolation that a service file asks for cannot be turned off.
-    isolate: isolate || undefined,
+    isolate,
   };
 }

@@ -10,7 +10,7 @@ import type { DataRisk } from '../../verify/launch/data-risks.js';
 import { withOwnSignal } from '../abort.js';
 import { ServiceError } from '../types/errors.js';
 import type { VerificationResult, VerifyOptions } from '../types/verification.js';
-import { describeDataRisks, guardRealData } from './data-guard.js';
+import { couldIsolate, decideIsolation, describeDataRisks, guardRealData } from './data-guard.js';
 import { listFindings } from './list-findings.js';
 import { renderRewrites } from './render-rewrites.js';
 import { runVerification } from './run-verification.js';
@@ -29,7 +29,7 @@ export async function checkAndVerify(serviceFile: string | URL, options: VerifyO
   await platform.preloadStringWidth();
   try {
     return await withOwnSignal(options.signal, async (signal) => {
-      const { view, warnings } = loadService(path, settings);
+      const { view, warnings } = await loadService(path, settings);
       const note = await guardRealData(view, options.allowDataRisks === true, rejectDataRisks);
       signal.throwIfAborted();
       return runAndCollect(view, settings, signal, warnings + note);
@@ -40,19 +40,20 @@ export async function checkAndVerify(serviceFile: string | URL, options: VerifyO
 }
 
 /** @throws UsageError */
-function loadService(path: string, settings: VerifySettings): { view: ReportView; warnings: string } {
+async function loadService(path: string, settings: VerifySettings): Promise<{ view: ReportView; warnings: string }> {
   if (platform.isWindows()) throw new UsageError(verifyWordings.en.needsUnix);
   // The loader would mistake a missing path with a space for a command.
   assertFileExists(path);
   const invocation = toInvocation(path, settings);
   const { recoveryTimeout, isolate } = settings;
   const warnings: string[] = [];
-  const service = loadServiceOrFail(
+  const loaded = loadServiceOrFail(
     { ...invocation, recoveryTimeout, isolate },
     { onWarnings: (text) => warnings.push(text) },
   );
+  const { service, whyNotIsolated } = await decideIsolation(loaded, 'en');
   return {
-    view: new ReportView(createReportSubject(service, invocation, settings), 'en'),
+    view: new ReportView(createReportSubject(service, invocation, settings, whyNotIsolated), 'en'),
     warnings: warnings.join(''),
   };
 }
@@ -60,7 +61,7 @@ function loadService(path: string, settings: VerifySettings): { view: ReportView
 async function rejectDataRisks(risks: readonly DataRisk[], view: ReportView): Promise<never> {
   const advice = [
     'Nothing was started. If the service uses only the test addresses, pass { allowDataRisks: true }.',
-    ...(process.platform === 'linux' ? ['With { isolate: true }, it can reach only the test servers.'] : []),
+    ...(couldIsolate(view) ? ['With { isolate: true }, it can reach only the test servers.'] : []),
   ];
   throw new UsageError([...describeDataRisks(risks, view), ...advice].join('\n'));
 }

@@ -51,14 +51,21 @@ const shiftedOffset = 37;
 export function runBaseline(resources: SharedResources, options: BaselineRunOptions): Promise<BaselineRun> {
   const firstOffset = options.isShifted ? shiftedOffset : 0;
   const checkpoints: Checkpoint[] = [];
-  return Harness.with({ ...resources, firstOffset }, options.checker, options.subscriptions, async (harness) => {
+  const use = async (harness: Harness) => {
     const run = await runInputs(harness, options, checkpoints).catch(async (error: unknown) => {
       await requireTopics(harness, checkpoints, { hasFailed: error instanceof CannotVerify });
       throw error;
     });
     await requireTopics(harness, checkpoints, { hasFailed: false });
     return run;
-  });
+  };
+  return Harness.with({ ...resources, firstOffset }, options.checker, options.subscriptions, use, reportOutsideCalls);
+}
+
+/** Only a baseline run does this, because a fault also causes refused connections. */
+async function reportOutsideCalls({ instances, resources }: Harness): Promise<void> {
+  const calls = await instances.all[0]?.instance.readOutsideCalls();
+  if (calls) resources.onOutsideCalls?.(calls);
 }
 
 /**
@@ -115,6 +122,7 @@ async function runInputs(
   journal.connections.findProcess = (port) =>
     journal.exits.length > 0 ? harness.first.instance.processAt(port) : undefined;
   const startMilliseconds = await startWithRelay(harness);
+  await harness.first.instance.markReady();
   await harness.watchTables();
   if (resources.service.processes.length > 1) identifyProcesses(harness);
   journal.markActive();

@@ -54,9 +54,13 @@ export class Harness {
     checker: StateChecker,
     subscriptions: Subscriptions,
     use: (harness: Harness) => Promise<Result>,
+    beforeClose?: (harness: Harness) => Promise<void>,
   ) {
     const harness = new Harness(resources, checker, subscriptions);
-    return harness.run(() => harness.open().then(() => use(harness))).finally(() => harness.close());
+    return harness
+      .run(() => harness.open().then(() => use(harness)))
+      .finally(() => beforeClose?.(harness))
+      .finally(() => harness.close());
   }
 
   async open(): Promise<void> {

@@ -18,6 +18,7 @@ import { addressValues } from '../launch/addresses.js';
 import { planRoutes } from '../launch/isolation/routes.js';
 import type { Launcher } from '../launch/launcher.js';
 import type { Clock } from '../model/clock.js';
+import type { OutsideCalls } from '../model/outside-calls.js';
 import type { PeriodicRule } from '../model/periodic-rows.js';
 import { CannotVerify, type RejectedRequest } from '../model/setup-error.js';
 import type { Call } from '../model/state.js';
@@ -49,6 +50,7 @@ export interface SharedResources {
   readonly assumesLazyLogin?: true;
   /** Called for each request that one of our servers rejects. */
   onRejected(refused: RejectedRequest): void;
+  onOutsideCalls?(calls: OutsideCalls): void;
 }
 
 const maxShiftedPartitions = 32;

@@ -47,7 +47,7 @@ export async function findDataRisks(
 export async function mayAssumeLazyLogin(service: Service): Promise<boolean> {
   const { connects, mustConnectFirst } = service.postgres;
   if (connects !== 'at-start' || mustConnectFirst || databaseCount(service) > 1) return false;
-  return service.isolate || (await findDataRisks(service)).length === 0;
+  return service.isolate === true || (await findDataRisks(service)).length === 0;
 }
 
 /** Lists folders breadth-first. A symbolic link is listed, but the search does not descend into it. */

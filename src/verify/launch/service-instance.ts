@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
 import { assertDefined, Bug } from '../../common/base/assert.js';
 import { type ProcessReaper, removeFolder } from '../../common/processes/process-reaper.js';
+import type { OutsideCalls } from '../model/outside-calls.js';
 import { CannotVerify } from '../model/setup-error.js';
 import type { Command, Service } from '../service-file/service.js';
 import { canFill, escapeTemplate, fillCommand, fillTemplate, type Lookup } from '../service-file/template.js';
@@ -49,6 +50,8 @@ export class ServiceInstance {
   #templateValues = new Map<string, string>();
   #auxiliaryCount = 0;
   #namespace: Namespace | null = null;
+  /** The refused connections that may have been between the service's own processes. Null until that is known. */
+  #ignoredRefusals: number | null;
   #prepared: Promise<unknown> = Promise.resolve();
   #closed: Promise<void> | null = null;
 
@@ -56,6 +59,7 @@ export class ServiceInstance {
     this.#service = service;
     this.#listener = listener;
     this.#resources = resources;
+    this.#ignoredRefusals = service.processes.length + service.helpers.length === 1 ? 0 : null;
   }
 
   /** The launcher calls this once. */
@@ -171,12 +175,25 @@ export class ServiceInstance {
     return this.#namespace ? this.#namespace.connect(port).catch(throwAsSetupError) : connectToLoopback(port);
   }
 
-  /**
-   * Returns the process that has a connection from this port. It is unknown without `/proc`, and with isolation, where
-   * a bridge makes the connection.
-   */
+  /** Returns the process that has a connection from this port, as a test server sees it. Unknown without `/proc`. */
   processAt(clientPort: number): string | undefined {
-    return [...this.#runningCommands].find(([, running]) => running.ownsPort(clientPort))?.[0];
+    const port = this.#namespace ? this.#namespace.findInnerPort(clientPort) : clientPort;
+    if (port === undefined) return undefined;
+    return [...this.#runningCommands].find(([, running]) => running.ownsPort(port))?.[0];
+  }
+
+  /** Call this once all processes are ready. Until then, they may refuse each other's connections. */
+  async markReady(): Promise<void> {
+    this.#ignoredRefusals ??= (await this.#namespace?.readAttempts())?.refused ?? null;
+  }
+
+  /** Returns null without isolation. */
+  async readOutsideCalls(): Promise<OutsideCalls | null> {
+    const attempts = await this.#namespace?.readAttempts();
+    if (!attempts) return null;
+    const { hosts, unrouted, refused } = attempts;
+    const hasLocalPort = this.#ignoredRefusals !== null && refused > Math.max(0, this.#ignoredRefusals);
+    return { hosts, hasRemoteAddress: unrouted > 0, hasLocalPort };
   }
 
   /** Returns the CPU time used by the running processes, in milliseconds. */

@@ -4,6 +4,7 @@ import type { Bound, UntestedOutcome } from './evidence.js';
 import type { DeadLetteredInput, Failure } from './failure.js';
 import type { Hint } from './hint.js';
 import type { InputEffects } from './input-effects.js';
+import type { OutsideCalls } from './outside-calls.js';
 import type { PolicyWarning } from './policy.js';
 import type { OffsetJump } from './resumption.js';
 import type { FaultPoint, Schedule } from './schedule.js';
@@ -250,6 +251,8 @@ export interface ComparisonSummary {
   readonly unusedEntries: readonly { readonly list: 'ignore' | 'compare'; readonly entry: string }[];
   /** The requests that our servers rejected, one per reason. */
   readonly refused: readonly RejectedRequest[];
+  /** Present if isolation blocked something in a baseline run. */
+  readonly outsideCalls?: OutsideCalls;
   /** How many schedules passed on a reused instance. */
   readonly reuses: number;
 }

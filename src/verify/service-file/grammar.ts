@@ -183,7 +183,7 @@ export const serviceFileGrammar = mapping({
     list(knownBug),
   ),
   isolate: key(
-    'Set to "true" to run each service instance in a network namespace that can reach only the test servers. Requires Linux.',
+    'Whether each service instance runs in a network namespace that can reach only the test servers. By default it does, where the system allows that. "true" requires it.',
     trueOrFalse,
   ),
   // `patience` is the key's name in earlier releases.

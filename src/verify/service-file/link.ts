@@ -109,7 +109,7 @@ export class ServiceLinker {
         ...(bug.pending && { pending: bug.pending.map(({ value }) => value) }),
         after: bug.after.map(({ value }) => value),
       })),
-      isolate: parsed.isolate?.value ?? false,
+      isolate: parsed.isolate?.value ?? null,
       postgres: {
         port: this.#linkPort(postgres?.port),
         connects: hasPostgres ? (postgres?.connects?.value ?? 'at-start') : 'never',

@@ -59,8 +59,8 @@ export interface Service {
   readonly intended?: readonly PolicyName[];
   /** Known bugs, which do not fail the verification. */
   readonly known: readonly KnownBug[];
-  /** Whether each instance runs in a separate network namespace. */
-  readonly isolate: boolean;
+  /** Whether each instance runs in a separate network namespace. Null if nothing has decided that yet. */
+  readonly isolate: boolean | null;
   /** `port` is set if the service hard-codes it. */
   readonly postgres: {
     readonly port: number | null;

@@ -30,7 +30,7 @@ test('a data risk rejects before anything starts', { tags: 'posix' }, () =>
     });
     onTestFinished(() => spy.mockRestore());
     writeService(cwd, 'touch started', 'tea');
-    const error = await verifyService(join(cwd, 'service.yaml')).catch((error) => error);
+    const error = await verifyService(join(cwd, 'service.yaml'), { isolate: false }).catch((error) => error);
     expect([error instanceof ServiceError, existsSync(join(cwd, 'started'))]).toEqual([true, false]);
     expect(error.message).toMatch(/^The service could reach your real data:.*\.env\s.*\{ allowDataRisks: true \}/s);
   }),

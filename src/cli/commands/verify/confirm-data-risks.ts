@@ -1,5 +1,5 @@
 import { UsageError } from '../../../app/errors.js';
-import { describeDataRisks } from '../../../library/verify/data-guard.js';
+import { couldIsolate, describeDataRisks } from '../../../library/verify/data-guard.js';
 import type { ReportView } from '../../../output/report/verify/view.js';
 import { safetyWordings } from '../../../output/wording/safety-wordings.js';
 import type { DataRisk } from '../../../verify/launch/data-risks.js';
@@ -7,16 +7,12 @@ import { writeStderr } from '../../stderr.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 
 /**
- * Asks the user to confirm the risks, if there are any, and throws unless the answer is yes.
+ * Asks the user to confirm the risks, and throws unless the answer is yes.
  * @throws UsageError, PromptCancelled
  */
 export async function confirmDataRisks(risks: readonly DataRisk[], view: ReportView): Promise<void> {
-  if (risks.length === 0) return;
   const words = safetyWordings[view.lang].dataRisks;
-  const lines = [
-    ...describeDataRisks(risks, view),
-    ...(process.platform === 'linux' ? view.prose(words.orIsolate, 0) : []),
-  ];
+  const lines = [...describeDataRisks(risks, view), ...(couldIsolate(view) ? view.prose(words.orIsolate, 0) : [])];
   writeStderr(`${lines.join('\n')}\n`);
   if (!process.stdin.isTTY || !process.stdout.isTTY) throw new UsageError(words.needsYes);
   const { createPrompter } = await import('../../terminal/prompter.js');

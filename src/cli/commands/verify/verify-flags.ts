@@ -57,6 +57,7 @@ export function defineVerify(program: Command): Command {
     .option('--fresh', verifyHelp.fresh)
     .option('--strict', verifyHelp.strict)
     .option('--isolate', verifyHelp.isolate)
+    .option('--no-isolate', verifyHelp.noIsolate)
     .option('--yes', verifyHelp.yes)
     .addOption(new Option('--format <format>', verifyHelp.format).choices(['text', 'html']).default('text'))
     .option('--out <file>', help.shared.out)

@@ -3,13 +3,14 @@ import { loadServiceOrFail } from '../../../app/load-service.js';
 import { assertDefined } from '../../../common/base/assert.js';
 import { quoteForPosix } from '../../../common/text/visible.js';
 import { localServer } from '../../../library/local-postgres/option.js';
-import { guardRealData } from '../../../library/verify/data-guard.js';
+import { decideIsolation, guardRealData } from '../../../library/verify/data-guard.js';
 import { renderRewrites } from '../../../library/verify/render-rewrites.js';
 import { type RunControl, runVerification, type VerificationRun } from '../../../library/verify/run-verification.js';
 import { createReportSubject, toInvocation, verifyCommand } from '../../../library/verify/subject.js';
 import { explainVerifyError } from '../../../library/verify/verify-errors.js';
 import { verificationStatus } from '../../../output/report/verify/verdict.js';
 import { ReportView, verifyWordings } from '../../../output/report/verify/view.js';
+import { safetyWordings } from '../../../output/wording/safety-wordings.js';
 import { scheduleKinds } from '../../../verify/model/schedule.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
 import { interruptSignal, onInterrupt, ownsProcess, withoutSignalHandlers } from '../../interrupt.js';
@@ -51,14 +52,21 @@ export async function verify(operands: readonly string[], givenFlags: VerifyFlag
   }
   const invocation = toInvocation(assertDefined(args[0], 'service'), flags);
   const messages = { layout: detectDiagnosticLayout(process.stderr, process.env), onWarnings: writeStderr };
-  const service = await withoutSignalHandlers(() =>
+  const loaded = await withoutSignalHandlers(() =>
     loadServiceOrFail({ ...invocation, recoveryTimeout: flags.recoveryTimeout, isolate: flags.isolate }, messages),
   );
+  if (flags.isolate === false && loaded.isolate) throw new UsageError(safetyWordings[lang].isolation.requiredByFile);
+  const { service, whyNotIsolated } = await decideIsolation(loaded, lang);
   const lastFailures = new LastFailures(createReportSubject(service, invocation, flags), process.env);
-  const reportSubject = createReportSubject(service, invocation, {
-    ...flags,
-    failed: flags.failed === true && !lastFailures.isEmpty,
-  });
+  const reportSubject = createReportSubject(
+    service,
+    invocation,
+    {
+      ...flags,
+      failed: flags.failed === true && !lastFailures.isEmpty,
+    },
+    whyNotIsolated,
+  );
   const stderrView = new ReportView(reportSubject, lang, {
     ...detectDisplay(process.stderr, process.env, false),
     color: 0,

@@ -83,6 +83,7 @@ export type FindingCode =
   | 'sent-again'
   | 'partition-key'
   | 'unused-entry'
+  | 'outside-calls'
   | 'cannot-verify'
   | 'bug';
 

@@ -114,7 +114,7 @@ function wholeRunCase(
   const hasUnreportedSetupError = stoppedBy && stoppedBy.setupError.kind !== 'unmet-expectations';
   if (!hasUnreportedSetupError && otherCases.some((testCase) => testCase.status === status)) return null;
   const text = stoppedBy
-    ? joinText(setupErrorSentence(stoppedBy, view), setupErrorDetails(stoppedBy, view))
+    ? joinText(setupErrorSentence(stoppedBy, view), setupErrorDetails(stoppedBy, view, verification.outsideCalls))
     : joinText(explainIncompleteRun(verification, view) ?? '');
   let code: 'out-of-time' | 'without-fault' | 'cannot-verify' = 'cannot-verify';
   if (status === 'inconclusive') code = 'out-of-time';

@@ -17,6 +17,7 @@ import { bugParagraphs } from './bug-lines.js';
 import { coverageLines, exitLines } from './coverage.js';
 import { limitLines, untestedText } from './evidence.js';
 import { severityStyle } from './outcome.js';
+import { isolationNotes } from './outside-calls.js';
 import { scheduleText } from './phrases.js';
 import { deadLetterNotes } from './unworkable-baseline.js';
 import {
@@ -47,7 +48,7 @@ export function closingLines(verification: ReportedVerification, view: ReportVie
 
   const footer: string[] = [];
   if (!isReplay && advice.length > 0) footer.push(...view.prose(advice.join(' '), 0).map(paint.quiet));
-  const notes = baselineSummary ? deadLetterNotes(baselineSummary, view) : [];
+  const notes = [...(baselineSummary ? deadLetterNotes(baselineSummary, view) : []), ...isolationNotes(view)];
   footer.push(...notes.flatMap((note) => view.item(`${words.note} ${note}`, 0)).map(paint.warning));
   if (incompleteReason !== null) footer.push(...view.prose(incompleteReason, 0).map(paint.warning));
   if (showsTotal && subject.part) footer.push(...view.prose(words.parts[subject.part], 0).map(paint.warning));

@@ -4,6 +4,7 @@ import { durationText } from '../../../common/text/duration.js';
 import type { Difference } from '../../../verify/compare/difference.js';
 import { ignoreEntriesFor } from '../../../verify/compare/roles/comparison-rules.js';
 import { inputValues } from '../../../verify/model/inputs.js';
+import type { OutsideCalls } from '../../../verify/model/outside-calls.js';
 import { selectProcessLines } from '../../../verify/model/process-log.js';
 import type { CannotVerify, SetupError } from '../../../verify/model/setup-error.js';
 import { isServiceFailure } from '../../../verify/verdict/verdict.js';
@@ -20,6 +21,7 @@ import {
 import { differenceLines } from './differences.js';
 import { explainUnmetExpectations } from './expectations.js';
 import { explainInputOrHelperError, type InputOrHelperError, isInputOrHelperError } from './input-or-helper-error.js';
+import { blockedCallLines } from './outside-calls.js';
 import { inputText, rejectedRequestText } from './phrases.js';
 import { explainRepublishing } from './republishing.js';
 import { explainUnworkableBaseline, failureText } from './unworkable-baseline.js';
@@ -47,7 +49,7 @@ export function setupErrorSentence(error: CannotVerify, view: ReportView): strin
   return isServiceFailure(error.setupError) ? summary : view.words.advice.cannotVerify(summary);
 }
 
-export function setupErrorDetails(error: CannotVerify, view: ReportView): string[] {
+export function setupErrorDetails(error: CannotVerify, view: ReportView, outsideCalls?: OutsideCalls): string[] {
   const { evidence = [], advice, hasNoLog } = explain(error, view);
   return [
     ...evidence,
@@ -57,6 +59,7 @@ export function setupErrorDetails(error: CannotVerify, view: ReportView): string
       ...view.prose(text),
       ...(suggestion ? suggestionLines(suggestion, view) : []),
     ]),
+    ...(outsideCalls ? blockedCallLines(outsideCalls, view) : []),
   ];
 }
 

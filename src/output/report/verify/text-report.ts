@@ -158,7 +158,13 @@ export class TextReport {
     ]);
     const summary = verification.results.length > 0 ? closingLines(verification, view) : warnings;
     const inputs = verification.baselineSummary ? [] : inputSummaryLines(findInputEffects(verification), view);
-    return joinLines([...inputs, ...summary, '', ...heading, ...setupErrorDetails(stoppedBy, view)]);
+    return joinLines([
+      ...inputs,
+      ...summary,
+      '',
+      ...heading,
+      ...setupErrorDetails(stoppedBy, view, verification.outsideCalls),
+    ]);
   }
 }
 

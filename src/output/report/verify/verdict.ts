@@ -20,10 +20,11 @@ export interface ReportedVerification extends ComparisonSummary {
 
 /** Counts the warnings that are not tied to a schedule. */
 export function countGeneralWarnings(verification: ReportedVerification, subject: ReportSubject): number {
-  const { baselineSummary, refused, unusedEntries } = verification;
+  const { baselineSummary, refused, unusedEntries, outsideCalls } = verification;
   return (
     (baselineSummary?.warnings.length ?? 0) +
     refused.length +
+    (outsideCalls ? 1 : 0) +
     unusedEntries.length +
     findStaleKnownBugs(verification, subject).length
   );

@@ -40,6 +40,8 @@ export interface ReportSubject {
   /** Whether warnings fail the run. */
   readonly isStrict: boolean;
   readonly hasRealKafka: boolean;
+  /** Set if the service would be isolated by default, but the system does not allow that. */
+  readonly whyNotIsolated?: string | undefined;
   /** Returns the shell command that verifies `invocation` with the user's servers and recovery timeout. */
   verifyCommand(invocation: Invocation, replay?: string): string;
   lessonCommand(lesson: LessonId): string;

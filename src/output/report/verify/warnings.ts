@@ -5,15 +5,17 @@ import type { Difference, Question } from '../../../verify/compare/difference.js
 import { duplicatesEntry, orderPrefix } from '../../../verify/compare/roles/comparison-rules.js';
 import { multiDatabaseNames, qualifyTable } from '../../../verify/model/database-names.js';
 import type { BaselineWarning, KeyWarning, ScheduleResult } from '../../../verify/model/result.js';
+import { CannotVerify } from '../../../verify/model/setup-error.js';
 import { listLine, suggestionLines, yamlText } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
 import { knownText } from './known.js';
+import { describeUntestedCalls } from './outside-calls.js';
 import { inputText, rejectedRequestText } from './phrases.js';
 import { findStaleKnownBugs, type ReportedVerification } from './verdict.js';
 import { ellipsize, type ReportView } from './view.js';
 
 export interface Warning {
-  readonly code: BaselineWarning['kind'] | 'refused' | 'unused-entry';
+  readonly code: BaselineWarning['kind'] | 'refused' | 'outside-calls' | 'unused-entry';
   readonly sentence: string;
   /** Lines that are ready to print. */
   readonly details: readonly string[];
@@ -75,7 +77,7 @@ function formatKeyWarning({ kind, topic, keys, entity }: KeyWarning, view: Repor
 
 /** The warnings that are known only at the end of the run. */
 export function lateWarnings(verification: ReportedVerification, view: ReportView): Warning[] {
-  const { refused: rejectedRequests, unusedEntries } = verification;
+  const { refused: rejectedRequests, unusedEntries, outsideCalls, stoppedBy } = verification;
   const { words } = view;
   const [database] = multiDatabaseNames(view.service);
   const hintFor = (entry: string) =>
@@ -90,8 +92,11 @@ export function lateWarnings(verification: ReportedVerification, view: ReportVie
     ...unusedEntries.map(({ list, entry }) => words.unusedEntry(entry, list) + hintFor(entry)),
     ...findStaleKnownBugs(verification, view.subject).map((entry) => words.bug.staleKnownEntry(knownText(entry))),
   ];
+  // The explanation of a setup error includes them.
+  const blockedCalls = outsideCalls && !(stoppedBy instanceof CannotVerify) ? [outsideCalls] : [];
   return [
     ...rejectionWarnings,
+    ...blockedCalls.map((calls): Warning => ({ code: 'outside-calls', ...describeUntestedCalls(calls, view) })),
     ...unusedEntrySentences.map((sentence): Warning => ({ code: 'unused-entry', sentence, details: [] })),
   ];
 }

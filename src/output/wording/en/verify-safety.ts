@@ -4,6 +4,8 @@ import type { Rewrite } from '../../../servers/wire/postgres-proxy/rewrites.js';
 export const safety = {
   dataRisks: {
     heading: 'The service could reach your real data:',
+    unavailable: (reason: string) => `verify cannot isolate the service: ${reason}`,
+    anyServer: 'every server that this machine can reach, such as a mail or payment API',
     envFile: (path: string) => `${path} may contain the addresses of real servers`,
     tooLarge: (path: string) => `${path} has too many folders to search them all for .env files`,
     listener: (port: number, server: string) => `a program is listening on port ${port}, the default ${server} port`,
@@ -30,15 +32,28 @@ export const safety = {
   },
   isolation: {
     fixedPort: 'The service has a fixed port, so schedules run one at a time. With --isolate, they run in parallel.',
-    notLinux: 'nothing was started: isolation needs Linux; run verify there, or without --isolate and "isolate: true"',
-    noProgram: (program: string) =>
-      `nothing was started: isolation needs the program ${program}; install util-linux 2.36 or newer`,
+    notLinux: 'isolation needs Linux.',
+    noProgram: (program: string) => `the program ${program} is missing. Install util-linux 2.36 or newer.`,
     refused: (detail: string) =>
-      [
-        `nothing was started: this system does not let verify isolate the service (${detail})`,
-        'Isolation needs user namespaces and util-linux 2.36 or newer. Docker forbids them by default, and so does AppArmor',
-        'on Ubuntu 24.04 (kernel.apparmor_restrict_unprivileged_userns). Allow them, or run without --isolate and "isolate: true".',
-      ].join('\n'),
+      `this system does not allow it (${detail}). Isolation needs user namespaces and util-linux 2.36 or newer. Docker forbids them by default, and so does AppArmor on Ubuntu 24.04 (kernel.apparmor_restrict_unprivileged_userns).`,
+    required: (reason: string) =>
+      `nothing was started, because the service cannot be isolated: ${reason} To run it without isolation, remove --isolate and "isolate: true".`,
+    requiredByFile: 'the service file has "isolate: true", which --no-isolate does not override; remove one of them',
+    notIsolated: 'The service was not isolated, so it could reach real servers.',
+  },
+  outsideCalls: {
+    tried: (targets: readonly string[]) =>
+      `The service tried to reach something outside the test: ${targets.join('; ')}.`,
+    remoteAddress: 'the IP address of another machine',
+    localPort: 'a localhost port that belongs to no test server',
+    blocked: 'Isolation blocked that.',
+    notTested: 'Isolation blocked those calls, so they were not tested.',
+    waysOut: [
+      'Replace an HTTP API with a stub: "stubs" in the service file.',
+      'Run another server, such as Redis, as a helper: "helpers".',
+      'Download dependencies and build the service beforehand.',
+      'Or add --no-isolate, if real servers may get repeated calls.',
+    ],
   },
 };
 

@@ -3,6 +3,8 @@ import type { SafetyWording } from '../en/verify-safety.js';
 export const safety: SafetyWording = {
   dataRisks: {
     heading: 'Сервис может добраться до ваших настоящих данных:',
+    unavailable: (reason) => `verify не может изолировать сервис: ${reason}`,
+    anyServer: 'любой сервер, доступный с этой машины, например почтовый или платёжный API',
     envFile: (path) => `в ${path} могут быть адреса настоящих серверов`,
     tooLarge: (path) => `в ${path} слишком много папок, чтобы поискать файлы .env во всех`,
     listener: (port, server) => `какая-то программа слушает порт ${port}, стандартный для ${server}`,
@@ -29,15 +31,26 @@ export const safety: SafetyWording = {
   },
   isolation: {
     fixedPort: 'У сервиса фиксированный порт, поэтому расписания идут по одному. С --isolate они пойдут параллельно.',
-    notLinux:
-      'ничего не запущено: изоляция работает только в Linux; запустите verify там или уберите --isolate и "isolate: true"',
-    noProgram: (program) =>
-      `ничего не запущено: для изоляции нужна программа ${program}; установите util-linux 2.36 или новее`,
+    notLinux: 'изоляция работает только в Linux.',
+    noProgram: (program) => `нет программы ${program}. Установите util-linux 2.36 или новее.`,
     refused: (detail) =>
-      [
-        `ничего не запущено: система не даёт изолировать сервис (${detail})`,
-        'Нужны user namespaces и util-linux 2.36 или новее. Docker по умолчанию их запрещает, как и AppArmor в Ubuntu 24.04',
-        '(kernel.apparmor_restrict_unprivileged_userns). Разрешите их или уберите --isolate и "isolate: true".',
-      ].join('\n'),
+      `система этого не разрешает (${detail}). Нужны user namespaces и util-linux 2.36 или новее. Docker по умолчанию их запрещает, как и AppArmor в Ubuntu 24.04 (kernel.apparmor_restrict_unprivileged_userns).`,
+    required: (reason) =>
+      `ничего не запущено, потому что сервис нельзя изолировать: ${reason} Чтобы запустить его без изоляции, уберите --isolate и "isolate: true".`,
+    requiredByFile: 'в файле сервиса стоит "isolate: true", и --no-isolate его не отменяет; уберите одно из двух',
+    notIsolated: 'Сервис работал без изоляции и мог обращаться к настоящим серверам.',
+  },
+  outsideCalls: {
+    tried: (targets) => `Сервис пытался выйти за пределы теста: ${targets.join('; ')}.`,
+    remoteAddress: 'IP-адрес другой машины',
+    localPort: 'порт на localhost, за которым нет тестового сервера',
+    blocked: 'Изоляция этого не дала.',
+    notTested: 'Изоляция заблокировала эти вызовы, поэтому они не проверены.',
+    waysOut: [
+      'Замените HTTP API заглушкой: "stubs" в файле сервиса.',
+      'Другой сервер, например Redis, запустите как вспомогательный процесс: "helpers".',
+      'Скачайте зависимости и соберите сервис заранее.',
+      'Или добавьте --no-isolate, если настоящим серверам не страшны повторы.',
+    ],
   },
 };

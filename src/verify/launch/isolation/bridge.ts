@@ -3,9 +3,14 @@ import type { Address } from '../../../servers/wire/kafka/cluster.js';
 
 /**
  * Forwards each connection from `listener` to `target`. Closes and resets are propagated as such, so that a fault looks
- * the same on both sides. Returns a function that closes the listener and all connections.
+ * the same on both sides. Returns a function that closes the listener and all connections. `onForwarded` gets the
+ * accepted socket and the one that leads to the target.
  */
-export function bridge(listener: Server, target: Address | (() => Promise<Socket | null>)): () => void {
+export function bridge(
+  listener: Server,
+  target: Address | (() => Promise<Socket | null>),
+  onForwarded?: (inner: Socket, outer: Socket) => void,
+): () => void {
   const sockets = new Set<Socket>();
   const forward = (from: Socket, to: Socket) => {
     sockets.add(from);
@@ -23,6 +28,7 @@ export function bridge(listener: Server, target: Address | (() => Promise<Socket
     }
     forward(inner, outer);
     forward(outer, inner);
+    onForwarded?.(inner, outer);
   };
   listener.on('connection', (inner) => {
     if (typeof target !== 'function') return connectBothWays(inner, connect(target.port, target.host));

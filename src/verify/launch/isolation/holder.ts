@@ -8,6 +8,7 @@ import { mkdirSync, realpathSync, type Stats, statSync, watch, writeFileSync } f
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { connectToLoopback } from '../loopback.js';
+import { type Attempts, nameServer, readAttempts, startNameServer } from './attempts.js';
 import { type HostSockets, isPostgresFile, listOwnSockets, listPostgresSockets } from './host-sockets.js';
 import type { ProgramPaths } from './programs.js';
 
@@ -22,17 +23,21 @@ export type HolderTask =
   | { readonly listen: number }
   /** Closes the holder's handles to the listeners, which would otherwise accept some of the connections. */
   | { readonly release: true }
-  | { readonly connect: number };
+  | { readonly connect: number }
+  | { readonly readAttempts: true };
 
 /** The reply to a task. A listener or socket handle may be attached. */
 export interface HolderReply {
   readonly id: number;
   readonly failure?: string;
+  readonly attempts?: Attempts;
 }
 
 const rescanMilliseconds = 500;
 
 const listeners: Server[] = [];
+/** Includes the connections that are still pending. */
+let ownRefusals = 0;
 
 function run(program: string, ...args: string[]): void {
   execFileSync(program, args, { stdio: ['ignore', 'ignore', 'pipe'] });
@@ -54,6 +59,17 @@ function bringUpLoopback({ programs: { ip, mount }, folder }: NamespaceConfig): 
     writeFileSync('/proc/sys/net/ipv4/ip_unprivileged_port_start', '0');
   } catch {
     // Only a service with a port below 1024 needs this, and its log will say so.
+  }
+}
+
+async function takeOverNameLookups({ programs: { mount }, folder }: NamespaceConfig): Promise<void> {
+  try {
+    await startNameServer();
+    const path = join(folder, 'resolv.conf');
+    writeFileSync(path, `nameserver ${nameServer}\nsearch .\n`);
+    run(mount, '-n', '--bind', path, '/etc/resolv.conf');
+  } catch {
+    // Lookups fail anyway. The report then lacks the names.
   }
 }
 
@@ -120,10 +136,13 @@ function reply(message: HolderReply, handle?: Server | Socket): void {
 
 async function runTask(id: number, task: HolderTask): Promise<void> {
   if ('connect' in task) {
+    ownRefusals++;
     // Node keeps reading a sent socket until the receiver acknowledges it, and discards those bytes.
     const socket = await connectToLoopback(task.connect, { isPaused: true });
+    if (socket?.remoteFamily === 'IPv4') ownRefusals--;
     return reply({ id }, socket ?? undefined);
   }
+  if ('readAttempts' in task) return reply({ id, attempts: readAttempts(ownRefusals) });
   if ('listen' in task) {
     const listener = createServer();
     await once(listener.listen(task.listen, '127.0.0.1'), 'listening');
@@ -133,6 +152,7 @@ async function runTask(id: number, task: HolderTask): Promise<void> {
   if ('release' in task) for (const listener of listeners.splice(0)) listener.close();
   else {
     bringUpLoopback(task.prepare);
+    await takeOverNameLookups(task.prepare);
     hideHostSockets(task.prepare);
     hideNewPostgresSockets(task.prepare);
   }

@@ -3,6 +3,7 @@ import type { Server, Socket } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { openRunFolder } from '../run-folder.js';
+import type { Attempts } from './attempts.js';
 import { bridge } from './bridge.js';
 import type { HolderReply, HolderTask } from './holder.js';
 import { findHostSockets } from './host-sockets.js';
@@ -22,6 +23,8 @@ export class Namespace {
   readonly #ended: Promise<string>;
   readonly #pendingReplies = new Map<number, (failure: string | undefined, handle?: unknown) => void>();
   readonly #bridgeClosers: (() => void)[] = [];
+  /** The client's port inside the namespace, for each open connection to a test server. */
+  readonly #innerPorts = new Map<Socket, number | undefined>();
   #taskCount = 0;
 
   private constructor(programs: ProgramPaths) {
@@ -45,8 +48,8 @@ export class Namespace {
     void this.#ended.then((failure) => {
       for (const settle of this.#pendingReplies.values()) settle(failure);
     });
-    this.#holder.on('message', ({ id, failure }: HolderReply, handle) =>
-      this.#pendingReplies.get(id)?.(failure, handle),
+    this.#holder.on('message', ({ id, failure, attempts }: HolderReply, handle) =>
+      this.#pendingReplies.get(id)?.(failure, handle ?? attempts),
     );
   }
 
@@ -56,8 +59,10 @@ export class Namespace {
     const namespace = new Namespace(programs ?? findPrograms());
     try {
       await namespace.#request({ prepare: { programs: namespace.#programs, folder, ...findHostSockets() } });
-      for (const [port, target] of routes)
-        namespace.#bridgeClosers.push(bridge((await namespace.#request({ listen: port })) as Server, target));
+      for (const [port, target] of routes) {
+        const listener = (await namespace.#request({ listen: port })) as Server;
+        namespace.#bridgeClosers.push(bridge(listener, target, (inner, outer) => namespace.#track(inner, outer)));
+      }
       await namespace.#request({ release: true });
       return namespace;
     } catch (error) {
@@ -94,6 +99,24 @@ export class Namespace {
   async connect(port: number): Promise<Socket | null> {
     const socket = (await this.#request({ connect: port })) as Socket | undefined;
     return socket?.on('error', () => {}) ?? null;
+  }
+
+  /** Translates the client port that a test server sees. */
+  findInnerPort(outerPort: number): number | undefined {
+    return [...this.#innerPorts].find(([outer]) => outer.localPort === outerPort)?.[1];
+  }
+
+  #track(inner: Socket, outer: Socket): void {
+    this.#innerPorts.set(outer, inner.remotePort);
+    outer.on('close', () => this.#innerPorts.delete(outer));
+  }
+
+  /** Returns null if the holder has exited. */
+  readAttempts(): Promise<Attempts | null> {
+    return this.#request({ readAttempts: true }).then(
+      (attempts) => attempts as Attempts,
+      () => null,
+    );
   }
 
   /** The caller must first stop the commands that run in the namespace. */

@@ -310,10 +310,10 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
         'service.yaml': `postgres: none\nsetup: [{run: '${node} probe.mjs ${socket}; false'}]\nprocesses: {one: "true"}\ninput: [{http: {get: /}}]\n`,
       });
       for (const path of [cwd, socket]) chmodSync(path, 0o777);
-      const seen = async (flag: string) =>
-        /│ (.*)/.exec((await program(['verify', 'service.yaml', flag], { cwd, ...user })).out)?.[1];
+      const seen = async (...flags: string[]) =>
+        /│ (.*)/.exec((await program(['verify', 'service.yaml', ...flags], { cwd, ...user })).out)?.[1];
       const uid = user.uid ?? process.getuid?.();
-      expect([await seen('--yes'), await seen('--isolate')]).toEqual([`${uid} open`, `${uid} closed`]);
+      expect([await seen('--no-isolate', '--yes'), await seen()]).toEqual([`${uid} open`, `${uid} closed`]);
     }));
 
   test(

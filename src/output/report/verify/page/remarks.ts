@@ -6,14 +6,15 @@ import { ignoredItemLines } from '../closing.js';
 import { coverageLines, exitLines } from '../coverage.js';
 import { findInputEffects, groupInputs } from '../input-summary.js';
 import { hintText } from '../opening.js';
+import { isolationNotes } from '../outside-calls.js';
 import { setupErrorDetails } from '../setup-error.js';
 import { formatBaselineWarning, lateWarnings, questionLines } from '../warnings.js';
 import type { PageView } from './page-view.js';
 import { linesMarkup, signMarkup } from './parts.js';
 
 export function setupErrorMarkup(view: PageView): Content[] {
-  const { stoppedBy } = view.results.verification;
-  const lines = stoppedBy === null || stoppedBy === 'interrupt' ? [] : setupErrorDetails(stoppedBy, view);
+  const { stoppedBy, outsideCalls } = view.results.verification;
+  const lines = stoppedBy === null || stoppedBy === 'interrupt' ? [] : setupErrorDetails(stoppedBy, view, outsideCalls);
   return lines.length > 0 ? [html`<div class="report-remark">${linesMarkup(lines)}</div>`] : [];
 }
 
@@ -43,6 +44,7 @@ export function warningsMarkup(view: PageView): Content[] {
   return [
     ...warnings.map(({ sentence, details }) => warningMarkup(sentence, details, view)),
     ...(baselineSummary?.hints ?? []).map((hint) => html`<p><b>${view.words.note}</b> ${hintText(hint, view)}</p>`),
+    ...isolationNotes(view).map((note) => html`<p><b>${view.words.note}</b> ${note}</p>`),
   ];
 }
 

@@ -99,7 +99,6 @@ describe('a data risk', () => {
   test('is reported and rejected when there is no terminal', async () => {
     const stderr = replaceStream('stderr', false);
     replaceStream('stdin', false);
-    await confirmDataRisks([], view);
     await expect(confirmDataRisks(dangers, view)).rejects.toThrow(/nothing was started; .* add --yes/);
     const text: string = stderr.read();
     expect(text.includes('With --isolate')).toBe(process.platform === 'linux');
