@@ -3,45 +3,8 @@
 import type { ScheduleResult } from '../model/result.js';
 import { scheduleTrigger } from '../model/schedule.js';
 import { type KnownBug, knownOutcomes, triggers } from '../service-file/service.js';
-import type { OutcomeName } from './severity.js';
+import { knownNameByOutcome } from './known-names.js';
 import { differingSinks, impactName, scheduleFinding } from './symptoms.js';
-
-/** The `is` value that accepts each outcome, or null if `known` does not apply to it. */
-const knownNameByOutcome: Readonly<Record<OutcomeName, KnownBug['is'][number] | null>> = {
-  lost: 'lost',
-  duplicated: 'duplicated',
-  'half-done': 'half-done',
-  stuck: 'stuck',
-  different: 'different',
-  reordered: 'reordered',
-  parked: 'parked',
-  interleaved: 'interleaved',
-  'needs-restart': 'needs-restart',
-  blocked: null,
-  dropped: null,
-  'head-of-line': null,
-  'long-session': null,
-  'skips-records': null,
-  'stops-on-fetch-error': null,
-  'stops-after-retention': null,
-  'gives-up': null,
-  'ignores-refusal': null,
-  'affects-others': null,
-  'not-idempotent': null,
-  overwritten: null,
-  contained: null,
-  kept: null,
-  question: null,
-  'not-confirmed': null,
-  impossible: null,
-  suspected: null,
-  'not-fired': null,
-  'not-tested': null,
-  'out-of-time': null,
-  'no-occasion': null,
-  undecided: null,
-  same: null,
-};
 
 /** Returns the narrowest `known` entry that accepts these schedules, or null if none can. */
 export function toKnownBug(results: readonly ScheduleResult[]): KnownBug | null {
