@@ -51,7 +51,7 @@ export class ServiceInstance {
   #auxiliaryCount = 0;
   #namespace: Namespace | null = null;
   /** The refused connections that may have been between the service's own processes. Null until that is known. */
-  #ignoredRefusals: number | null;
+  #ignoredRejections: number | null;
   #prepared: Promise<unknown> = Promise.resolve();
   #closed: Promise<void> | null = null;
 
@@ -59,7 +59,7 @@ export class ServiceInstance {
     this.#service = service;
     this.#listener = listener;
     this.#resources = resources;
-    this.#ignoredRefusals = service.processes.length + service.helpers.length === 1 ? 0 : null;
+    this.#ignoredRejections = service.processes.length + service.helpers.length === 1 ? 0 : null;
   }
 
   /** The launcher calls this once. */
@@ -184,7 +184,7 @@ export class ServiceInstance {
 
   /** Call this once all processes are ready. Until then, they may refuse each other's connections. */
   async markReady(): Promise<void> {
-    this.#ignoredRefusals ??= (await this.#namespace?.readAttempts())?.refused ?? null;
+    this.#ignoredRejections ??= (await this.#namespace?.readAttempts())?.refused ?? null;
   }
 
   /** Returns null without isolation. */
@@ -192,7 +192,7 @@ export class ServiceInstance {
     const attempts = await this.#namespace?.readAttempts();
     if (!attempts) return null;
     const { hosts, unrouted, refused } = attempts;
-    const hasLocalPort = this.#ignoredRefusals !== null && refused > Math.max(0, this.#ignoredRefusals);
+    const hasLocalPort = this.#ignoredRejections !== null && refused > Math.max(0, this.#ignoredRejections);
     return { hosts, hasRemoteAddress: unrouted > 0, hasLocalPort };
   }
 

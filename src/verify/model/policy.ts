@@ -1,4 +1,5 @@
-// Behavior under a fault that may be intended. It is a warning unless the service file declares it.
+// Behavior under a fault that may be intended. Unless the service file declares it, it is a warning, or a failure if
+// valid work ends up missing or wrong.
 
 import type { Difference } from '../compare/difference.js';
 import { hasNoExternalState } from '../service-file/external-state.js';
@@ -18,7 +19,9 @@ export type PolicyWarning =
   /** After a temporary failure of a call, a status stays pending, or else only that call is missing. */
   | { readonly name: 'gives-up'; readonly isPending: boolean; readonly differences: readonly Difference[] }
   /** A refused call leaves the tables and events as a success does. */
-  | { readonly name: 'ignores-refusal' }
+  | { readonly name: 'ignores-refusal'; readonly differences: readonly Difference[] }
+  /** The work of a refused call or event is missing, but counts as done: nothing retries it or records the failure. */
+  | { readonly name: 'drops-refused'; readonly differences: readonly Difference[] }
   /** A bad input changed the result of inputs that may depend on it. */
   | { readonly name: 'affects-others'; readonly differences: readonly Difference[] }
   /** A repeat of a request with its own id had an effect. The input's `idempotent` key says whether that is a bug. */
@@ -33,8 +36,9 @@ export function isPoisonHandlingAccepted(
   return (name !== 'blocks' && name !== 'drops') || poison === name || poison === 'both';
 }
 
-export function isIntended({ intended = [] }: Service, name: PolicyWarning['name']): boolean {
-  return intended.some((policy) => policy === name);
+export function isIntended(service: Service, name: PolicyWarning['name']): boolean {
+  if (name === 'drops-refused') return isPoisonHandlingAccepted(service, 'drops');
+  return service.intended?.some((policy) => policy === name) ?? false;
 }
 
 /** Returns a jump past a record that was certainly not processed, unless the service file accepts that. */
@@ -55,5 +59,6 @@ export function warnOfSkippedRecord(jumps: readonly OffsetJump[], service: Servi
 
 /** Returns the top-level line of the service file that declares the behavior as intended, if there is one. */
 export function policyLine({ name }: PolicyWarning): string | null {
+  if (name === 'drops-refused') return 'on-poison: drops';
   return name === 'not-idempotent' ? null : `${policies[name].key}: ${policies[name].value}`;
 }

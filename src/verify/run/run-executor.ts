@@ -3,8 +3,9 @@
 import type { Baseline } from '../baseline/baseline.js';
 import { kindDefinitions } from '../kinds/kinds.js';
 import { columnNames } from '../model/aging.js';
-import { notTested } from '../model/evidence.js';
+import { type Evidence, notTested } from '../model/evidence.js';
 import { isOverlapWorkload, type Schedule } from '../model/schedule.js';
+import { observe } from '../verdict/run-outcome.js';
 import { orderWithoutRefused } from './bad-input/driver.js';
 import type { InputOrder } from './control-run.js';
 import { ControlRuns } from './controls.js';
@@ -104,15 +105,27 @@ export class RunExecutor {
     }
     const { end, hasFired } = run;
     for (const { entry } of run.questions) this.#knownQuestions.add(entry);
-    if (end === 'same') return run;
-    if (end.aged && (await this.controls.isChangedByAging(end.finding.input, end.aged))) {
-      const evidence = notTested({ name: 'aging-interferes', columns: columnNames(end.aged.columns) });
-      return { ...run, end: 'same', fixedByRestart: null, evidence };
-    }
+    if (end === 'same') return this.#discountTimers(run);
+    const agingProblem = await this.#findAgingProblem(end);
+    if (agingProblem) return { ...run, end: 'same', fixedByRestart: null, evidence: agingProblem };
     options.onUnconfirmed?.(run);
     if (end.finding.diagnosis.name === 'reordered' || (isLongBacklog && hasFired)) return run;
     const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#occursWithoutFault(end);
     return isHarmless ? { ...run, end: 'same' } : run;
+  }
+
+  /** Behavior that fails the verification must pass the same control runs as a finding. */
+  async #discountTimers(run: TimedRun): Promise<TimedRun> {
+    const candidate = run.toleratedFinding;
+    if (!candidate || observe(run, this.baseline.resources.service)?.outcome.kind !== 'policy') return run;
+    const agingProblem = await this.#findAgingProblem(candidate);
+    if (agingProblem) return { ...run, evidence: agingProblem };
+    return (await this.#occursWithoutFault(candidate)) ? { ...run, evidence: { kind: 'tested' } } : run;
+  }
+
+  async #findAgingProblem({ aged, finding }: UnconfirmedFinding): Promise<Evidence | null> {
+    if (!aged || !(await this.controls.isChangedByAging(finding.input, aged))) return null;
+    return notTested({ name: 'aging-interferes', columns: columnNames(aged.columns) });
   }
 
   #runOnce(schedule: Schedule, options: ExecutionOptions): Promise<TimedRun> {

@@ -5,12 +5,12 @@ import { kindDefinitions } from '../kinds/kinds.js';
 import { beforeFirstInput } from '../model/checkpoint.js';
 import { type Evidence, NotTested, notTested } from '../model/evidence.js';
 import { withMigratedColumns } from '../model/migrated-columns.js';
-import { type PolicyWarning, warnOfSkippedRecord } from '../model/policy.js';
+import { warnOfSkippedRecord } from '../model/policy.js';
 import type { Finding, PoisonHandling } from '../model/result.js';
 import { isOverlapWorkload, isPoison, type Schedule } from '../model/schedule.js';
 import type { State } from '../model/state.js';
 import type { TimelineEvent } from '../model/timeline.js';
-import { policies } from '../service-file/service.js';
+import { poisonOutcomeNames } from '../verdict/severity.js';
 import { BadInputDriver } from './bad-input/driver.js';
 import { ExpectedState } from './expected-state.js';
 import type { InstancePool } from './instance-pool.js';
@@ -42,6 +42,8 @@ export interface ScheduleRun {
   readonly firedCount: number;
   /** A difference that went away only when we restarted the service. */
   readonly fixedByRestart: Finding | null;
+  /** The difference behind an outcome that the service file can declare as intended. */
+  readonly toleratedFinding: UnconfirmedFinding | null;
   readonly poisonHandling: PoisonHandling | null;
   readonly questions: readonly Question[];
   readonly start: State;
@@ -95,8 +97,8 @@ function createWorkloadDriver(harness: Harness, schedule: Schedule, context: Dri
     : new SerialDriver(harness, schedule, context);
 }
 
-const isPolicyWarning = (tolerated: ToleratedDifference): tolerated is PolicyWarning =>
-  tolerated.name in policies || tolerated.name === 'not-idempotent';
+const isPoisonHandling = (tolerated: ToleratedDifference): tolerated is PoisonHandling =>
+  tolerated.name in poisonOutcomeNames;
 
 function toScheduleRun(driver: ScheduleDriver, start: State, result: ScheduleRun['end']): ScheduleRun {
   const { harness, context, schedule, hasFired, fixedByRestart } = driver;
@@ -105,7 +107,8 @@ function toScheduleRun(driver: ScheduleDriver, start: State, result: ScheduleRun
     hasFired ? context.definition.tolerate?.({ candidate, schedule, baseline }) : null;
   const tolerated = result === 'same' ? driver.tolerated : findToleratedDifference(result);
   const end = tolerated ? 'same' : result;
-  const poisonHandling = tolerated && !isPolicyWarning(tolerated) ? tolerated : null;
+  const poisonHandling = tolerated && isPoisonHandling(tolerated) ? tolerated : null;
+  const finding = result === 'same' ? driver.toleratedFinding : result;
   // A difference that exists before the first input has nothing to do with the faults.
   const initialQuestions = baseline.checker
     .questions(new ExpectedState(harness, baseline, beforeFirstInput).after.state, start)
@@ -125,7 +128,9 @@ function toScheduleRun(driver: ScheduleDriver, start: State, result: ScheduleRun
   // Skipping a poison record has its own outcome.
   const warning = tolerated ?? warnOfSkippedRecord(harness.journal.kafka.positions.findJumps(), harness.service);
   const evidence =
-    warning && isPolicyWarning(warning) && kindEvidence.kind === 'tested' ? { ...kindEvidence, warning } : kindEvidence;
+    warning && !isPoisonHandling(warning) && kindEvidence.kind === 'tested'
+      ? { ...kindEvidence, warning }
+      : kindEvidence;
   const shownStart = withMigratedColumns(start, harness.latestTables);
   return {
     end,
@@ -133,6 +138,7 @@ function toScheduleRun(driver: ScheduleDriver, start: State, result: ScheduleRun
     hasFired,
     firedCount,
     fixedByRestart,
+    toleratedFinding: tolerated ? finding : null,
     poisonHandling,
     questions,
     start: shownStart,

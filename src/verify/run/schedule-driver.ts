@@ -75,6 +75,8 @@ export class SentTooEarly extends Error {}
 export abstract class ScheduleDriver {
   fixedByRestart: Finding | null = null;
   tolerated: ToleratedDifference | null = null;
+  /** The missing work behind `tolerated`, if that fails the schedule. */
+  toleratedFinding: UnconfirmedFinding | null = null;
   readonly questions = new Map<string, Question>();
   faults: FaultSequence | null = null;
   onUnconfirmed: (candidate: UnconfirmedFinding) => void = () => {};

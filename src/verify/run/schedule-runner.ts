@@ -3,8 +3,8 @@ import { baselineMismatchError } from '../baseline/baseline-checks.js';
 import { kindDefinitions } from '../kinds/kinds.js';
 import { tolerateIfOptional } from '../kinds/requirements.js';
 import { notTested } from '../model/evidence.js';
-import { isIntended, isPoisonHandlingAccepted } from '../model/policy.js';
-import type { Finding, Outcome, ScheduleResult } from '../model/result.js';
+import { isPoisonHandlingAccepted } from '../model/policy.js';
+import type { Outcome, ScheduleResult } from '../model/result.js';
 import { firstFaultPoint, isPoison, isRefusedSend, type Schedule, scheduleTrigger } from '../model/schedule.js';
 import { CannotVerify } from '../model/setup-error.js';
 import { isSend, sideEffectKey } from '../model/side-effect.js';
@@ -13,6 +13,7 @@ import { selectStressSchedules } from '../stress/selection.js';
 import { BlockedConfirmations, isBlocked } from '../verdict/blocked-confirmations.js';
 import { Confirmations } from '../verdict/confirmations.js';
 import { RepeatedFindings } from '../verdict/repeated-findings.js';
+import { type Observation, observe, outcomeWithoutFinding } from '../verdict/run-outcome.js';
 import { orderByWait } from './durations.js';
 import { planRerun, type RunConditions } from './reruns.js';
 import type { ExecutionOptions, RunExecutor, TimedRun } from './run-executor.js';
@@ -103,13 +104,10 @@ export class ScheduleRunner {
     this.#blockedConfirmations = new BlockedConfirmations((schedule, signal) =>
       executor.run(schedule, { ...this.#conditions.get(schedule), priority: 'alone', signal }),
     );
-    this.#confirmations = new Confirmations(
-      executor.baseline.resources.service.known.length > 0,
-      async (schedule, priority, signal) => {
-        const run = await executor.run(schedule, { ...this.#conditions.get(schedule), priority, signal });
-        return this.#rerunUntilConclusive(schedule, run, { priority, signal });
-      },
-    );
+    this.#confirmations = new Confirmations(this.#service, async (schedule, priority, signal) => {
+      const run = await executor.run(schedule, { ...this.#conditions.get(schedule), priority, signal });
+      return this.#rerunUntilConclusive(schedule, run, { priority, signal });
+    });
   }
 
   /** Resolves when every schedule and recovery schedule has an outcome, or after a failure. `leading` ones start first. */
@@ -167,14 +165,18 @@ export class ScheduleRunner {
     }
   }
 
-  #reportSuspected(schedule: Schedule, run: TimedRun): void {
-    if (run.end === 'same' || !run.hasFired || this.#reportedIds.has(schedule.id)) return;
-    const result = toScheduleResult(schedule, run, { kind: 'out-of-time', unconfirmed: run.end.finding });
+  get #service() {
+    return this.executor.baseline.resources.service;
+  }
+
+  #reportSuspected(schedule: Schedule, run: TimedRun, observation: Observation): void {
+    if (this.#reportedIds.has(schedule.id)) return;
+    const result = toScheduleResult(schedule, run, { kind: 'out-of-time', unconfirmed: observation.finding });
     const isNew = !this.unconfirmed.has(schedule.id);
     this.unconfirmed.set(schedule.id, result);
-    this.#repeats.onSuspected(result, run.end.finding);
+    if (run.end !== 'same') this.#repeats.onSuspected(result, observation.finding);
     if (isNew) this.listener.onSuspected(result);
-    if (this.executor.queue.limits.live > 1) this.#confirmations.startEarly(schedule, run.end.finding);
+    if (this.executor.queue.limits.live > 1) this.#confirmations.startEarly(schedule, observation);
   }
 
   #startFirstRun(schedule: Schedule, options: Partial<ExecutionOptions> = {}): Promise<TimedRun> {
@@ -185,13 +187,16 @@ export class ScheduleRunner {
 
   /** Performs the first run. Returns null if the outcome was already reported. */
   async #runFirst(schedule: Schedule): Promise<TimedRun | null> {
-    const inapplicableOutcome = kindDefinitions[schedule.kind].checkService?.(this.executor.baseline.resources.service);
+    const inapplicableOutcome = kindDefinitions[schedule.kind].checkService?.(this.#service);
     if (inapplicableOutcome) {
       this.listener.onResult(notRunResult(schedule, tolerateIfOptional(schedule, inapplicableOutcome)));
       return null;
     }
     const options = {
-      onUnconfirmed: (timedRun: TimedRun) => this.#reportSuspected(schedule, timedRun),
+      onUnconfirmed: (timedRun: TimedRun) => {
+        const observation = timedRun.end === 'same' ? null : observe(timedRun, this.#service);
+        if (observation) this.#reportSuspected(schedule, timedRun, observation);
+      },
       onLongWait: () => {
         if (this.#mayNeedBlockedConfirmation(schedule) && this.executor.queue.limits.live > 1)
           this.#blockedConfirmations.startEarly(schedule);
@@ -228,14 +233,17 @@ export class ScheduleRunner {
       !(await this.#blockedConfirmations.isShownBySimilar(schedule));
     const run = needsConfirmation ? await this.#blockedConfirmations.confirm(schedule) : conclusiveRun;
     this.#blockedConfirmations.cancel(schedule);
-    if (run.end === 'same') return this.#report(schedule, run, this.#outcomeWithoutDifference(run));
-    if (!run.hasFired) return this.#report(schedule, run, notTested({ name: 'not-fired' }));
-    this.#reportSuspected(schedule, run);
-    await this.#confirm(schedule, run, run.end.finding);
+    const observation = observe(run, this.#service);
+    if (observation) {
+      this.#reportSuspected(schedule, run, observation);
+      return this.#confirm(schedule, run, observation);
+    }
+    const outcome = run.end === 'same' ? outcomeWithoutFinding(run, this.#service) : notTested({ name: 'not-fired' });
+    this.#report(schedule, run, outcome);
   }
 
   #mayNeedBlockedConfirmation({ faults: [fault] }: Schedule): boolean {
-    return isPoison(fault) && !isPoisonHandlingAccepted(this.executor.baseline.resources.service, 'blocks');
+    return isPoison(fault) && !isPoisonHandlingAccepted(this.#service, 'blocks');
   }
 
   /** A run with a `signal` is a confirmation run, which may overlap the schedule's own runs and must not affect them. */
@@ -249,21 +257,6 @@ export class ScheduleRunner {
       conditions = planRerun(schedule, run, conditions);
     }
     return run;
-  }
-
-  #outcomeWithoutDifference({ evidence, fixedByRestart, poisonHandling, questions }: ScheduleRun): Outcome {
-    if (fixedByRestart) return { kind: 'needs-restart', finding: fixedByRestart };
-    if (evidence.kind !== 'tested') return evidence;
-    const { service } = this.executor.baseline.resources;
-    const { warning } = evidence;
-    if (warning) {
-      const isAccepted = isIntended(service, warning.name);
-      // An accepted warning counts as a pass, which would hide the questions.
-      return isAccepted && questions.length > 0 ? { kind: 'same' } : { kind: 'policy', warning, isAccepted };
-    }
-    if (!poisonHandling) return { ...evidence, kind: 'same' };
-    const isAccepted = isPoisonHandlingAccepted(service, poisonHandling.name);
-    return { kind: 'poison', poisonHandling, isAccepted };
   }
 
   /**
@@ -280,14 +273,15 @@ export class ScheduleRunner {
     );
   }
 
-  async #confirm(schedule: Schedule, firstRun: TimedRun, finding: Finding): Promise<void> {
-    const secondRun = (await this.#confirmations.confirm(schedule, finding)) ?? firstRun;
-    const reproducedFinding = secondRun.end !== 'same' && secondRun.hasFired ? secondRun.end.finding : null;
-    if (reproducedFinding) {
+  async #confirm(schedule: Schedule, firstRun: TimedRun, observation: Observation): Promise<void> {
+    const secondRun = (await this.#confirmations.confirm(schedule, observation)) ?? firstRun;
+    const reproduced = observe(secondRun, this.#service);
+    if (reproduced) {
       this.#confirmedTargets.add(faultTargetKey(schedule));
-      this.#repeats.onConfirmed(reproducedFinding);
-      this.#report(schedule, secondRun, { kind: 'finding', finding: reproducedFinding });
-    } else if (refutesFinding(secondRun)) this.#report(schedule, firstRun, { kind: 'not-confirmed', finding });
+      if (secondRun.end !== 'same') this.#repeats.onConfirmed(reproduced.finding);
+      this.#report(schedule, secondRun, reproduced.outcome);
+    } else if (refutesFinding(secondRun))
+      this.#report(schedule, firstRun, { kind: 'not-confirmed', finding: observation.finding });
     else this.#report(schedule, firstRun, notTested({ name: 'not-refuted' }));
   }
 

@@ -80,7 +80,7 @@ export interface Service {
   readonly parallel: boolean;
 }
 
-/** For each warning about behavior that may be intended, the setting that accepts it. */
+/** For each kind of behavior that may be intended, the setting that accepts it. */
 export const policies = {
   'head-of-line': { key: 'on-slow-dependency', value: 'blocks' },
   'long-session': { key: 'on-consumer-crash', value: 'waits' },
@@ -106,6 +106,10 @@ export const knownOutcomes = [
   'parked',
   'interleaved',
   'needs-restart',
+  'gives-up',
+  'ignores-refusal',
+  'drops-refused',
+  'overwritten',
 ] as const;
 
 /** The categories of events that can trigger a bug. */

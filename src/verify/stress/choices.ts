@@ -61,14 +61,11 @@ export function fitToSpeed(plan: StressPlan, { runs }: Baseline): StressPlan {
 }
 
 /** Whether the result is a bug that a stress schedule would only show again. */
-export const isBug = (result: ScheduleResult): boolean =>
-  scheduleSeverity(result) === 'failed' || result.outcome.kind === 'needs-restart';
+export const isBug = (result: ScheduleResult): boolean => scheduleSeverity(result) === 'failed';
 
 /** Returns the kinds of fault that already expose a found or known bug. */
 export function findExposingTriggers(results: readonly ScheduleResult[], { known }: Service): Set<Trigger> {
-  const knownFailures = known.filter(({ is }) =>
-    is.some((name) => severityByOutcome[name] === 'failed' || name === 'needs-restart'),
-  );
+  const knownFailures = known.filter(({ is }) => is.some((name) => severityByOutcome[name] === 'failed'));
   return new Set([
     ...results.filter(isBug).map(({ schedule }) => scheduleTrigger(schedule)),
     ...knownFailures.flatMap(({ after }) => after),

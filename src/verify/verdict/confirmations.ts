@@ -1,12 +1,13 @@
 // Guards against false positives. A difference counts only after it occurs twice. To decide the verdict, it must also
 // occur while no other schedule is active.
 
-import type { Finding } from '../model/result.js';
 import { type Schedule, scheduleTrigger } from '../model/schedule.js';
 import { findingSignature } from '../run/recovery.js';
 import type { Priority } from '../run/run-queue.js';
 import type { ScheduleRun } from '../run/run-schedule.js';
-import { findingSeverity } from './severity.js';
+import type { Service } from '../service-file/service.js';
+import { type Observation, observe } from './run-outcome.js';
+import { outcomeName, scheduleSeverity } from './severity.js';
 
 /** Runs the schedule again on a fresh instance. */
 type Rerun<Run> = (schedule: Schedule, priority: Priority, signal: AbortSignal) => Promise<Run>;
@@ -32,9 +33,8 @@ export class Confirmations<Run extends ScheduleRun> {
   readonly #startedKeys = new Set<string>();
   readonly #earlyRuns = new Map<Schedule, { run: Promise<Run>; isAlone: boolean; controller: AbortController }>();
 
-  /** If the service file lists known bugs, any failure may decide the verdict, so each kind is confirmed separately. */
   constructor(
-    readonly hasKnownBugs: boolean,
+    readonly service: Service,
     readonly rerun: Rerun<Run>,
   ) {}
 
@@ -42,8 +42,8 @@ export class Confirmations<Run extends ScheduleRun> {
    * Starts the confirmation run while the first run is still waiting for recovery, unless an equivalent one has
    * started.
    */
-  startEarly(schedule: Schedule, finding: Finding): void {
-    const keys = this.#confirmationKeys(schedule, finding);
+  startEarly(schedule: Schedule, observation: Observation): void {
+    const keys = this.#confirmationKeys(schedule, observation);
     if (!this.#isNew(keys.anyRun) || this.#earlyRuns.has(schedule)) return;
     const isAlone = this.#isNew(keys.alone);
     this.#startedKeys.add(keys.alone).add(keys.anyRun);
@@ -66,16 +66,16 @@ export class Confirmations<Run extends ScheduleRun> {
   /**
    * Returns the confirmation run for a persistent difference, or null if an equivalent finding is already confirmed.
    */
-  async confirm(schedule: Schedule, finding: Finding): Promise<Run | null> {
-    const keys = this.#confirmationKeys(schedule, finding);
+  async confirm(schedule: Schedule, observation: Observation): Promise<Run | null> {
+    const keys = this.#confirmationKeys(schedule, observation);
     const run = this.#runUnlessConfirmed(schedule, keys);
     for (const group of ['alone', 'anyRun'] as const) {
       const earlierConfirmation = this.#confirmedByKey.get(keys[group]);
       const isConfirmed = async () => {
         if (await earlierConfirmation) return true;
         const result = await run.catch(() => null);
-        if (!result?.hasFired || result.end === 'same') return false;
-        return this.#confirmationKeys(schedule, result.end.finding)[group] === keys[group];
+        const repeated = result && observe(result, this.service);
+        return repeated !== null && this.#confirmationKeys(schedule, repeated)[group] === keys[group];
       };
       this.#confirmedByKey.set(keys[group], isConfirmed());
     }
@@ -95,9 +95,11 @@ export class Confirmations<Run extends ScheduleRun> {
     return this.rerun(schedule, mustBeAlone ? 'alone' : 'first', new AbortController().signal);
   }
 
-  #confirmationKeys(schedule: Schedule, finding: Finding): ConfirmationKeys {
-    const signature = findingSignature(finding);
-    const isAnyFailureEnough = findingSeverity(finding) === 'failed' && !this.hasKnownBugs;
+  #confirmationKeys(schedule: Schedule, { outcome, finding }: Observation): ConfirmationKeys {
+    const result = { outcome, questions: [] };
+    const signature = `${outcomeName(result)} ${findingSignature(finding)}`;
+    // If the service file lists known bugs, any failure may decide the verdict, so each kind is confirmed separately.
+    const isAnyFailureEnough = scheduleSeverity(result) === 'failed' && this.service.known.length === 0;
     return { alone: isAnyFailureEnough ? 'failure' : signature, anyRun: `${signature} ${scheduleTrigger(schedule)}` };
   }
 }

@@ -25,9 +25,16 @@ export type OutcomeName =
  */
 export type Severity = 'passed' | 'failed' | 'warning' | 'inconclusive' | 'inapplicable' | 'known';
 
-const poisonOutcomeNames = { blocks: 'blocked', drops: 'dropped', parks: 'kept', contains: 'contained' } as const;
+export const poisonOutcomeNames = {
+  blocks: 'blocked',
+  drops: 'dropped',
+  parks: 'kept',
+  contains: 'contained',
+} as const;
 
-export function outcomeName({ outcome, questions }: ScheduleResult): OutcomeName {
+type JudgedResult = Pick<ScheduleResult, 'outcome' | 'questions'>;
+
+export function outcomeName({ outcome, questions }: JudgedResult): OutcomeName {
   if (outcome.kind === 'finding') return outcome.finding.diagnosis.name;
   if (outcome.kind === 'poison') return poisonOutcomeNames[outcome.poisonHandling.name];
   if (outcome.kind === 'policy') return outcome.warning.name;
@@ -50,6 +57,11 @@ export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
   'half-done': 'failed',
   stuck: 'failed',
   different: 'failed',
+  'needs-restart': 'failed',
+  'gives-up': 'failed',
+  'ignores-refusal': 'failed',
+  'drops-refused': 'failed',
+  overwritten: 'failed',
   reordered: 'warning',
   parked: 'warning',
   blocked: 'warning',
@@ -59,13 +71,9 @@ export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
   'skips-records': 'warning',
   'stops-on-fetch-error': 'warning',
   'stops-after-retention': 'warning',
-  'gives-up': 'warning',
-  'ignores-refusal': 'warning',
   'affects-others': 'warning',
   'not-idempotent': 'warning',
-  overwritten: 'warning',
   interleaved: 'warning',
-  'needs-restart': 'warning',
   question: 'warning',
   'not-confirmed': 'warning',
   impossible: 'warning',
@@ -80,7 +88,7 @@ export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
   same: 'passed',
 };
 
-export function scheduleSeverity(result: ScheduleResult): Severity {
+export function scheduleSeverity(result: JudgedResult): Severity {
   const { outcome } = result;
   if ('isAccepted' in outcome && outcome.isAccepted) return 'passed';
   return outcome.kind === 'finding' ? findingSeverity(outcome.finding) : severityByOutcome[outcomeName(result)];

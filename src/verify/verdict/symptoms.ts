@@ -18,7 +18,7 @@ export function impactName(result: ScheduleResult): OutcomeName {
     : outcomeName(result);
 }
 
-/** The differences of a finding, or of a warning that a setting accepts. */
+/** The differences of a finding, or of behavior that a setting accepts. */
 export function reportedDifferences(result: ScheduleResult): readonly Difference[] {
   const { outcome } = result;
   if (outcome.kind === 'policy' && 'differences' in outcome.warning) return outcome.warning.differences;
@@ -27,5 +27,5 @@ export function reportedDifferences(result: ScheduleResult): readonly Difference
 
 /** The names of the tables, topics and stubs that differ. */
 export function differingSinks(result: ScheduleResult): string[] {
-  return [...new Set(scheduleFinding(result)?.differences.map(({ sink }) => sink.name))];
+  return [...new Set(reportedDifferences(result).map(({ sink }) => sink.name))];
 }

@@ -45,8 +45,10 @@ describe('a service whose dependency is impolite', { tags: 'slow' }, () => {
     ['second-path', { 'outage-2': 'same', 'outage-3': 'half-done' }, records, withPeer],
     ['second-path fixed', { 'hold-5': 'same', 'outage-3': 'same', 'rate-limit-2': 'same' }, records, withPeer],
     ['retries-400', { 'refusal-1': 'blocked' }, records, withPeer],
-    ['skips-400', { 'refusal-1': 'dropped' }, records, withPeer],
+    ['skips-400', { 'refusal-1': 'drops-refused' }, records, withPeer],
     ['open-breaker', { 'refusal-1': 'lost' }, records, withPeer],
+    ['unchecked-send', { 'refusal-1': 'drops-refused' }, requests(), {}],
+    ['unchecked-send fixed', { 'refusal-1': 'contained' }, requests(), {}],
     ['too-large', { 'refusal-1': 'blocked' }, requests(), {}],
     ['too-large fixed', { 'refusal-1': 'contained' }, requests(), {}],
   ]);

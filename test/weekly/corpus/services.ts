@@ -93,8 +93,7 @@ export const services: Readonly<Record<string, TestedService>> = {
     ...modulith,
     edits: [noResubmission, { ...staleness, to: 'republish-outstanding-events-on-restart: true' }],
     flags: ['--replay', '1a,4a,4d'],
-    findings: [],
-    warnings: ['Needs a restart'],
+    findings: ['Needs a restart'],
   },
   // A publication is never retried.
   'modulith-defaults': {

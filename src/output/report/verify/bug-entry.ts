@@ -82,6 +82,7 @@ const isSinkSpecific: Readonly<Record<BugOutcome, boolean>> = {
   'stops-after-retention': false,
   'gives-up': false,
   'ignores-refusal': false,
+  'drops-refused': false,
   'affects-others': false,
   'not-idempotent': false,
   overwritten: true,
@@ -133,8 +134,8 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
       ...optionalFact('shownBy', 'prose', [listSchedules(bug, displayLimits.ids, view)]),
       ...optionalFact('replay', 'code', [subject.verifyCommand(subject.invocation, replayId(schedule))]),
       ...optionalFact('ifHarmless', 'code', [ignoreLine]),
-      ...optionalFact('ifIntended', 'code', [suggestDeclaration(representative, explanation)]),
       ...optionalFact('accept', 'code', knownLines(bug, baselineSummary, view)),
+      ...optionalFact('ifIntended', 'code', [suggestDeclaration(representative, explanation)]),
     ],
   };
 }
@@ -142,8 +143,8 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
 function impactText(result: ScheduleResult, impact: BugOutcome, { words }: ReportView): string {
   const diagnosis = scheduleFinding(result)?.diagnosis;
   if (diagnosis?.name === 'reordered' && diagnosis.isInputOrder) return words.bug.inputsReordered;
-  const isOfPermanentError = isRefusedSend(result.schedule.faults[0]) && (impact === 'blocked' || impact === 'dropped');
-  return isOfPermanentError ? words.bug.permanentErrorImpacts[impact] : words.bug.impacts[impact];
+  const isBlockedByPermanentError = isRefusedSend(result.schedule.faults[0]) && impact === 'blocked';
+  return isBlockedByPermanentError ? words.bug.blockedByPermanentError : words.bug.impacts[impact];
 }
 
 /** Says where the lines go that these bugs' entries offer for the service file. */

@@ -36,7 +36,7 @@ export function outcomeHeading(result: ScheduleResult, view: ReportView, sameAsI
 function poisonHandlingText(poisonHandling: PoisonHandling, { faults }: Schedule, { words }: ReportView): string {
   if (poisonHandling.name === 'parks') return words.poisonHandling.parks(words.sink(poisonHandling.sink));
   if (poisonHandling.name === 'contains') return words.poisonHandling.contains;
-  return (isRefusedSend(faults[0]) ? words.permanentErrorHandling : words.poisonHandling)[poisonHandling.name];
+  return isRefusedSend(faults[0]) ? words.blockedByPermanentError : words.poisonHandling[poisonHandling.name];
 }
 
 /** Explains an outcome that is neither a plain pass nor a confirmed difference. */

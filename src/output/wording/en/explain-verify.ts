@@ -28,20 +28,22 @@ export const verify = {
     blocked:
       'A poison record (one that can never be processed) blocks its partition: the service keeps retrying it or keeps crashing. A call or an event that is always refused can block later inputs too. This is a warning, unless the service file says "on-poison: blocks".',
     dropped:
-      'A poison record (one that can never be processed), or a refused call or event, was skipped without being dead-lettered. This is a warning, unless the service file says "on-poison: drops".',
+      'A poison record (one that can never be processed) was skipped without being dead-lettered. This is a warning, unless the service file says "on-poison: drops".',
     kept: 'A poison record (one that can never be processed) was saved, for example in a dead-letter topic, and the other records were processed. This is a pass.',
     contained:
       'One input was refused, was a tombstone or an empty object, or was a late copy. It may have left something of its own, but the work of the other inputs is neither missing nor duplicated. This is a pass.',
     'gives-up':
-      'After HTTP 429 or a timeout, a status stays pending, or nothing but that call is missing. This is a warning, unless the service file says "on-call-failure: gives-up".',
+      'After HTTP 429 or a timeout, a status stays pending, or nothing but that call is missing. This is a failure, unless the service file says "on-call-failure: gives-up".',
+    'drops-refused':
+      'A call or an event was refused for good, but its work is marked as done, and nothing records the failure. This is a failure, unless the service file says "on-poison: drops".',
     'ignores-refusal':
-      'A call got HTTP 400, but the tables and events are the same as after a success. This is a warning, unless the service file says "on-refusal: ignores".',
+      'A call got HTTP 400, but the tables and events are the same as after a success. This is a failure, unless the service file says "on-refusal: ignores".',
     'not-idempotent':
       'A repeat of a request with its own id had an effect. This is a warning. With "idempotent: true" on the input, duplicated work fails; with "idempotent: false", the request is never repeated.',
     'affects-others':
       'A refused input, a tombstone or an empty object changed the result of other inputs, which may depend on it. This is a warning, unless the service file says "on-bad-input: spreads".',
     overwritten:
-      'A late copy of an input changed what later inputs had left, for example by restoring an old value. This is a warning, unless the service file says "on-late-copy: overwrites".',
+      'A late copy of an input changed what later inputs had left, for example by restoring an old value. This is a failure, unless the service file says "on-late-copy: overwrites".',
     'head-of-line':
       'While one write or call was slow, unrelated work waited for it. Nothing was lost, and a relay that keeps a total order does this on purpose. This is a warning, unless the service file says "on-slow-dependency: blocks".',
     'long-session':
@@ -61,7 +63,7 @@ export const verify = {
     question:
       'A value differs from the baseline, and verify cannot determine whether that matters. Only its name suggests that it is harmless, as with an attempt counter. This is a warning. To resolve it, add the field to "ignore" or "compare" in the service file.',
     'needs-restart':
-      'The service reached the correct final state only because verify restarted it. In production it would stall until its next restart. This is a warning.',
+      'The service reached the correct final state only because verify restarted it. In production it would stall until its next restart.',
     'not-confirmed':
       'The final state differed once, but not in the confirmation run. The cause may be a race condition in the service or an overloaded machine. Rerun the schedule several times with --replay. This is a warning.',
     suspected:

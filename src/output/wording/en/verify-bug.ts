@@ -25,6 +25,7 @@ export const bug = {
     blocked: 'A poison record blocks its partition',
     dropped: 'A poison record is discarded',
     'gives-up': 'A call is left unfinished',
+    'drops-refused': 'The work is marked as done, but is missing',
     'ignores-refusal': 'The service goes on as after a success',
     'not-idempotent': 'A repeated request has an effect',
     'affects-others': 'Other inputs get another result',
@@ -32,7 +33,7 @@ export const bug = {
     'needs-restart': 'Processing stalls',
     'not-confirmed': 'The final state may differ from the baseline',
   },
-  permanentErrorImpacts: { blocked: 'Later inputs are blocked', dropped: 'A refused request is discarded' },
+  blockedByPermanentError: 'Later inputs are blocked',
   inputsReordered: 'Inputs take effect out of order',
   sentence: (impact: string, faultDescription: string, isOverlap: boolean) =>
     `${impact}${isOverlap ? ':' : ' when'} ${faultDescription}.`,

@@ -3,7 +3,7 @@ import type { OffsetJump } from '../../../verify/model/resumption.js';
 
 const toSeconds = (milliseconds: number) => Math.round(milliseconds / 1000);
 
-/** Messages for the warnings about behavior that may be intended. */
+/** Messages for behavior that may be intended. */
 export const policies = {
   observed(warning: PolicyWarning): string {
     switch (warning.name) {
@@ -16,6 +16,8 @@ export const policies = {
       case 'gives-up':
         if (warning.isPending) return 'A status is still pending after the recovery timeout and a restart.';
         return 'The service did not repeat the call. Nothing else differs.';
+      case 'drops-refused':
+        return 'The service stopped retrying the request, and neither its tables nor its topics show the failure.';
       case 'ignores-refusal':
         return 'The tables and events are the same as when the call succeeds.';
       case 'not-idempotent':
@@ -49,6 +51,8 @@ export const policies = {
       'Resume from the committed offset: do not seek to the end at startup, and set auto.offset.reset=earliest for a group that has no offset yet.',
     'gives-up':
       'If the call matters, retry it after a 429 or a timeout, with the same idempotency key. If a webhook or a later job settles the status, make sure that it does so in this case too.',
+    'drops-refused':
+      'Wait for the result of each send. After an error that no retry can fix, mark the work as failed, or save it as a dead letter.',
     'ignores-refusal': 'Check the status of each response. After a 4xx that no retry can fix, record the failure.',
     'not-idempotent':
       'Store the id under a unique key, in the same transaction as the work, and skip a repeat. Add "idempotent: true" to the input, so that duplicated work fails. If the sender never repeats it, add "idempotent: false".',

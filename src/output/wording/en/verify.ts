@@ -68,6 +68,7 @@ export const verify = {
     kept: 'Kept',
     contained: 'Contained',
     'gives-up': 'Gives up on a call',
+    'drops-refused': 'Drops refused work',
     'ignores-refusal': 'Ignores a refusal',
     'not-idempotent': 'Not idempotent',
     'affects-others': 'Affects other inputs',
@@ -98,10 +99,8 @@ export const verify = {
     parks: (sink: string) => `The service saved this record to ${sink} and continued.`,
     contains: 'The work of the other inputs is neither missing nor duplicated.',
   },
-  permanentErrorHandling: {
-    blocks: 'The service did not finish the later inputs within the recovery timeout, or keeps crashing.',
-    drops: 'The service stopped retrying the request, and neither its tables nor its topics show the failure.',
-  },
+  blockedByPermanentError:
+    'The service did not finish the later inputs within the recovery timeout, or keeps crashing.',
   backingOff: (seconds: number) =>
     `The pause between its retries had grown to ${seconds} s. If it gives up after more attempts, increase --recovery-timeout.`,
   ifIntended: 'If this behavior is intended, add this setting.',

@@ -6,6 +6,7 @@ import { isPoison } from '../../model/schedule.js';
 import { isFaultEvent } from '../../model/timeline.js';
 import { crashLoopExits } from '../../model/timing.js';
 import { findCarriedInputs } from '../../origin/difference-inputs.js';
+import { outcomeName } from '../../verdict/severity.js';
 import { type CauseContext, eventsUntil, type Fact, isRestart } from '../cause-context.js';
 
 const uniqueViolation = '23505';
@@ -125,7 +126,7 @@ export const stallFacts = {
   },
 
   blocked: (context) => findPoisonHandling(context) === 'blocks',
-  dropped: (context) => findPoisonHandling(context) === 'drops',
+  dropped: (context) => findPoisonHandling(context) === 'drops' || outcomeName(context.result) === 'drops-refused',
 
   otherRecordsLost: lacksWorkOfOtherInput,
   otherInputsLost: lacksWorkOfOtherInput,

@@ -53,17 +53,17 @@ function parseQuestion(query: Buffer): { name: string; type: number; end: number
   return end > query.length ? null : { name: labels.join('.').toLowerCase(), type: query.readUInt16BE(offset), end };
 }
 
-/** `ownRefusals` are the holder's own IPv4 connections that were refused. */
-export function readAttempts(ownRefusals: number): Attempts {
+/** `ownRejections` are the holder's own IPv4 connections that were refused. */
+export function readAttempts(ownRejections: number): Attempts {
   const counters = readCounters();
   const count = (name: string) => counters.get(name) ?? 0;
-  // A client of `localhost` may try ::1 before it succeeds with IPv4. The kernel counts both kinds of refusal
+  // A client of `localhost` may try ::1 before it succeeds with IPv4. The kernel counts both kinds of rejection
   // together, but one over IPv6 takes two of these packets.
-  const maxIpv6Refusals = Math.ceil(count('Ip6InReceives') / 2);
+  const maxIpv6Rejections = Math.ceil(count('Ip6InReceives') / 2);
   return {
     hosts: [...hosts],
     unrouted: count('IpOutNoRoutes') + count('Ip6OutNoRoutes'),
-    refused: count('TcpAttemptFails') - ownRefusals - maxIpv6Refusals,
+    refused: count('TcpAttemptFails') - ownRejections - maxIpv6Rejections,
   };
 }
 

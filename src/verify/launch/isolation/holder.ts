@@ -37,7 +37,7 @@ const rescanMilliseconds = 500;
 
 const listeners: Server[] = [];
 /** Includes the connections that are still pending. */
-let ownRefusals = 0;
+let ownRejections = 0;
 
 function run(program: string, ...args: string[]): void {
   execFileSync(program, args, { stdio: ['ignore', 'ignore', 'pipe'] });
@@ -136,13 +136,13 @@ function reply(message: HolderReply, handle?: Server | Socket): void {
 
 async function runTask(id: number, task: HolderTask): Promise<void> {
   if ('connect' in task) {
-    ownRefusals++;
+    ownRejections++;
     // Node keeps reading a sent socket until the receiver acknowledges it, and discards those bytes.
     const socket = await connectToLoopback(task.connect, { isPaused: true });
-    if (socket?.remoteFamily === 'IPv4') ownRefusals--;
+    if (socket?.remoteFamily === 'IPv4') ownRejections--;
     return reply({ id }, socket ?? undefined);
   }
-  if ('readAttempts' in task) return reply({ id, attempts: readAttempts(ownRefusals) });
+  if ('readAttempts' in task) return reply({ id, attempts: readAttempts(ownRejections) });
   if ('listen' in task) {
     const listener = createServer();
     await once(listener.listen(task.listen, '127.0.0.1'), 'listening');

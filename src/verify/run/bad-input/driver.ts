@@ -8,8 +8,10 @@ import {
   isPoison,
   isRefusedSend,
   type PoisonFault,
+  type RefusedSend,
   type Schedule,
 } from '../../model/schedule.js';
+import type { State } from '../../model/state.js';
 import { timing, watchTimes } from '../../model/timing.js';
 import { transactionFootprints } from '../../plan/footprint.js';
 import type { InputOrder } from '../control-run.js';
@@ -17,7 +19,7 @@ import { ExpectedState, succeeded } from '../expected-state.js';
 import { buildFinding, recoveryPollInterval, type UnconfirmedFinding } from '../recovery.js';
 import { type DriverContext, ScheduleDriver, type ToleratedDifference } from '../schedule-driver.js';
 import { sendInOrder } from '../without-fault.js';
-import { type Damage, findDamage, hasSameTablesAndEvents } from './other-inputs.js';
+import { type Damage, findDamage, hasSameTables, hasSameTablesAndEvents } from './other-inputs.js';
 
 /** Returns the inputs of the control run, or null if it would be a part of the baseline. */
 export function orderWithoutRefused({ lastInput }: BadInputWorkload, refused: number): InputOrder | null {
@@ -116,18 +118,25 @@ export class BadInputDriver extends ScheduleDriver {
     const hasSucceeded = differences.length === 0;
     const hasNewCall = checker.questions(baselineState, state).some(({ isNewCall }) => isNewCall);
     if (hasSucceeded || hasNewCall) return { name: 'contains' };
+    const name = this.#classifyMissingSend(send, state, differences);
+    if (!name) return { name: 'contains' };
+    this.toleratedFinding = await this.#toFinding('lost', differences);
+    return { name, differences };
+  }
+
+  /** Returns null if the state shows that the send failed, as a dead letter or a failed status does. */
+  #classifyMissingSend(send: RefusedSend['send'], state: State, differences: readonly Difference[]) {
+    const { checker } = this.context.baseline;
+    const baselineState = this.#expectedState.after.state;
     const controlState = this.#controlState;
-    if (controlState && hasSameTablesAndEvents(checker, controlState, state)) return { name: 'drops' };
-    const withoutEvents = { ...state, records: baselineState.records };
-    if (send.kind !== 'call') {
-      const lacksOnlyEvents = differences.every(({ kind }) => kind === 'missing');
-      const isDropped = lacksOnlyEvents && checker.questions(baselineState, withoutEvents).length === 0;
-      return isDropped && hasSameTablesAndEvents(checker, baselineState, withoutEvents)
-        ? { name: 'drops' }
-        : { name: 'contains' };
-    }
-    const isIgnored = !isReadMethod(send.method) && hasSameTablesAndEvents(checker, baselineState, state);
-    return isIgnored ? { name: 'ignores-refusal' } : { name: 'contains' };
+    if (controlState && hasSameTablesAndEvents(checker, controlState, state)) return 'drops-refused';
+    if (send.kind === 'call')
+      return !isReadMethod(send.method) && hasSameTablesAndEvents(checker, baselineState, state)
+        ? 'ignores-refusal'
+        : null;
+    const lacksOnlyEvents =
+      differences.every(({ kind }) => kind === 'missing') && checker.questions(baselineState, state).length === 0;
+    return lacksOnlyEvents && hasSameTables(checker, baselineState, state) ? 'drops-refused' : null;
   }
 
   /** Waits until the other inputs are right, but no longer than the recovery timeout. Activity does not extend that. */

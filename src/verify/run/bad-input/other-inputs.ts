@@ -93,3 +93,8 @@ export function hasSameTablesAndEvents(checker: StateChecker, expected: State, f
     countValues(expected) === countValues(found)
   );
 }
+
+/** The events are left out of both states, because each run has its own generated ids in them. */
+export function hasSameTables(checker: StateChecker, expected: State, found: State): boolean {
+  return hasSameTablesAndEvents(checker, { ...expected, records: [] }, { ...found, records: [] });
+}

@@ -137,6 +137,25 @@ export const dependencies = {
         }),
     };
   },
+  // The event has a generated id, which differs from that of the baseline.
+  'unchecked-send': (isFixed) => ({
+    request: (payment) =>
+      transaction(async (db) => {
+        await store(db, payment, 'paid');
+        await db.query('INSERT INTO outbox (payload) VALUES ($1)', [{ ...payment, eventId: crypto.randomUUID() }]);
+        return 201;
+      }),
+    relay: () =>
+      every(50, async () => {
+        for (const { id, payload } of (await pool.query('SELECT * FROM outbox WHERE sent_at IS NULL ORDER BY id'))
+          .rows) {
+          await publish('out', payload.id, payload).catch(async () => {
+            if (isFixed) await pool.query('INSERT INTO dead_letters VALUES ($1) ON CONFLICT DO NOTHING', [payload]);
+          });
+          await pool.query('UPDATE outbox SET sent_at = now() WHERE id = $1', [id]);
+        }
+      }),
+  }),
   'no-validation': (isFixed) =>
     applying(
       async (db, payment) => (await isNew(db, payment)) && debit(db, payment),

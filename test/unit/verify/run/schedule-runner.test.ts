@@ -29,6 +29,7 @@ const same: ScheduleRun = {
   hasFired: true,
   firedCount: 0,
   fixedByRestart: null,
+  toleratedFinding: null,
   poisonHandling: null,
   questions: [],
   start,
@@ -53,6 +54,11 @@ const duplicated = endingIn(stock(4));
 const lost = endingIn(start);
 const noStart = endingIn(baselineState, { name: 'stuck', how: 'no-start' });
 const revived: ScheduleRun = { ...same, fixedByRestart: (endingIn(start).end as UnconfirmedFinding).finding };
+const givingUp: ScheduleRun = {
+  ...same,
+  evidence: { kind: 'tested', warning: { name: 'gives-up', isPending: true, differences: [] } },
+  toleratedFinding: lost.end as UnconfirmedFinding,
+};
 const asking = (play: ScheduleRun): ScheduleRun => ({
   ...play,
   end: { ...(play.end as UnconfirmedFinding), neededControlRuns: [{ inputs: [1, 0] }] },
@@ -190,10 +196,28 @@ test.each<[string, PreparedRuns, string[]]>([
     ['1: finding duplicated', '2: not-confirmed lost'],
   ],
   [
-    'a service that needs our restart again gets a warning',
-    { usual: [revived], again: [revived] },
+    'a service that needs our restart again, and also alone, fails',
+    { usual: [revived], again: [revived], alone: [revived] },
     ['1: needs-restart lost'],
   ],
+  [
+    'one that recovers by itself when it is alone gets a warning',
+    { usual: [revived], again: [revived], alone: [same] },
+    ['1: not-confirmed lost'],
+  ],
+  ['a call that is given up counts once it has shown again', { usual: [givingUp], alone: [givingUp] }, ['1: policy']],
+  ['one that is not given up again is a warning', { usual: [givingUp], alone: [same] }, ['1: not-confirmed lost']],
+  [
+    'one that the service file accepts needs no confirmation',
+    { usual: [givingUp], intended: ['gives-up'] },
+    ['1: policy'],
+  ],
+  [
+    'a status that a timer resets without any fault is no failure',
+    { usual: [givingUp], control: [start] },
+    ['1: same'],
+  ],
+  ['a confirmation run may show other harm', { usual: [lost], alone: [givingUp] }, ['1: policy']],
   ['one that comes right without it passes', { usual: [revived], again: [same] }, ['1: same']],
   [
     'a second play that ends in another way confirms nothing for the others',

@@ -68,7 +68,7 @@ test('a command line describes a single-process service', async () => {
     allowsMultipleInstances: true,
     poison: null,
     known: [],
-    isolate: false,
+    isolate: null,
     postgres: { port: null, connects: 'at-start' },
     kafka: { port: null },
     recoveryTimeout: 3000,
