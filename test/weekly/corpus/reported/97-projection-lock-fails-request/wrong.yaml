@@ -1,0 +1,17 @@
+setup: [./schema.sql]
+processes:
+  service:
+    run: node main.mjs
+input:
+  - http:
+      post: /enrollments
+      json: { student: anna, course: algebra }
+      idempotent: true
+  - http:
+      post: /enrollments
+      json: { student: ben, course: biology }
+      idempotent: true
+  - http:
+      post: /enrollments
+      json: { student: ben, course: algebra }
+      idempotent: true
