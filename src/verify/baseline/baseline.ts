@@ -32,12 +32,6 @@ export interface Baseline {
   readonly idleWrites: readonly string[];
   /** The keys of the commits that only inputs cause. They get faults even if they write nothing but `idleWrites`. */
   readonly inputCommitKeys?: readonly string[];
-  /** What differs in the view of the releases that planned by whole tables, and left out the ignored ones. */
-  readonly byTables?: Pick<Baseline, 'runs' | 'checker' | 'idleWrites' | 'inputCommitKeys'>;
-  /** The `idleWrites` that are too rare to be recognized by their frequency, such as the lease of a leader. */
-  readonly heartbeats: readonly string[];
-  /** One commit of each heartbeat whose row would make the runs differ, because it names the process. */
-  readonly leaderRenewals: BaselineRun['idleCommits'];
   /** Whether a run with shifted sequences and offsets matched the unshifted run. */
   readonly mayShift: boolean;
   /** The entries that raise questions even between the baseline runs. Such questions are not caused by a fault. */
@@ -72,7 +66,6 @@ export class BaselineRecorder {
   #longestPause = 0;
   #idleWrites: readonly string[] = [];
   #heartbeats: readonly string[] = [];
-  #leaderTables: readonly string[] = [];
   #guessedTopics: readonly string[] | null = null;
   /** The missing topics that each attempt revealed. */
   readonly #missingTopics: Service['topics'][] = [];
@@ -249,15 +242,9 @@ export class BaselineRecorder {
     const withMoreTopics = other.topics.length > one.topics.length ? other : one;
     this.#subscriptions = { ...withMoreTopics, slots: withMoreSlots.slots };
     this.#idleWrites = union(this.#idleWrites, second.startWrites, first.idleWrites);
-    if (this.#heartbeats.length === 0) return;
-    const differences = this.#createChecker([first, second], { background: [] }).compare(first.end, second.end);
-    this.#leaderTables = union(
-      this.#leaderTables,
-      differences.map(({ sink }) => sink.name).filter((name) => this.#heartbeats.includes(name)),
-    );
   }
 
-  #createChecker(runs: readonly BaselineRun[] = [], overrides: Partial<StateCheckerOptions> = {}): StateChecker {
+  #createChecker(runs: readonly BaselineRun[] = []): StateChecker {
     const { input, stubs, ignore, compare } = this.resources.service;
     const sideEffects = runs[0]?.checkpoints.slice(1).flatMap((checkpoint) => checkpoint.sideEffects) ?? [];
     const fetchedBefore = sideEffects.flatMap(({ rows, fetchedOffsets }) => (rows.length > 0 ? fetchedOffsets : []));
@@ -276,7 +263,6 @@ export class BaselineRecorder {
       producedBefore: countProducesBeforeCommits(sideEffects),
       ...(multiDatabaseNames(this.resources.service).length > 0 && { fetchedBefore }),
       shifted: runs.length > 0 ? this.#observations.shifted : null,
-      ...overrides,
     });
   }
 
@@ -361,9 +347,6 @@ export class BaselineRecorder {
     const startTimeout = Math.max(service.startTimeout, ...runs.map((run) => 2 * run.startMilliseconds));
     const resources = { ...this.resources, service: { ...service, topics, startTimeout } };
     const idleWrites = union(this.#idleWrites, this.#heartbeats);
-    const periodicTables = this.idleRun?.busyTables.filter((name) =>
-      resources.periodicRules?.some(({ table }) => table === name),
-    );
     return {
       resources,
       // A repeated attempt may skip the observation after the last input, and then sees no polls or pauses.
@@ -373,16 +356,6 @@ export class BaselineRecorder {
       quietTime: this.#quietTimes[0] ?? 0,
       idleWrites,
       inputCommitKeys: findInputCommitKeys(runs[0], checker.roles.evidence.observed),
-      byTables: {
-        runs,
-        checker: service.ignore.length > 0 ? this.#createChecker(runs, { forgetsIgnoredTables: true }) : checker,
-        idleWrites: union(idleWrites, periodicTables ?? []),
-        inputCommitKeys: [],
-      },
-      heartbeats: this.#heartbeats.filter((table) => !this.#idleWrites.includes(table)),
-      leaderRenewals: this.#leaderTables.flatMap((name) =>
-        this.#observations.idleCommits.filter(([row]) => row?.table === name).slice(0, 1),
-      ),
       mayShift: this.#isShifted,
       unstableEntries,
     };

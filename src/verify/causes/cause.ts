@@ -45,7 +45,7 @@ export interface Cause {
   readonly shows: readonly (FactName | readonly FactName[])[];
   /** Any of these rules the cause out. */
   readonly unless?: readonly FactName[];
-  /** Left out if several bugs look like this. The schedule then stays with those that have similar symptoms. */
+  /** Left out if several bugs look like this. The schedule then joins those that have similar symptoms. */
   readonly bug?: BugName;
   /** Without `bug`: if another schedule shows one of these in the same operation, both are one entry. */
   readonly resembles?: readonly BugName[];

@@ -19,8 +19,6 @@ export interface Comparison {
   readonly found: readonly Fact[];
   readonly matching: Matching;
   readonly mismatches: readonly Mismatch[];
-  /** Whether extra calls were left out, because the service makes them at startup or has undone them. */
-  readonly hasToleratedCalls: boolean;
 }
 
 /** What is known about the found state, beyond the facts that are compared. */
@@ -101,7 +99,6 @@ export class StateComparator {
     const extra = surplus.filter(
       ({ entry }) => !context.undoneCalls.ifUnmatched.has(entry) && !this.isStartupCall(entry),
     );
-    const hasToleratedCalls = extra.length < surplus.length || context.undoneCalls.certain.size > 0;
     const failedRows = extra.length > 0 ? this.groupFailedRows(found) : new Map<string, Role[]>();
     const isFailedAttempt = (fact: Fact) => {
       const role = failedRows.get(normalizeFact(fact))?.pop();
@@ -113,7 +110,7 @@ export class StateComparator {
       if (kind === 'extra') return !this.isRepeatedRejection(mismatch) && !isFailedAttempt(fact);
       return true;
     });
-    return { expected, found, matching, mismatches, hasToleratedCalls };
+    return { expected, found, matching, mismatches };
   }
 
   private isStartupCall(entry: Entry): boolean {

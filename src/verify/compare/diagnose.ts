@@ -53,15 +53,13 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
   const [deadLetter] = deadLetters;
   if (deadLetter && !hasLostOtherRecord(deadLetters, evidence)) return { name: 'parked', sink: deadLetter.sink };
   if (!deadLetter && mismatches.some((mismatch) => isRejectedStatus(mismatch, evidence))) return { name: 'different' };
+  if (isPublishedWithoutWrites(evidence)) return { name: 'half-done', event: 'phantom' };
   const diagnosis = diagnoseByCounts(evidence, { missing, extra, summary, isSurplus });
-  // Earlier releases offered `known` entries with the less specific name.
-  if (isPublishedWithoutWrites(evidence))
-    return { name: 'half-done', event: 'phantom', ...(diagnosis.name !== 'half-done' && { alias: diagnosis.name }) };
   const touchedSinks = evidence.touchedSinks.filter(
     (sink) => !isOutbox(sink, evidence) || !evidence.roles.holdsOnlyMessages(sink),
   );
   if (diagnosis.name === 'lost' && isPublishedWithoutWrites({ ...evidence, touchedSinks }))
-    return { name: 'half-done', event: 'phantom', alias: 'lost', isFromOutbox: true };
+    return { name: 'half-done', event: 'phantom', isFromOutbox: true };
   return diagnosis;
 }
 
@@ -98,7 +96,7 @@ function diagnoseByCounts(evidence: DiagnosisInput, { missing, extra, summary, i
   }
   if (extra.some((mismatch) => isTouched(mismatch) && isSurplus(mismatch)))
     return hasRowsWithoutEvents(evidence)
-      ? { name: 'half-done', event: 'lost', alias: 'duplicated' }
+      ? { name: 'half-done', event: 'lost', isOfFailedRequest: true }
       : { name: 'duplicated' };
   const hasOnlyExtraEvents =
     extra.length > 0 && !mismatches.some(isRow) && extra.every(({ fact }) => fact.entry.call === null);

@@ -46,8 +46,8 @@ export type Diagnosis =
   | {
       readonly name: 'half-done';
       readonly event: 'lost' | 'phantom';
-      /** Another name under which a `known` entry accepts the finding. */
-      readonly alias?: Diagnosis['name'];
+      /** Set if a request that failed halfway left rows without their event. Like duplicates, they are extra work. */
+      readonly isOfFailedRequest?: true;
       /** Set if the outbox row of a phantom was committed. The relay worked, so the verdict is that of a lost write. */
       readonly isFromOutbox?: true;
     }

@@ -29,8 +29,6 @@ export interface StateCheckerOptions extends Observations {
   readonly answers: readonly string[];
   readonly ignore: readonly string[];
   readonly compare: readonly string[];
-  /** Whether an ignored table loses its role as an inbox, outbox or queue. */
-  readonly forgetsIgnoredTables?: boolean;
   /** The rows that the states already omit. */
   readonly periodicRules?: readonly PeriodicRule[];
   /**
@@ -218,11 +216,6 @@ export class StateChecker {
       after,
       touchedSinks,
     });
-  }
-
-  /** Whether the found state has extra calls that count as no difference, although earlier releases counted them. */
-  hasToleratedCalls(expected: State, found: State): boolean {
-    return found.calls.length > 0 && this.compareLeniently(expected, found).hasToleratedCalls;
   }
 
   /** Whether the input changes this table, topic or stub in the baseline. */

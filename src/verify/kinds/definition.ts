@@ -3,7 +3,7 @@ import type { Harness } from '../harness/harness.js';
 import type { Evidence, UntestedOutcome } from '../model/evidence.js';
 import type { RunRecord } from '../model/observations.js';
 import type { Fault, FaultPoint, Schedule } from '../model/schedule.js';
-import type { PlanningContext, ScheduleDraft } from '../plan/planning.js';
+import type { PlanningContext } from '../plan/planning.js';
 import type { Injection, InjectionContext } from '../run/faults/injection.js';
 import type { DriverContext, DriverOptions, ScheduleDriver } from '../run/schedule-driver.js';
 import type { Service } from '../service-file/service.js';
@@ -11,8 +11,6 @@ import type { Service } from '../service-file/service.js';
 /** Everything that distinguishes one kind of schedule from the others. */
 export interface KindDefinition<Injected extends Fault = Fault> extends DriverOptions {
   plan(planning: PlanningContext): Schedule<Injected>[];
-  /** Plans further schedules, which are numbered after the others. See `Schedule.isSupplement`. */
-  planSupplements?(planning: PlanningContext): ScheduleDraft<Injected>[];
   /** Arms a planned fault. Its waits record what ended them in `Journal.observations`. */
   inject(fault: Injected, context: InjectionContext): Injection;
   /** Replaces the driver of the workload, for a kind that sends its inputs or checks the state in its own way. */
@@ -21,6 +19,8 @@ export interface KindDefinition<Injected extends Fault = Fault> extends DriverOp
   checkEvidence(run: RunRecord): Evidence;
   /** Whether the fault is especially likely to reveal a bug here. Such a schedule runs first, and with `--quick`. */
   isLikelyToExposeBug(faultPoint: FaultPoint, isRequest: boolean, schedule: Schedule): boolean;
+  /** Whether the schedule rarely finds a bug that the others miss. It then runs after them. */
+  isLowPriority?(schedule: Schedule): boolean;
   /** Estimates how long the fault lasts, in milliseconds, unless it is brief. Long schedules start early. */
   estimateWait?(schedule: Schedule, baseline: Baseline): number;
   /** Returns the outcome if the service file alone rules the schedule out. */

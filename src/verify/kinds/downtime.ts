@@ -4,7 +4,7 @@ import { tested } from '../model/evidence.js';
 import type { SideEffectFault } from '../model/schedule.js';
 import { isDeferred } from '../plan/deferred-work.js';
 import { distinctFaultPoints } from '../plan/fault-points.js';
-import { type PlanningContext, type ScheduleDraft, serialDraft } from '../plan/planning.js';
+import { assignIds, optionalDraft, type PlanningContext, type ScheduleDraft, serialDraft } from '../plan/planning.js';
 import { findClockTimes } from '../run/aging/stored-times.js';
 import { ageHeartbeats, DowntimeDriver } from '../run/downtime.js';
 import { SideEffectInjection } from '../run/faults/at-side-effect.js';
@@ -15,8 +15,7 @@ const maxSchedules = 4;
 
 /** Kills a service that keeps a heartbeat, and starts it again as if hours had passed. */
 export const downtimeKind: KindDefinition<SideEffectFault> = {
-  plan: () => [],
-  planSupplements: planDowntimes,
+  plan: (planning) => assignIds('downtime', planDowntimes(planning).map(optionalDraft)),
   inject(fault, context) {
     const { harness } = context;
     const afterHit = () => harness.instances.restart('killed', () => ageHeartbeats(harness, fault.heartbeats ?? []));
@@ -28,6 +27,7 @@ export const downtimeKind: KindDefinition<SideEffectFault> = {
     return requireFaults(run) ?? (downtime === 'aged' ? tested : cannotApply(downtime));
   },
   isLikelyToExposeBug: () => false,
+  isLowPriority: () => true,
 };
 
 /** Kills the service at each commit that may claim a job, or else at the first one that leaves work to do. */

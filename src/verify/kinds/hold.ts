@@ -3,7 +3,7 @@ import { carriesInput, sharePartition } from '../model/inputs.js';
 import { type FaultPoint, isOverlapWorkload, type SideEffectFault } from '../model/schedule.js';
 import { isSend, rowTexts } from '../model/side-effect.js';
 import { timing, watchTimes } from '../model/timing.js';
-import { planAtFurtherPaths } from '../plan/call-targets.js';
+import { planAtFurtherPaths, targetsOnePath } from '../plan/call-targets.js';
 import { findHeldWork, holdingDraft } from '../plan/held-work.js';
 import {
   assignIds,
@@ -26,8 +26,9 @@ export const holdKind: KindDefinition<SideEffectFault> = {
       ...planAtSideEffects(planning, 'hold', mayHandleRecord),
       ...planAtSideEffects(planning, 'hold', ({ faultPoint }) => isSend(faultPoint.change)),
       ...planWithLaterInputs(planning),
+      ...planAtFurtherPaths(planning, 'hold'),
     ]),
-  planSupplements: (planning) => planAtFurtherPaths(planning, 'hold'),
+  isLowPriority: targetsOnePath,
   inject(fault, context) {
     const isUncommitted = trackOffset(fault.faultPoint, context);
     const killWhenAcknowledged = async () => {

@@ -2,6 +2,7 @@ import { pausedAfter } from '../model/checkpoint.js';
 import { tested } from '../model/evidence.js';
 import { isRequest, mayRepeat } from '../model/inputs.js';
 import type { PlanningContext, ScheduleDraft } from '../plan/planning.js';
+import { assignIds, optionalDraft } from '../plan/planning.js';
 import { findUnmarkedRequests } from '../plan/unmarked-requests.js';
 import { tolerateLateCopy } from '../run/late-copy.js';
 import type { KindDefinition } from './definition.js';
@@ -9,8 +10,7 @@ import { requireDelivery } from './requirements.js';
 
 /** Sends the first record, the first idempotent request, or a request with its own id again after all the other inputs. */
 export const lateCopyKind: KindDefinition<never> = {
-  plan: () => [],
-  planSupplements: planLateCopies,
+  plan: (planning) => assignIds('late-copy', planLateCopies(planning).map(optionalDraft)),
   inject: (fault) => fault,
   checkEvidence(run) {
     const repeatIndex = run.timeline.findLastIndex((event) => event.kind === 'input' && event.isRepeat);
@@ -18,6 +18,7 @@ export const lateCopyKind: KindDefinition<never> = {
   },
   tolerate: tolerateLateCopy,
   isLikelyToExposeBug: () => false,
+  isLowPriority: () => true,
 };
 
 function planLateCopies(planning: PlanningContext): ScheduleDraft<never>[] {

@@ -2,6 +2,7 @@ import { tested } from '../model/evidence.js';
 import type { SideEffectFault } from '../model/schedule.js';
 import { timing } from '../model/timing.js';
 import { findCallTargets, planAtCalls } from '../plan/call-targets.js';
+import { assignIds, optionalDraft } from '../plan/planning.js';
 import { tolerateAbandonedCall } from '../run/abandoned-calls.js';
 import { SideEffectInjection } from '../run/faults/at-side-effect.js';
 import type { Injection, InjectionContext } from '../run/faults/injection.js';
@@ -10,8 +11,11 @@ import { requireAvoidableFaults } from './requirements.js';
 
 /** Executes a call, and withholds its reply until the client gives up. */
 export const lateReplyKind: KindDefinition<SideEffectFault> = {
-  plan: () => [],
-  planSupplements: (planning) => planAtCalls(findCallTargets(planning), { kind: 'lost-reply', answer: 'late-reply' }),
+  plan: (planning) =>
+    assignIds(
+      'late-reply',
+      planAtCalls(findCallTargets(planning), { kind: 'lost-reply', answer: 'late-reply' }).map(optionalDraft),
+    ),
   inject: withholdReply,
   checkEvidence(run) {
     const isAnswered = run.timeline.some((event) => event.kind === 'fault' && event.fault === 'answered');
@@ -20,6 +24,7 @@ export const lateReplyKind: KindDefinition<SideEffectFault> = {
   },
   tolerate: tolerateAbandonedCall,
   isLikelyToExposeBug: () => false,
+  isLowPriority: () => true,
   estimateWait: () => timing.requestHold,
 };
 

@@ -6,7 +6,7 @@ import { firstFaultPoint, type SideEffect, type SideEffectFault } from '../model
 import { isSameSideEffect, toSideEffect } from '../model/side-effect.js';
 import type { TimelineEvent } from '../model/timeline.js';
 import { outageAttempts, timing, watchTimes } from '../model/timing.js';
-import { planAtFurtherPaths } from '../plan/call-targets.js';
+import { planAtFurtherPaths, targetsOnePath } from '../plan/call-targets.js';
 import { isBackground } from '../plan/fault-points.js';
 import { assignIds, planAtSideEffects } from '../plan/planning.js';
 import { SideEffectInjection } from '../run/faults/at-side-effect.js';
@@ -27,11 +27,11 @@ const steadyTolerance = 1.2;
 /** Rejects a side effect until the service gives up or has used all the attempts. */
 export const outageKind: KindDefinition<SideEffectFault> = {
   plan: (planning) =>
-    assignIds(
-      'outage',
-      planAtSideEffects(planning, 'outage', ({ faultPoint }) => !acknowledgements.includes(faultPoint.change.kind)),
-    ),
-  planSupplements: (planning) => planAtFurtherPaths(planning, 'outage'),
+    assignIds('outage', [
+      ...planAtSideEffects(planning, 'outage', ({ faultPoint }) => !acknowledgements.includes(faultPoint.change.kind)),
+      ...planAtFurtherPaths(planning, 'outage'),
+    ]),
+  isLowPriority: targetsOnePath,
   inject: (fault, context) => new OutageInjection(fault, context),
   checkEvidence(run) {
     const { outage } = run.observations;

@@ -3,7 +3,7 @@ import type { SideEffectFault } from '../model/schedule.js';
 import { timing } from '../model/timing.js';
 import { planBacklogs } from '../plan/backlogs.js';
 import { isBusinessEffect } from '../plan/fault-points.js';
-import { assignIds } from '../plan/planning.js';
+import { assignIds, optionalDraft } from '../plan/planning.js';
 import { planRaces, planStaleWrites } from '../plan/races.js';
 import { HeldWriteInjection } from '../run/faults/at-statement.js';
 import type { InjectionContext } from '../run/faults/injection.js';
@@ -13,8 +13,13 @@ import { cannotApply, requireAvoidableFaults, requireWorkload } from './requirem
 
 /** Holds one input's side effect while the service works on another input. */
 export const raceKind: KindDefinition<SideEffectFault> = {
-  plan: (planning) => assignIds('race', [...planBacklogs(planning).race, ...planRaces(planning)]),
-  planSupplements: planStaleWrites,
+  plan: (planning) =>
+    assignIds('race', [
+      ...planBacklogs(planning).race,
+      ...planRaces(planning),
+      ...planStaleWrites(planning).map(optionalDraft),
+    ]),
+  isLowPriority: ({ faults }) => faults.some((fault) => 'shape' in fault),
   inject(fault, context) {
     const work = (release: () => void) => overlapInputs(context, release);
     return fault.shape === undefined

@@ -1,6 +1,7 @@
 import { tested } from '../model/evidence.js';
 import type { SideEffectFault } from '../model/schedule.js';
 import { findCallTargets, planAtCalls } from '../plan/call-targets.js';
+import { assignIds, optionalDraft } from '../plan/planning.js';
 import { tolerateAbandonedCall } from '../run/abandoned-calls.js';
 import { SideEffectInjection } from '../run/faults/at-side-effect.js';
 import type { KindDefinition } from './definition.js';
@@ -8,8 +9,11 @@ import { requireAvoidableFaults } from './requirements.js';
 
 /** Answers a call with HTTP 429 once. */
 export const rateLimitKind: KindDefinition<SideEffectFault> = {
-  plan: () => [],
-  planSupplements: (planning) => planAtCalls(findCallTargets(planning), { kind: 'error', answer: 'rate-limit' }),
+  plan: (planning) =>
+    assignIds(
+      'rate-limit',
+      planAtCalls(findCallTargets(planning), { kind: 'error', answer: 'rate-limit' }).map(optionalDraft),
+    ),
   inject(fault, context) {
     const afterHit = async () => context.harness.sessionExpiry.disable();
     return new SideEffectInjection(fault, context, { wireFault: 'error', afterHit });
@@ -17,4 +21,5 @@ export const rateLimitKind: KindDefinition<SideEffectFault> = {
   checkEvidence: (run) => requireAvoidableFaults(run) ?? tested,
   tolerate: tolerateAbandonedCall,
   isLikelyToExposeBug: () => false,
+  isLowPriority: () => true,
 };

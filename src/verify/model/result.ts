@@ -47,8 +47,6 @@ export interface Finding {
   readonly startsAtLatest: boolean;
   /** Set if a consumer resumed past a record that it never processed. */
   readonly skipped?: OffsetJump;
-  /** What earlier releases called this result. A `known` entry with one of these names accepts it. */
-  readonly formerNames?: readonly string[];
   /** Whether a consumer received a record from an aborted Kafka transaction. */
   readonly hasReadAborted: boolean;
   /** The `ignore` entries that would hide the differences, if they affect only fields that no input sets. */
@@ -119,8 +117,8 @@ export interface BaselineSummary {
   /** All fault points in order, including those skipped because an equivalent one is tested. */
   readonly faultPoints: readonly FaultPoint[];
   readonly groups: readonly { readonly group: string; readonly topics: readonly string[] }[];
-  /** The fault points that get schedules. Schedule ids number them from 1. Null marks an unused number. */
-  readonly numbered: readonly (FaultPoint | null)[];
+  /** The fault points that get schedules. Schedule ids number them from 1. */
+  readonly numbered: readonly FaultPoint[];
   /** For each input, its response status and the normalized write statements that it caused. */
   readonly inputs: readonly { readonly status: number | null; readonly writes: readonly string[] }[];
   readonly statements?: readonly BaselineStatement[];

@@ -223,13 +223,13 @@ export interface Schedule<Injected extends Fault = Fault> {
    * instance, it does not apply.
    */
   readonly isOptional?: true;
-  /** Set if the schedule must not affect the ids of the others, their second faults, or how `known` groups them. */
-  readonly isSupplement?: true;
 }
 
 export const serialWorkload: Workload = { way: 'serial' };
 
 export const isOverlapWorkload = (workload: Workload): workload is OverlapWorkload => 'inputs' in workload;
+/** Whether one input can never be processed, and the others are sent one at a time. */
+export const hasBadInput = ({ workload }: Schedule): boolean => workload.way === 'past-bad-input';
 export const isPoison = (fault: Fault | undefined): fault is PoisonFault =>
   fault?.kind === 'garbage' || fault?.kind === 'refusal';
 export const isRefusedSend = (fault: Fault | undefined): fault is PermanentErrorFault & RefusedSend =>

@@ -4,10 +4,10 @@ import type { Baseline } from '../baseline/baseline.js';
 import { findOperation, withOperation } from '../model/call-operation.js';
 import { matchesCall, toPathPattern } from '../model/call-paths.js';
 import { inputValues } from '../model/inputs.js';
-import type { FaultPoint, SideEffectFault } from '../model/schedule.js';
+import { type FaultPoint, firstFaultPoint, type Schedule, type SideEffectFault } from '../model/schedule.js';
 import { isSameSideEffect, sideEffectKey } from '../model/side-effect.js';
 import type { Call } from '../model/state.js';
-import { type PlanningContext, type ScheduleDraft, serialDraft } from './planning.js';
+import { optionalDraft, type PlanningContext, type ScheduleDraft, serialDraft } from './planning.js';
 
 /** Bounds the plan if the ids in a path are not recognized. */
 const maxTargets = 20;
@@ -26,7 +26,7 @@ export function callsOfInput({ runs }: Baseline, input: number): readonly Call[]
   return after?.state.calls.slice(before?.state.calls.length) ?? [];
 }
 
-/** The further operations of a path come last, so that they do not change the ids of other schedules. */
+/** The further operations of a path come last, so that the limit drops them first. */
 export function findCallTargets({ service, baseline, faultPoints }: PlanningContext): CallTarget[] {
   const keys = service.input.flatMap((input) => (input.kind === 'send' && input.key ? input.key : []));
   const values = new Set([...service.input.flatMap(inputValues), ...keys]);
@@ -71,5 +71,10 @@ export function planAtFurtherPaths(
   kind: 'hold' | 'outage',
 ): ScheduleDraft<SideEffectFault>[] {
   const targets = findCallTargets(planning).filter(({ isFurtherPath }) => isFurtherPath);
-  return planAtCalls(targets, { kind });
+  return planAtCalls(targets, { kind }).map(optionalDraft);
+}
+
+export function targetsOnePath(schedule: Schedule): boolean {
+  const change = firstFaultPoint(schedule)?.change;
+  return change?.kind === 'call' && change.path !== undefined;
 }

@@ -13,7 +13,6 @@ import { findFaultPoints } from './fault-points.js';
 import { inputHints, opaqueTopicHints, unfaultedCommitHints } from './hints.js';
 import type { PlanningContext } from './planning.js';
 import { unracedOutboxes } from './races.js';
-import { numberPlan, numberSupplements, type Plan, sortByIds, withHeartbeatsAsWork } from './reserved-ids.js';
 
 /**
  * Summarizes the baseline's side effects and plans the schedules.
@@ -25,28 +24,11 @@ export function planSchedules(
 ): { baselineSummary: BaselineSummary; schedules: Schedule[]; planning: PlanningContext } {
   const planning = createPlanningContext(service, baseline);
   const baselineSummary = summarizeBaseline(planning);
-  const tableBaseline = { ...baseline, ...baseline.byTables };
-  const tablePlan = createPlan(createPlanningContext(service, tableBaseline));
-  const reserved =
-    baseline.heartbeats.length > 0
-      ? createPlan(createPlanningContext(service, withHeartbeatsAsWork(tableBaseline)))
-      : tablePlan;
-  const { numbered, schedules } = numberPlan(createPlan(planning), tablePlan, reserved);
-  const supplements = scheduleKinds.flatMap((kind) =>
-    numberSupplements(kind, kindDefinitions[kind].planSupplements?.(planning) ?? [], [
-      ...reserved.schedules,
-      ...schedules,
-    ]),
-  );
-  return {
-    baselineSummary: { ...baselineSummary, numbered },
-    schedules: sortByIds([...schedules, ...supplements], numbered.length),
-    planning,
-  };
+  const schedules = scheduleKinds.flatMap((kind) => kindDefinitions[kind].plan(planning));
+  // Ids such as `3a` come first, ordered by fault point. The others follow by kind.
+  const rank = ({ id }: Schedule) => Number.parseInt(id, 10) || baselineSummary.numbered.length + 1;
+  return { baselineSummary, schedules: schedules.toSorted((one, other) => rank(one) - rank(other)), planning };
 }
-
-const selectedFaultPoints = ({ faultPoints }: PlanningContext) =>
-  faultPoints.selected.map(({ faultPoint }) => faultPoint);
 
 function createPlanningContext(service: Service, baseline: Baseline): PlanningContext {
   const allowsSecondInstance = service.allowsMultipleInstances && baseline.subscriptions.slots.length === 0;
@@ -57,13 +39,6 @@ function createPlanningContext(service: Service, baseline: Baseline): PlanningCo
     deferredWork: findDeferredWork(baseline),
     allowsSecondInstance,
     canAddInstance: allowsSecondInstance && !instancesSharePort(service),
-  };
-}
-
-function createPlan(planning: PlanningContext): Plan {
-  return {
-    faultPoints: selectedFaultPoints(planning),
-    schedules: scheduleKinds.flatMap((kind) => kindDefinitions[kind].plan(planning)),
   };
 }
 
@@ -85,7 +60,7 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
   return {
     faultPoints: points,
     groups,
-    numbered: selectedFaultPoints(planning),
+    numbered: planning.faultPoints.selected.map(({ faultPoint }) => faultPoint),
     inputs: baseline.runs[0].checkpoints.slice(1).map(({ status, statements }) => ({
       status,
       writes: statements.flatMap(({ kind, shape }) => (kind === 'write' ? shape : [])),

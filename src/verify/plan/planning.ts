@@ -31,7 +31,6 @@ export function serialDraft<Injected extends Fault>(fault: Injected): ScheduleDr
   return { workload: serialWorkload, faults: [fault] };
 }
 
-/** Numbers the drafts. Add any new schedule after the others of its kind, so that existing ids do not change. */
 export function assignIds<Injected extends Fault>(
   kind: Schedule['kind'],
   drafts: readonly ScheduleDraft<Injected>[],

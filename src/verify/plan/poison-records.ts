@@ -28,10 +28,12 @@ export function planPoisonRecords(planning: PlanningContext): ScheduleDraft<Pois
       // Prefer the second record, so that the poison record has a neighbor on each side.
       const faults: PoisonFault[] = [{ kind: 'garbage', input: partitionInputs[1] ?? first }];
       const workRejections = rejections.filter((fault) => !rejectsDeadLetter(fault, planning));
-      // The rejection of a dead letter never runs. It is planned only to keep the ids of the later schedules.
-      const rejection = workRejections[1] ?? workRejections[0] ?? rejections[0];
+      const rejection = workRejections[1] ?? workRejections[0];
       if (rejection) faults.push(rejection);
-      return faults.map((fault) => ({ workload: backlogWorkload(planning, inputs), faults: [fault] }));
+      // A paused consumer would never read the record.
+      return faults
+        .filter(({ input }) => pausedAfter(planning.baseline, input).length === 0)
+        .map((fault) => ({ workload: backlogWorkload(planning, inputs), faults: [fault] }));
     }),
   );
 }
@@ -50,7 +52,7 @@ export function planOddRecords({ service, baseline }: PlanningContext): Schedule
 }
 
 /** Whether the fault rejects the dead letter of an invalid input, which leaves the service nowhere to put that input. */
-export function rejectsDeadLetter(fault: PoisonFault, { baseline }: PlanningContext): boolean {
+function rejectsDeadLetter(fault: PoisonFault, { baseline }: PlanningContext): boolean {
   if (!('shape' in fault)) return false;
   const { observed, rejectedInputs } = baseline.checker.roles.evidence;
   const deadLetterTables = observed.tables.flatMap(({ name }) =>

@@ -6,6 +6,7 @@ import { sideEffectKey } from '../model/side-effect.js';
 import { findEssentialErrors } from './essential-errors.js';
 import { findEssentialKills, isKillAt } from './essential-kills.js';
 import type { PlanningContext } from './planning.js';
+import { isLowPriority } from './selection.js';
 
 /**
  * These kinds run at each distinct side effect of one type. They cover the bugs in test/weekly/corpus/labelled that the
@@ -17,7 +18,8 @@ const coveredEffects: Partial<Record<Schedule['kind'], SideEffect['kind']>> = {
   'lost-reply': 'call',
 };
 
-const quickSupplements: readonly Schedule['kind'][] = ['rate-limit', 'refusal'];
+/** Other schedules with a low priority are left out. */
+const quickLowPriorityKinds: readonly Schedule['kind'][] = ['rate-limit', 'refusal'];
 
 function coverageKey(schedule: Schedule): string | null {
   const effect = firstFaultPoint(schedule)?.change;
@@ -30,12 +32,14 @@ function racesPairAtCommit(schedule: Schedule): boolean {
 
 /**
  * Returns the first schedule of each kind, and what they lack: the essential kills and SQL errors, the covered effects,
- * a hold with later inputs, and a race of two inputs at a COMMIT. Of the supplements, it has a 429 and a
+ * a hold with later inputs, and a race of two inputs at a COMMIT. Of the schedules with a low priority, it has a 429 and a
  * permanent error.
  */
 export function selectQuickSchedules(schedules: readonly Schedule[], planning: PlanningContext): Schedule[] {
-  const prioritized = schedules.filter(({ isSupplement }) => !isSupplement);
-  const supplements = quickSupplements.flatMap((kind) => schedules.find((schedule) => schedule.kind === kind) ?? []);
+  const prioritized = schedules.filter((schedule) => !isLowPriority(schedule));
+  const lowPriority = quickLowPriorityKinds.flatMap(
+    (kind) => schedules.find((schedule) => schedule.kind === kind) ?? [],
+  );
   const selected = prioritized.filter(
     (schedule) => prioritized.find(({ kind }) => kind === schedule.kind) === schedule,
   );
@@ -55,5 +59,5 @@ export function selectQuickSchedules(schedules: readonly Schedule[], planning: P
   // A lost update needs two overlapping transactions. The pair that conflicts most has the lowest id.
   const conflictRace = inIdOrder.find(racesPairAtCommit);
   if (conflictRace) selected.push(conflictRace);
-  return [...new Set([...selected, ...findEssentialErrors(inIdOrder, planning), ...supplements])];
+  return [...new Set([...selected, ...findEssentialErrors(inIdOrder, planning), ...lowPriority])];
 }

@@ -3,7 +3,7 @@
 import type { Baseline } from '../baseline/baseline.js';
 import { kindDefinitions } from '../kinds/kinds.js';
 import type { BaselineSummary, ScheduleResult } from '../model/result.js';
-import { faultedInput, firstFaultPoint, type Schedule, type SideEffect } from '../model/schedule.js';
+import { faultedInput, firstFaultPoint, hasBadInput, type Schedule, type SideEffect } from '../model/schedule.js';
 import { sideEffectKey, toSideEffect } from '../model/side-effect.js';
 import { isBackground, isBusinessEffect } from './fault-points.js';
 
@@ -14,8 +14,9 @@ const maxSideEffects = 3;
 /** Returns the id of the schedule that a recovery schedule extends. Other ids are returned unchanged. */
 export const parentScheduleId = (id: string): string => id.replace(/\+\d+[a-z]$/, '');
 
-export const mayRecover = ({ kind, isSupplement }: Schedule): boolean =>
-  !isSupplement && kindDefinitions[kind].getsSecondFault === true;
+/** A bad input is checked by a runner of its own, which injects only one fault. */
+export const mayRecover = (schedule: Schedule): boolean =>
+  kindDefinitions[schedule.kind].getsSecondFault === true && !hasBadInput(schedule);
 
 /**
  * Plans schedules such as `3d+1a`, which is `3d` plus a kill at the first side effect of its recovery. Unless
@@ -33,9 +34,6 @@ export function planRecoveries(
     const sideEffects = recoverySideEffects(result, baselineSummary).filter(
       (effect) => !isBackground(effect, baseline),
     );
-    // The side effects that earlier releases skipped come last, so that the others keep their numbers.
-    const rank = (effect: SideEffect) => Number(isBackground(effect, baseline.byTables ?? baseline));
-    sideEffects.sort((one, other) => rank(one) - rank(other));
     return sideEffects.slice(0, maxSideEffects).flatMap((effect, index): Schedule[] => {
       const [first] = faults;
       if (!first || (targetedKeys.has(sideEffectKey(effect)) && !inEverySchedule)) return [];

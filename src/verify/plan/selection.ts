@@ -12,14 +12,16 @@ import { mayRecover, parentScheduleId } from './recoveries.js';
 
 export type ScheduleSelection = Pick<PipelineOptions, 'replay' | 'shard' | 'isQuick' | 'scheduleFilter'>;
 
-/** The supplements come last, so that they do not change the order of the others. */
+export const isLowPriority = (schedule: Schedule): boolean =>
+  kindDefinitions[schedule.kind].isLowPriority?.(schedule) ?? false;
+
 export function prioritizeSchedules(
   schedules: readonly Schedule[],
   summary: BaselineSummary,
   service: Service,
 ): Schedule[] {
-  const mainSchedules = schedules.filter(({ isSupplement }) => !isSupplement);
-  return [...orderByCost(mainSchedules, summary, service), ...schedules.filter(({ isSupplement }) => isSupplement)];
+  const mainSchedules = schedules.filter((schedule) => !isLowPriority(schedule));
+  return [...orderByCost(mainSchedules, summary, service), ...schedules.filter(isLowPriority)];
 }
 
 /**

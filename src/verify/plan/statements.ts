@@ -48,7 +48,7 @@ export function planStatementFaults({
     .map((fault) => ({ workload: serialWorkload, faults: [fault] }));
 }
 
-/** Returns the errors that are numbered in statement order. Adding one here would change the ids of the others. */
+/** Returns the errors that come first, so that the limit on statement faults drops them last. */
 function applicableErrors(
   { kind, writesBefore }: JournalStatement,
   maxWritesBefore: number,

@@ -10,8 +10,6 @@ interface JumpReview {
   /** The lags on which a consumer may be stuck. */
   readonly lags: readonly Lag[];
   readonly skipped: Finding['skipped'];
-  /** What earlier releases called the result of such a jump. */
-  readonly formerNames: readonly string[];
 }
 
 /**
@@ -23,7 +21,7 @@ export function reviewJumps(
   diagnosis: Diagnosis | null,
   differences: readonly Difference[],
 ): JumpReview {
-  if (!diagnosis) return { diagnosis, lags: expectedState.lags(), skipped: undefined, formerNames: [] };
+  if (!diagnosis) return { diagnosis, lags: expectedState.lags(), skipped: undefined };
   const { kafka } = expectedState.harness.journal;
   const jumps = kafka.positions.findJumps();
   const skipped = findSkippedRecord(jumps, expectedState.harness.service);
@@ -35,11 +33,9 @@ export function reviewJumps(
   };
   const seemsPhantom = diagnosis.name === 'half-done' && diagnosis.event === 'phantom';
   const isLoss = seemsPhantom && skipped !== undefined && differences.every(({ kind }) => kind !== 'extra');
-  const formerNames = [...(expectedState.lags().some(isPassed) ? ['stuck'] : []), ...(isLoss ? [diagnosis.name] : [])];
   return {
     diagnosis: isLoss ? { name: 'lost' } : diagnosis,
     lags: expectedState.lags().filter((lag) => !isPassed(lag)),
     skipped,
-    formerNames,
   };
 }

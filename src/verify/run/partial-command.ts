@@ -32,10 +32,15 @@ export function partialCommandQuestions(
   return null;
 }
 
+/** Two kinds of `half-done` are about the tables alone: they have too much work, or too little. */
+function classifyWork({ diagnosis }: Finding): Finding['diagnosis']['name'] {
+  if (diagnosis.name !== 'half-done') return diagnosis.name;
+  if (diagnosis.isOfFailedRequest) return 'duplicated';
+  return diagnosis.isFromOutbox ? 'lost' : 'half-done';
+}
+
 function explainsFinding({ journal }: Harness, baseline: Baseline, index: number, finding: Finding): boolean {
-  const { diagnosis } = finding;
-  const countsAsAlias = diagnosis.name === 'half-done' && (diagnosis.alias === 'duplicated' || diagnosis.isFromOutbox);
-  const name = (countsAsAlias && diagnosis.alias) || diagnosis.name;
+  const name = classifyWork(finding);
   const expectedSteps = commandSteps(baseline, index);
   if (expectedSteps.length < 2 || !['lost', 'half-done', 'different', 'duplicated'].includes(name)) return false;
   const writtenTables = expectedSteps.flatMap(({ effect }) =>

@@ -216,13 +216,9 @@ export function buildFinding(
   // Missing work may just be a symptom of being stuck, so `stuck` takes precedence. Duplicated work is permanent, so it
   // takes precedence over `stuck`.
   const isDuplicated =
-    stateDiagnosis?.name === 'duplicated' ||
-    (stateDiagnosis?.name === 'half-done' && stateDiagnosis.alias === 'duplicated');
+    stateDiagnosis?.name === 'duplicated' || (stateDiagnosis?.name === 'half-done' && stateDiagnosis.isOfFailedRequest);
   const rewrites = stuckDiagnosis || isDuplicated ? null : diagnoseRewrites(harness, baseline);
   const mainDiagnosis = rewrites ?? (stuckDiagnosis && !isDuplicated ? stuckDiagnosis : stateDiagnosis);
-  const formerNames = [...review.formerNames];
-  if (rewrites && stateDiagnosis) formerNames.push(stateDiagnosis.name);
-  if (baseline.checker.hasToleratedCalls(expected, found)) formerNames.push('duplicated');
   const repeatedFailure = findRepeatedFailure(expectedState);
   const baseDiagnosis = mainDiagnosis ?? { name: 'different' };
   const { startsAtLatest, hasReadAborted } = harness.journal.kafka;
@@ -242,7 +238,6 @@ export function buildFinding(
     differences,
     startsAtLatest,
     ...(review.skipped && { skipped: review.skipped }),
-    ...(formerNames.length > 0 && { formerNames }),
     ...(repeatedFailure && { repeatedFailure }),
     hasReadAborted,
     mayIgnore,

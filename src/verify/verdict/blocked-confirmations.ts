@@ -1,4 +1,4 @@
-import { isRefusedSend, type Schedule } from '../model/schedule.js';
+import { hasBadInput, isRefusedSend, type Schedule } from '../model/schedule.js';
 import type { ScheduleRun } from '../run/run-schedule.js';
 
 export const isBlocked = ({ end, poisonHandling }: ScheduleRun): boolean =>
@@ -17,7 +17,7 @@ export class BlockedConfirmations<Run extends ScheduleRun> {
 
   /** Starts the confirmation while the first run is still waiting, unless another run may confirm it. */
   startEarly(schedule: Schedule): void {
-    const mayBeShown = schedule.isSupplement && [...this.#runs.keys()].some((other) => isSimilar(other, schedule));
+    const mayBeShown = hasBadInput(schedule) && [...this.#runs.keys()].some((other) => isSimilar(other, schedule));
     if (!mayBeShown) void this.confirm(schedule);
   }
 
@@ -32,9 +32,9 @@ export class BlockedConfirmations<Run extends ScheduleRun> {
     return run;
   }
 
-  /** A supplement needs no run of its own if another schedule of its report entry is confirmed. */
+  /** A bad input needs no run of its own if another schedule of its report entry is confirmed. */
   async isShownBySimilar(schedule: Schedule): Promise<boolean> {
-    if (!schedule.isSupplement) return false;
+    if (!hasBadInput(schedule)) return false;
     // The list may grow during a wait, and the loop then covers the new runs too.
     for (const other of this.#results)
       if (isSimilar(other.schedule, schedule) && (await other.isConfirmed)) return true;

@@ -1,18 +1,18 @@
-// Groups schedules into the entries of a report. It starts from the groups that `known` entries accept, and splits and
-// joins them by cause. That never changes what is accepted.
+// Groups schedules into the entries of a report.
 
 import { assertDefined } from '../../common/base/assert.js';
 import { groupBy } from '../../common/base/groups.js';
-import { type BugName, bugScopes } from '../causes/cause.js';
 import { type Explanation, explain, scopeOf } from '../causes/explain.js';
-import { findAcceptableGroups } from '../known/acceptable-groups.js';
-import { suggestKnownEntry } from '../known/origin-entries.js';
-import type { AcceptableGroup } from '../model/acceptable-group.js';
 import type { BaselineSummary, ScheduleResult } from '../model/result.js';
-import { isOverlapWorkload, isRefusedSend, scheduleTrigger, type Trigger } from '../model/schedule.js';
+import { isOverlapWorkload, scheduleTrigger, type Trigger } from '../model/schedule.js';
 import { findBugOrigin } from '../origin/bug-origin.js';
+import { isLowPriority } from '../plan/selection.js';
 import { findingSignature } from '../run/recovery.js';
 import type { KnownBug, Service } from '../service-file/service.js';
+import { accepts, type TracedResult, toKnownBug } from './known.js';
+import { knownNameByOutcome } from './known-names.js';
+import { type KnownSuggestion, suggestKnownItems } from './known-suggestions.js';
+import { groupSymptoms, isConsequence, type Symptom } from './same-bug.js';
 import {
   type BugSeverity,
   type Severity,
@@ -33,16 +33,18 @@ export interface FoundBug {
   /** The cause that the representative's timeline shows. */
   readonly explanation: Explanation | null;
   readonly severity: BugSeverity;
-  /** The `known` entry in the service file that accepts this bug. */
+  /** The `known` item in the service file that accepts this bug. */
   readonly known: KnownBug | null;
-  /** The groups that its schedules belong to. Each needs its own `known` line. */
-  readonly groups: readonly AcceptableGroup[];
+  /** The representatives of the other entries that this item accepts. */
+  readonly sharesItemWith: readonly ScheduleResult[];
+  /** The items that together would accept a bug that is not known. */
+  readonly suggestions: readonly KnownSuggestion[];
 }
 
-interface Member {
-  readonly result: ScheduleResult;
-  readonly explanation: Explanation | null;
-  readonly group: AcceptableGroup;
+/** The schedules of one bug that the same item accepts, or that none does. */
+interface Entry {
+  readonly symptoms: readonly Symptom[];
+  readonly known: KnownBug | null;
 }
 
 /** Groups schedule results into bugs. Failures come first, and among them the bugs of the whole service. */
@@ -52,140 +54,115 @@ export function groupIntoBugs(
   service: Service,
 ): FoundBug[] {
   if (!summary) return [];
-  const parts = findAcceptableGroups(results, summary, service).flatMap((group) => {
-    const members = group.reproductions.map((result) => ({
-      result,
-      group,
-      explanation: explain(result, summary, service),
-    }));
-    return group.known ? [members] : splitByBug(members);
-  });
-  const keysByPart = new Map(parts.map((members) => [members, findJoinKeys(members, summary, service)]));
-  const ownKeys = new Set([...keysByPart.values()].map(({ own }) => own));
-  const joinedParts = groupBy(parts, (members) => {
-    const { own, resembled = [] } = assertDefined(keysByPart.get(members), 'part');
-    return own ?? resembled.find((key) => ownKeys.has(key)) ?? members;
-  });
-  const lookAlikes = groupBy(
-    [...joinedParts.values()].map((sameBug) => sameBug.flat()),
-    (members) => findAppearanceKey(toBug(members, results), summary, service) ?? members,
+  const symptoms = traceResults(results, summary, service).map((traced) => ({
+    ...traced,
+    explanation: explain(traced.result, summary, service),
+  }));
+  const lookAlikes = groupBy(groupSymptoms(symptoms), (group) => findAppearanceKey(group) ?? group);
+  const entries = [...lookAlikes.values()]
+    .map((groups) => symptoms.filter((symptom) => groups.some((group) => group.includes(symptom))))
+    .flatMap((group) => splitByItem(group, service.known, summary));
+  const unaccepted = symptoms.filter((symptom) =>
+    entries.some((entry) => !entry.known && entry.symptoms.includes(symptom)),
   );
-  const bugs = [...lookAlikes.values()].map((sameBug) => toBug(sameBug.flat(), results));
+  const context = { summary, unaccepted, unusedItems: findUnusedItems(results, summary, service) };
+  const bugs = entries.map((entry): FoundBug => {
+    const { known } = entry;
+    const reproductions = entry.symptoms.map(({ result }) => result);
+    const { result: representative, explanation } = pickRepresentative(entry.symptoms);
+    const sharingEntries = entries.filter((other) => known && other !== entry && other.known === known);
+    return {
+      reproductions,
+      representative,
+      explanation,
+      severity: known ? 'known' : worstSeverity(reproductions),
+      known,
+      sharesItemWith: sharingEntries.map((other) => pickRepresentative(other.symptoms).result),
+      suggestions: known ? [] : suggestKnownItems(entry.symptoms, context),
+    };
+  });
   const rank = ({ severity, explanation }: FoundBug) =>
     2 * severityOrder.indexOf(severity) + Number(scopeOf(explanation) !== 'service');
-  return bugs.sort((one, other) => rank(one) - rank(other));
+  const position = ({ reproductions }: FoundBug) => results.findIndex((result) => reproductions.includes(result));
+  return bugs.sort((one, other) => rank(one) - rank(other) || position(one) - position(other));
 }
 
-/**
- * Splits a group whose timelines show different bugs. A schedule that shows none, and a warning beside a failure, stay
- * with the most similar part.
- */
-function splitByBug(members: readonly Member[]): Member[][] {
-  const hasFailure = members.some(({ result }) => wouldFail(result));
-  const bugOf = ({ result, explanation }: Member) =>
-    wouldFail(result) === hasFailure || scopeOf(explanation) === 'service' ? explanation?.bug : undefined;
-  const partsByBug = groupBy(members, bugOf);
-  const others = partsByBug.get(undefined) ?? [];
-  partsByBug.delete(undefined);
-  const parts = [...partsByBug.values()].filter((part) => part.some(({ result }) => wouldFail(result) === hasFailure));
-  const warnings = [...partsByBug.values()].filter((part) => !parts.includes(part));
-  if (parts.length === 0) return [others, ...warnings];
-  const additions = groupBy(others, ({ result }) => {
-    const countSimilar = (part: readonly Member[]) =>
-      part.filter((member) => scheduleTrigger(member.result.schedule) === scheduleTrigger(result.schedule)).length;
-    return parts.toSorted((one, other) => countSimilar(other) - countSimilar(one) || other.length - one.length)[0];
-  });
-  return [...parts.map((part) => [...part, ...(additions.get(part) ?? [])]), ...warnings];
-}
-
-/** `own` is equal for the parts of one bug. Without it, a part may join a bug that it resembles. */
-function findJoinKeys(
-  members: readonly Member[],
+/** Returns the `known` items that accept none of the schedules. */
+export function findUnusedItems(
+  results: readonly ScheduleResult[],
   summary: BaselineSummary,
   service: Service,
-): { own?: string; resembled?: string[] } {
-  const { result, explanation, group } = pickRepresentative(members);
-  const bug = explanation?.bug;
-  if (group.known) return {};
-  if (scopeOf(explanation) === 'service') return { own: JSON.stringify([bug, explanation?.facts.at(-1)?.name]) };
-  if (result.outcome.kind === 'poison' && bug !== 'dead-letter-write')
-    return { own: `${impactName(result)} ${isRefusedSend(result.schedule.faults[0])}` };
-  const origin = explanation && findBugOrigin(result, summary, service);
-  if (!origin) return {};
-  const keyOf = (name: BugName) =>
-    JSON.stringify([name, origin.operation.key, bugScopes[name] === 'write' && origin.sinks]);
-  return bug ? { own: keyOf(bug) } : { resembled: explanation.resembles.map(keyOf) };
+): KnownBug[] {
+  if (service.known.length === 0) return [];
+  const tracedResults = traceResults(results, summary, service);
+  return service.known.filter((item) => !tracedResults.some((traced) => accepts(item, traced, summary)));
+}
+
+/** Returns the results that belong in an entry, each with its origin. */
+function traceResults(results: readonly ScheduleResult[], summary: BaselineSummary, service: Service): TracedResult[] {
+  const hasSymptom = (result: ScheduleResult) =>
+    scheduleFinding(result) !== null ||
+    knownNameByOutcome[impactName(result)] !== null ||
+    result.outcome.kind === 'poison' ||
+    result.outcome.kind === 'policy';
+  return results
+    .filter((result) => hasSymptom(result) && scheduleSeverity(result) !== 'passed')
+    .map((result) => ({ result, origin: findBugOrigin(result, summary, service) }));
 }
 
 /**
- * Returns a key that is equal for entries with the same `known` lines and the same difference, which start in the same
+ * Returns a key that is equal for groups with the same `known` line and the same difference, which start in the same
  * operation. Their timelines may suggest different causes, but a reader could not tell them apart.
  */
-function findAppearanceKey(bug: FoundBug, summary: BaselineSummary, service: Service): string | null {
-  const { representative, severity, groups } = bug;
+function findAppearanceKey(group: readonly Symptom[]): string | null {
+  const { result: representative, origin } = pickRepresentative(group);
   const finding = scheduleFinding(representative);
-  if (!finding || (severity !== 'failed' && severity !== 'warning')) return null;
-  const entries = groups.flatMap(
-    (group) => suggestAcceptance(group, summary, service, { acceptsWarnings: severity === 'warning' })?.entry ?? [],
-  );
-  if (entries.length === 0) return null;
-  const lines = [...new Set(entries.map((entry) => JSON.stringify(entry)))].sort();
-  const operation = findBugOrigin(representative, summary, service)?.operation.key;
-  return JSON.stringify([severity, lines, findingSignature(finding), operation]);
+  const isFailure = wouldFail(representative);
+  const item = toKnownBug(group.flatMap(({ result }) => (wouldFail(result) === isFailure ? result : [])));
+  return finding && item && JSON.stringify([isFailure, item, findingSignature(finding), origin?.operation.key]);
 }
 
-/** Returns the `known` entry for the failures of a group, or for its warnings if it has none. */
-export function suggestAcceptance(
-  group: AcceptableGroup,
-  summary: BaselineSummary,
-  service: Service,
-  { acceptsWarnings }: { readonly acceptsWarnings: boolean },
-): { entry: KnownBug; results: ScheduleResult[] } | null {
-  const failures = group.reproductions.filter(wouldFail);
-  const warnings = group.reproductions.filter((result) => acceptsWarnings && scheduleSeverity(result) === 'warning');
-  const results = failures.length > 0 ? failures : warnings;
-  const entry = suggestKnownEntry(results, group, summary, service);
-  return entry && { entry, results };
-}
-
-function toBug(members: readonly Member[], results: readonly ScheduleResult[]): FoundBug {
-  const reproductions = results.filter((result) => members.some((member) => member.result === result));
-  const { result: representative, explanation, group } = pickRepresentative(members);
-  return {
-    reproductions,
-    representative,
-    explanation,
-    severity: group.known ? 'known' : worstSeverity(reproductions),
-    known: group.known,
-    groups: [...new Set(members.map((member) => member.group))],
+/** Of several items that accept a schedule, the one that accepts most of the bug gets it. */
+function splitByItem(group: readonly Symptom[], items: readonly KnownBug[], summary: BaselineSummary): Entry[] {
+  const candidates = items
+    .map((item) => ({ item, accepted: group.filter((symptom) => accepts(item, symptom, summary)) }))
+    .sort((one, other) => other.accepted.length - one.accepted.length);
+  const findItem = (symptom: Symptom) => {
+    // A failure must be listed itself, but a warning is also accepted with the failure that explains it.
+    const explains = (failure: Symptom) => !wouldFail(symptom.result) && isConsequence(symptom, failure);
+    const candidate =
+      candidates.find(({ accepted }) => accepted.includes(symptom)) ??
+      candidates.find(({ accepted }) => accepted.some(explains));
+    return candidate?.item ?? null;
   };
+  return [...groupBy(group, findItem)].map(([known, symptoms]) => ({ known, symptoms }));
 }
 
 /** A fault or a repeated input (cost 0) is easier to follow than overlapping inputs, and a stress run is the hardest. */
 const concurrencyCosts: Readonly<Partial<Record<Trigger, number>>> = { overlap: 1, stress: 2 };
 
 /** Picks the schedule to show. Each cost decides only if the earlier ones are equal. */
-function pickRepresentative(members: readonly Member[]): Member {
-  const countSameCause = ({ explanation }: Member) =>
-    members.filter((other) => other.explanation?.cause === explanation?.cause).length;
-  const listCosts = (member: Member) => {
-    const { result, explanation } = member;
+function pickRepresentative(symptoms: readonly Symptom[]): Symptom {
+  const countSameCause = ({ explanation }: Symptom) =>
+    symptoms.filter((other) => other.explanation?.cause === explanation?.cause).length;
+  const listCosts = (symptom: Symptom) => {
+    const { result, explanation } = symptom;
     const { schedule, outcome, timeline } = result;
     return [
       !wouldFail(result),
       outcome.kind === 'out-of-time',
       explanation?.bug === undefined,
       explanation === null,
-      schedule.isSupplement === true,
+      isLowPriority(schedule),
       concurrencyCosts[scheduleTrigger(schedule)] ?? 0,
-      -countSameCause(member),
+      -countSameCause(symptom),
       Number(isOverlapWorkload(schedule.workload)) + Math.max(1, schedule.faults.length),
       timeline.filter(({ kind }) => kind !== 'broker' && kind !== 'service').length,
     ].map(Number);
   };
-  const ranked = members.map((member) => ({ member, costs: listCosts(member) }));
+  const ranked = symptoms.map((symptom) => ({ symptom, costs: listCosts(symptom) }));
   ranked.sort((one, other) => one.costs.map((cost, index) => cost - (other.costs[index] ?? 0)).find(Boolean) ?? 0);
-  return assertDefined(ranked[0], 'finding').member;
+  return assertDefined(ranked[0], 'finding').symptom;
 }
 
 /** Returns the schedule's severity, or `known` if the service file accepts its bug. */

@@ -4,6 +4,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { firstFaultPoint } from '../../../src/verify/model/schedule.js';
+import { isLowPriority } from '../../../src/verify/plan/selection.js';
 import type { Input, Service } from '../../../src/verify/service-file/service.js';
 import { outcomeName } from '../../../src/verify/verdict/severity.js';
 import { shop } from '../../support/verify/shop.js';
@@ -97,11 +98,13 @@ describe('a service that calls an API, as a whole', { tags: 'slow' }, () => {
     expect([results.map(outcomeName), faults]).toEqual([['same'], [['held', 'timed-out', 'released']]]);
   });
 
-  test.concurrent('gets only one 429 and one 400 from the supplements in a quick run', { timeout }, async () => {
+  test.concurrent('gets only one 429 and one 400 of the low-priority schedules in a quick run', {
+    timeout,
+  }, async () => {
     const service = pairedService('second-path fixed', records, { ...withPeer, ...patient });
     const { results } = await verify(service, {
       isQuick: true,
-      scheduleFilter: ({ isSupplement }) => isSupplement === true,
+      scheduleFilter: isLowPriority,
     });
     expect(results.map(({ schedule }) => schedule.id)).toEqual(['rate-limit-1', 'refusal-1']);
   });

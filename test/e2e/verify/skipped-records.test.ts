@@ -34,21 +34,21 @@ describe('a consumer', { tags: 'slow' }, () => {
   const position = { group: 'receipts', topic: 'booked', partition: 0 };
 
   describe.concurrent('that is restarted', { timeout }, () => {
-    test.each([
-      ['seeks-to-end', ['stuck', 'half-done']],
-      ['seeks-to-end auto-commit', ['half-done']],
-    ])('loses its record in a quick run in the mode %s', async (mode, formerNames) => {
-      // In the other schedules, the ledger's retry races with the seek.
-      const scheduleFilter = ({ id }: Schedule) => id === 'hold-2';
-      const { results } = await verify(
-        { ...pipeline(mode), input: records.slice(0, 1) },
-        { isQuick: true, scheduleFilter },
-      );
-      const skipped = { ...position, offset: 0, resumedAt: 1, committed: 0 };
-      expect(results).toMatchObject([
-        { outcome: { kind: 'finding', finding: { diagnosis: { name: 'lost' }, skipped, formerNames } } },
-      ]);
-    });
+    test.each(['seeks-to-end', 'seeks-to-end auto-commit'])(
+      'loses its record in a quick run in the mode %s',
+      async (mode) => {
+        // In the other schedules, the ledger's retry races with the seek.
+        const scheduleFilter = ({ id }: Schedule) => id === 'hold-2';
+        const { results } = await verify(
+          { ...pipeline(mode), input: records.slice(0, 1) },
+          { isQuick: true, scheduleFilter },
+        );
+        const skipped = { ...position, offset: 0, resumedAt: 1, committed: 0 };
+        expect(results).toMatchObject([
+          { outcome: { kind: 'finding', finding: { diagnosis: { name: 'lost' }, skipped } } },
+        ]);
+      },
+    );
 
     test('passes the kills of a quick run if it resumes at its committed offset', async () => {
       const scheduleFilter = ({ kind }: Schedule) => kind === 'kill' || kind === 'hold';

@@ -6,7 +6,6 @@ import { readSources, sourceOf } from '../../support/sources/source.js';
 import {
   barrelRule,
   determinismRule,
-  frozenPatternRule,
   kafkaClientRule,
   levelRule,
   nameRule,
@@ -28,7 +27,6 @@ const rules: readonly (readonly [name: string, rule: Rule])[] = [
   ['the two products import nothing of each other', productRule],
   ["Kafka's clients only send requests", kafkaClientRule],
   ['only the roles of verify read names', namesRule],
-  ['only known entries use the frozen patterns', frozenPatternRule],
   ["no code tests a schedule's kind", scheduleKindRule],
   ['stored output has its own messages', storedRule],
   ['the core is deterministic', determinismRule],
@@ -132,16 +130,6 @@ describe('the Kafka client rule', () => {
       "src/servers/kafka/client/a.ts:1: src/servers/kafka/network.ts is the broker's side; send a request instead",
     ]);
   });
-});
-
-it('the rule about frozen patterns finds an import from outside their folder', () => {
-  const files = {
-    'verify/known/a.ts': "import { m } from './patterns.js';",
-    'verify/b.ts': "import { f } from './known/acceptable-groups.js';\nimport { m } from './known/patterns.js';",
-  };
-  expect(found(frozenPatternRule, files)).toEqual([
-    'src/verify/b.ts:2: this rule is frozen; use src/verify/causes instead',
-  ]);
 });
 
 it('the rule about names finds an import from outside the roles', () => {

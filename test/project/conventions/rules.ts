@@ -168,18 +168,6 @@ export const namesRule: Rule = (sources) =>
         .map(({ line }) => `${place(source, line)}: only src/verify/compare/roles reads names; ask Roles instead`),
     );
 
-const knownEntryPoints = ['verify/known/acceptable-groups.ts', 'verify/known/origin-entries.ts'];
-
-/** The frozen patterns are often wrong about a cause. They only decide what a stored `known` entry accepts. */
-export const frozenPatternRule: Rule = (sources) =>
-  sources
-    .filter(({ path }) => !path.startsWith('verify/known/'))
-    .flatMap((source) =>
-      importsOf(source)
-        .filter(({ file }) => file?.startsWith('verify/known/') && !knownEntryPoints.includes(file))
-        .map(({ line }) => `${place(source, line)}: this rule is frozen; use src/verify/causes instead`),
-    );
-
 /** Only a schedule has a `workload` or `faults` beside its `kind`. */
 const scheduleKindTests = [/\b\w*schedule\.kind [!=]== '/i, /\{ kind, (?:workload|faults)\b.*\bkind [!=]== '/];
 

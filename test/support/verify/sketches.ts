@@ -382,7 +382,7 @@ const sketchesByPattern = {
     id: '1a',
     kind: 'kill',
     usual: [toCommitEffect(outboxRow), order, produce, mark],
-    diagnosis: { name: 'half-done', event: 'phantom', alias: 'lost', isFromOutbox: true },
+    diagnosis: { name: 'half-done', event: 'phantom', isFromOutbox: true },
     differences: [differs.missing('table', 'orders')],
     steps: [does.request, does.commit(outboxRow), kill, does.response(null), does.produce(), does.commit(rows.mark)],
   },

@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
-import { type Fault, type Schedule, serialWorkload } from '../../../src/verify/model/schedule.js';
+import type { Fault, Schedule } from '../../../src/verify/model/schedule.js';
 import type { ScheduleRun } from '../../../src/verify/run/run-schedule.js';
 import { BlockedConfirmations } from '../../../src/verify/verdict/blocked-confirmations.js';
 
 const blocked = { end: 'same', poisonHandling: { name: 'blocks' } } as ScheduleRun;
-const supplement = (id: string, fault: Fault) =>
-  ({ id, kind: 'poison', workload: serialWorkload, faults: [fault], isSupplement: true }) as Schedule;
-const tombstone = supplement('poison-3', { kind: 'garbage', input: 0, content: 'tombstone' });
-const empty = supplement('poison-4', { kind: 'garbage', input: 0, content: 'empty' });
-const refusal = supplement('refusal-1', {
+const badInput = (id: string, fault: Fault) =>
+  ({ id, kind: 'poison', workload: { way: 'past-bad-input', lastInput: 0 }, faults: [fault] }) as Schedule;
+const tombstone = badInput('poison-3', { kind: 'garbage', input: 0, content: 'tombstone' });
+const empty = badInput('poison-4', { kind: 'garbage', input: 0, content: 'empty' });
+const refusal = badInput('refusal-1', {
   kind: 'refusal',
   input: 0,
   hasOwnValues: true,
   send: { kind: 'produce', topic: 'out' },
 });
 
-test('similar supplements share one confirmation, which starts while they still wait', async () => {
+test('similar bad inputs share one confirmation, which starts while they still wait', async () => {
   const started: string[] = [];
   const confirmations = new BlockedConfirmations(async ({ id }) => {
     started.push(id);

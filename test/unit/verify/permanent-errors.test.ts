@@ -9,7 +9,8 @@ import { externalTarget, toCallEffect } from '../../../src/verify/model/side-eff
 import type { Call } from '../../../src/verify/model/state.js';
 import { findFaultPoints } from '../../../src/verify/plan/fault-points.js';
 import type { PlanningContext } from '../../../src/verify/plan/planning.js';
-import { numberSupplements } from '../../../src/verify/plan/reserved-ids.js';
+import { mayRecover } from '../../../src/verify/plan/recoveries.js';
+import { isLowPriority } from '../../../src/verify/plan/selection.js';
 import { findDamage } from '../../../src/verify/run/bad-input/other-inputs.js';
 import { isRetry } from '../../../src/verify/run/faults/permanent-error.js';
 import { record, shop } from '../../support/verify/shop.js';
@@ -18,8 +19,8 @@ import { call, event, lineOf, state, table, trainChecker } from './compare/state
 const ids = ['order-a', 'order-b'];
 const service = shop('', { input: ids.map((id, index) => record(id, 20 + index)) });
 
-/** Plans the supplements of a kind, for a consumer that sends these calls and events for each order. */
-function plan(kind: Schedule['kind'], send: (id: string) => (Call | LogRecord)[]): string[] {
+/** Plans the low-priority schedules of a kind, for a consumer that sends these calls and events for each order. */
+function planSchedules(kind: Schedule['kind'], send: (id: string) => (Call | LogRecord)[]): Schedule[] {
   const sent = [[], ...ids.map(send)];
   const checkpoints = sent.map((own, index) => ({
     state: state(...sent.slice(0, index + 1).flat()),
@@ -34,8 +35,11 @@ function plan(kind: Schedule['kind'], send: (id: string) => (Call | LogRecord)[]
   const run = { checkpoints, end: states.at(-1) };
   const baseline = { checker, runs: [run, run], resources: { service }, idleWrites: [] } as unknown as Baseline;
   const planning = { service, baseline, faultPoints: findFaultPoints(service, baseline) } as PlanningContext;
-  const drafts = kindDefinitions[kind].planSupplements?.(planning) ?? [];
-  return numberSupplements(kind, drafts, [{ id: 'outage-2' } as Schedule]).map((schedule) => {
+  return kindDefinitions[kind].plan(planning).filter(isLowPriority);
+}
+
+function plan(...args: Parameters<typeof planSchedules>): string[] {
+  return planSchedules(...args).map((schedule) => {
     const [fault] = schedule.faults;
     const effect = isRefusedSend(fault) ? fault.send : firstFaultPoint(schedule)!.change;
     const name = `${schedule.id} ${pathOf(effect) ?? externalTarget(effect)}`;
@@ -56,9 +60,19 @@ test('each path gets a 429, and each further one an outage that is numbered afte
     'rate-limit-1 /login',
     'rate-limit-2 /charges',
     'rate-limit-3 /charges/*/capture',
-    'outage-3 /charges',
-    'outage-4 /charges/*/capture',
+    'outage-4 /charges',
+    'outage-5 /charges/*/capture',
   ]);
+});
+
+test('an outage of a further path gets a second fault, but a bad input does not', () => {
+  const tombstone: Schedule = {
+    id: 'poison-3',
+    kind: 'poison',
+    workload: { way: 'past-bad-input', lastInput: 1 },
+    faults: [{ kind: 'garbage', input: 1, content: 'tombstone' }],
+  };
+  expect([...planSchedules('outage', pay), tombstone].map(mayRecover)).toEqual([true, true, false]);
 });
 
 test('an operation that a header names is an endpoint, numbered after the paths and topics', () => {

@@ -8,7 +8,6 @@ import { findDeferredWork } from '../../../src/verify/plan/deferred-work.js';
 import { findFaultPoints } from '../../../src/verify/plan/fault-points.js';
 import { assignIds, type PlanningContext, planAtEveryFaultPoint } from '../../../src/verify/plan/planning.js';
 import { planRaces } from '../../../src/verify/plan/races.js';
-import { applyReservedIds, numberPlan, withHeartbeatsAsWork } from '../../../src/verify/plan/reserved-ids.js';
 import { planStatementFaults } from '../../../src/verify/plan/statements.js';
 import { request, shop } from '../../support/verify/shop.js';
 import { commit, event, state, table, trainChecker } from './compare/states.js';
@@ -45,8 +44,6 @@ const baseline = {
   resources: { service },
   subscriptions: { readers: [], topics: [], slots: [] },
   idleWrites: ['leader'],
-  heartbeats: ['leader'],
-  leaderRenewals: [renewal],
 } as unknown as Baseline;
 
 const planningFor = (baseline: Baseline): PlanningContext => ({
@@ -92,41 +89,42 @@ test('a deadlock in the first write of a transaction is numbered after the other
   ]);
 });
 
-test('a heartbeat gets no schedules, and its ids are not reused', () => {
-  const plan = (planning: PlanningContext) => [
-    ...planAtEveryFaultPoint(planning, 'kill', 'a'),
-    ...assignIds('race', planRaces(planning)),
-  ];
-  const reserved = plan(planningFor(withHeartbeatsAsWork(baseline)));
-  expect(applyReservedIds(plan(planningFor(baseline)), reserved).map(describeSchedule)).toMatchInlineSnapshot(`
+test('a heartbeat gets no schedules, and leaves no gap in the ids', () => {
+  const planning = planningFor(baseline);
+  const schedules = [...planAtEveryFaultPoint(planning, 'kill', 'a'), ...assignIds('race', planRaces(planning))];
+  expect(schedules.map(describeSchedule)).toMatchInlineSnapshot(`
     [
-      "2a kill insert",
-      "3a kill update",
-      "4a kill produce",
-      "6a kill insert",
-      "7a kill update",
-      "8a kill produce",
+      "1a kill insert",
+      "2a kill update",
+      "3a kill produce",
+      "4a kill insert",
+      "5a kill update",
+      "6a kill produce",
       "race-1 delay insert",
-      "race-3 delay update",
+      "race-2 delay update",
     ]
   `);
 });
 
-test('the commits of an input in a table with background writes are numbered after the others', () => {
+test('the commits of an input in a table with background writes get schedules', () => {
   const plan = (inputCommitKeys: string[]) => {
     const planning = planningFor({ ...baseline, idleWrites: ['leader', 'pending'], inputCommitKeys });
-    return {
-      faultPoints: planning.faultPoints.selected.map(({ faultPoint }) => faultPoint),
-      schedules: planAtEveryFaultPoint(planning, 'kill', 'a'),
-    };
+    return planAtEveryFaultPoint(planning, 'kill', 'a').map(describeSchedule);
   };
-  const { schedules } = numberPlan(plan([sideEffectKey(toCommitEffect(mark))]), plan([]), plan([]));
-  expect(schedules.map(describeSchedule)).toEqual([
-    '1a kill produce',
-    '2a kill produce',
-    '3a kill update',
-    '4a kill update',
-  ]);
+  expect([plan([]), plan([sideEffectKey(toCommitEffect(mark))])]).toMatchInlineSnapshot(`
+    [
+      [
+        "1a kill produce",
+        "2a kill produce",
+      ],
+      [
+        "1a kill update",
+        "2a kill produce",
+        "3a kill update",
+        "4a kill produce",
+      ],
+    ]
+  `);
 });
 
 test('an ignored outbox gets the same backlogs', () => {

@@ -99,7 +99,6 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const finding = scheduleFinding(representative);
   const origin = findBugOrigin(representative, baselineSummary, view.service);
   const differences = rankDifferences(representative, baselineSummary, view);
-  const sinkName = differences[0]?.sink.name;
   const impact = impactName(representative) as BugOutcome;
   const faultDescription = scheduleText(schedule, view, timeline);
   const optionalFact = (key: BugFact['key'], form: BugFact['form'], lines: readonly (string | null | undefined)[]) => {
@@ -108,7 +107,9 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   };
   const warning = outcome.kind === 'policy' ? outcome.warning : null;
   const processes = findBuggyProcesses(representative, bug.reproductions, baselineSummary, view.service);
-  const impactLabel = words.names[impact];
+  const otherEntries = bug.sharesItemWith.map(
+    (other) => `${entryName(other, baselineSummary, view)} (${other.schedule.id})`,
+  );
   const hasConcurrentInputs = isOverlapWorkload(schedule.workload) || schedule.workload.way === 'stress';
   const sentences = [
     words.bug.sentence(impactText(representative, impact, view), faultDescription, hasConcurrentInputs),
@@ -116,12 +117,13 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
     finding?.skipped && words.policies.jump(finding.skipped),
     reproductionText(schedule, view),
     bug.reproductions.length > 1 && words.bug.oneOfSeveral(schedule.id),
+    otherEntries.length > 0 && words.bug.sharesItem(otherEntries.join(', ')),
   ];
   const suggestion = explanation ? suggestionText(explanation, view) : warning && words.policies.fixes[warning.name];
   const ignoreEntries = findIgnoreEntries(representative, bug.reproductions);
   const ignoreLine = ignoreEntries.length > 0 ? listLine('ignore', ignoreEntries, view) : null;
   return {
-    name: sinkName !== undefined && isSinkSpecific[impact] ? words.bug.name(impactLabel, sinkName) : impactLabel,
+    name: entryName(representative, baselineSummary, view),
     sentence: sentences.filter(Boolean).join(' '),
     facts: [
       ...optionalFact('difference', 'data', differenceTexts(differences, view)),
@@ -134,10 +136,17 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
       ...optionalFact('shownBy', 'prose', [listSchedules(bug, displayLimits.ids, view)]),
       ...optionalFact('replay', 'code', [subject.verifyCommand(subject.invocation, replayId(schedule))]),
       ...optionalFact('ifHarmless', 'code', [ignoreLine]),
-      ...optionalFact('accept', 'code', knownLines(bug, baselineSummary, view)),
+      ...optionalFact('accept', 'code', knownLines(bug, view)),
       ...optionalFact('ifIntended', 'code', [suggestDeclaration(representative, explanation)]),
     ],
   };
+}
+
+function entryName(representative: ScheduleResult, baselineSummary: BaselineSummary, view: ReportView): string {
+  const impact = impactName(representative) as BugOutcome;
+  const label = view.words.names[impact];
+  const sinkName = rankDifferences(representative, baselineSummary, view)[0]?.sink.name;
+  return sinkName !== undefined && isSinkSpecific[impact] ? view.words.bug.name(label, sinkName) : label;
 }
 
 function impactText(result: ScheduleResult, impact: BugOutcome, { words }: ReportView): string {

@@ -85,7 +85,7 @@ function sideEffectLines(baselineSummary: BaselineSummary, view: ReportView): st
   const width = String(numberedPoints.length).length;
   const compare = byBaselineOrder(baselineSummary);
   const listedPoints = numberedPoints
-    .flatMap((faultPoint, index) => (faultPoint ? { number: index + 1, faultPoint } : []))
+    .map((faultPoint, index) => ({ number: index + 1, faultPoint }))
     .sort((one, other) => compare(one.faultPoint, other.faultPoint));
   const faultPointsByInput = groupBy(listedPoints, ({ faultPoint }) => faultPoint.input);
   const keylessContent = (index: number) => inputContent(index, view, { withKey: false });

@@ -3,7 +3,7 @@ import type { BaselineSummary, ComparisonSummary, ScheduleResult } from '../../.
 import type { Schedule } from '../../../verify/model/schedule.js';
 import type { CannotVerify } from '../../../verify/model/setup-error.js';
 import type { KnownBug } from '../../../verify/service-file/service.js';
-import { groupIntoBugs } from '../../../verify/verdict/bugs.js';
+import { findUnusedItems, groupIntoBugs } from '../../../verify/verdict/bugs.js';
 import { hasFired, scheduleSeverity } from '../../../verify/verdict/severity.js';
 import { decideVerdict, type Verdict } from '../../../verify/verdict/verdict.js';
 import type { ReportSubject, ReportView } from './view.js';
@@ -38,10 +38,10 @@ export function findStaleKnownBugs(
   const isPartialRun = subject.replay !== null || subject.part !== null || (subject.shard?.count ?? 1) > 1;
   if (isPartialRun || !baselineSummary || stoppedBy !== null) return [];
   if (results.some((result) => scheduleSeverity(result) === 'inconclusive')) return [];
-  const bugs = groupIntoBugs(results, baselineSummary, subject.service);
   // A stress schedule does not show its bug in every run.
-  const expectedEntries = subject.service.known.filter(({ after }) => after.some((trigger) => trigger !== 'stress'));
-  return expectedEntries.filter((entry) => !bugs.some(({ known }) => known === entry));
+  return findUnusedItems(results, baselineSummary, subject.service).filter(({ after }) =>
+    after.some((trigger) => trigger !== 'stress'),
+  );
 }
 
 export function verificationStatus(verification: ReportedVerification, subject: ReportSubject): Verdict {

@@ -64,6 +64,8 @@ export const bug = {
   matchedAfterAll: (id: string) => `Schedule ${id} matched the baseline after all.`,
   verboseHint: 'Use --verbose for details.',
   alsoAccepts: (ids: string) => `also accepts ${ids}`,
+  replacesItem: (outcomes: string) => `replaces the item with "is: ${outcomes}", if that is the same bug`,
+  sharesItem: (entries: string) => `The same item in "known" also accepts: ${entries}.`,
   alsoIn: (sinks: string) => `also in ${sinks}`,
   httpResponse: (status: number | null, body: string, baselineStatus: number | null) => {
     const baseline = baselineStatus === null ? '' : `; baseline: ${baselineStatus}`;

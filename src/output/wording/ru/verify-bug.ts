@@ -59,6 +59,8 @@ export const bug: typeof en = {
   matchedAfterAll: (id) => `Расписание ${id} в итоге совпало с эталоном.`,
   verboseHint: 'Подробности покажет --verbose.',
   alsoAccepts: (ids) => `принимает также ${ids}`,
+  replacesItem: (outcomes) => `заменяет строку с «is: ${outcomes}», если это тот же баг`,
+  sharesItem: (entries) => `Та же строка в known принимает также: ${entries}.`,
   alsoIn: (sinks) => `а также в ${sinks}`,
   httpResponse: (status, body, baselineStatus) => {
     const baseline = baselineStatus === null ? '' : `; без сбоев — ${baselineStatus}`;

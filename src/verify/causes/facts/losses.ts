@@ -59,8 +59,7 @@ function findResponse({ events, origin }: CauseContext) {
 /** Whether inputs overlapped, and the only difference is the rows of a failed request that lack their event. */
 function isHalfAppliedRequest({ finding, role, result }: CauseContext): boolean {
   const diagnosis = finding?.diagnosis;
-  const hasRowsWithoutEvent =
-    diagnosis?.name === 'half-done' && diagnosis.event === 'lost' && diagnosis.alias === 'duplicated';
+  const hasRowsWithoutEvent = diagnosis?.name === 'half-done' && diagnosis.isOfFailedRequest === true;
   return hasRowsWithoutEvent && role === 'request' && isOverlapWorkload(result.schedule.workload);
 }
 

@@ -52,10 +52,9 @@ export class Roles {
 
   constructor(
     private readonly observed: BaselineAnalysis,
-    private readonly lists: {
+    lists: {
       readonly ignore: readonly string[];
       readonly compare: readonly string[];
-      readonly forgetsIgnoredTables?: boolean;
     },
     clock: () => number,
   ) {
@@ -87,8 +86,7 @@ export class Roles {
   tablesWithRole(...kinds: SinkRole['kind'][]): string[] {
     return this.observed.tables.flatMap(({ name }) => {
       const kind = this.kindOf({ kind: 'table', name });
-      const isHidden =
-        kind === 'ignored' && !this.lists.forgetsIgnoredTables && !this.evidence.attemptLogs.tables.includes(name);
+      const isHidden = kind === 'ignored' && !this.evidence.attemptLogs.tables.includes(name);
       const hiddenKind = isHidden ? this.evidence.messageTables.tables.get(name)?.kind : null;
       return kinds.some((wanted) => wanted === kind || wanted === hiddenKind) ? name : [];
     });

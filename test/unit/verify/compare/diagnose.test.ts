@@ -145,7 +145,7 @@ describe('a payment service with an inbox and an outbox', () => {
   });
 });
 
-it('an event whose outbox row is committed without its data is a phantom, with "lost" as its alias', () => {
+it('an event whose outbox row is committed without its data is a phantom', () => {
   const tickets = (...ids: string[]) => table('tickets: id key, title', ...ids.map((id) => [id, 'No wifi']));
   const payload = { ticket: 't1', title: 'No wifi' };
   const outbox = (isSent: string) => table('outbox: id serial key, payload jsonb, sent bool', [1, payload, isSent]);
@@ -158,10 +158,7 @@ it('an event whose outbox row is committed without its data is a phantom, with "
   const diagnoses = [state(tickets(), outbox('t'), created), before].map((found) =>
     checker.diagnose({ before, expected, found }),
   );
-  expect(diagnoses).toEqual([
-    { name: 'half-done', event: 'phantom', alias: 'lost', isFromOutbox: true },
-    { name: 'lost' },
-  ]);
+  expect(diagnoses).toEqual([{ name: 'half-done', event: 'phantom', isFromOutbox: true }, { name: 'lost' }]);
 });
 
 describe('later inputs', () => {
@@ -234,12 +231,11 @@ describe('a request that writes a row and sends two events', () => {
   const done = event('done', 'r1', { id: 'r1-done' });
   const given = ['{"id":"r1"}'];
 
-  it('keeps "lost" as the alias of a phantom', () => {
+  it('is diagnosed as a phantom', () => {
     const { checker, before, expected } = trainChecker(() => state(runs('r1'), child, done), { given });
     expect(checker.diagnose({ before, expected, found: state(runs(), done) })).toEqual({
       name: 'half-done',
       event: 'phantom',
-      alias: 'lost',
     });
   });
 
@@ -289,7 +285,7 @@ it('calls a row without its event half done, even if its table deduplicates like
   const states = { before: run[0]!, expected: saved(['n2']), found: saved(['n1', 'n2'], ['n2']) };
   expect([checker.roles.tablesWithRole('inbox'), checker.diagnose(states)]).toEqual([
     ['notes'],
-    { name: 'half-done', event: 'lost', alias: 'duplicated' },
+    { name: 'half-done', event: 'lost', isOfFailedRequest: true },
   ]);
 });
 
@@ -311,7 +307,7 @@ describe('a request that writes an order, and then its event', () => {
   it('is half done if a failed request leaves only its order, and duplicated if an order is repeated', () => {
     const diagnose = (found: State) => checker.diagnose({ before: start, expected: first, found });
     expect([diagnose(withOrders('anna', 'boris')), diagnose(withOrders('anna', 'anna'))]).toEqual([
-      { name: 'half-done', event: 'lost', alias: 'duplicated' },
+      { name: 'half-done', event: 'lost', isOfFailedRequest: true },
       { name: 'duplicated' },
     ]);
   });

@@ -21,8 +21,8 @@ export function buildMapRows(
   baselineSummary: BaselineSummary,
   schedules: readonly Schedule[],
 ): Map<number | null, MapRow[]> {
-  const rows = baselineSummary.numbered.flatMap((faultPoint, index): MapRow[] =>
-    faultPoint ? [{ input: faultPoint.input, faultPoint, number: index + 1, schedules: [] }] : [],
+  const rows = baselineSummary.numbered.map(
+    (faultPoint, index): MapRow => ({ input: faultPoint.input, faultPoint, number: index + 1, schedules: [] }),
   );
   for (const schedule of schedules) {
     const { input, faultPoint } = findRowKey(schedule);

@@ -24,7 +24,7 @@ import { changes, differs, does, made, ofFile, type Sketch } from '../../../../s
 import { sketches } from '../../../../support/verify/sketches.js';
 import { stressSummary } from '../../../../support/verify/whole-run.js';
 
-const { baselineSummary } = made(sketches['no-inbox']);
+const { baselineSummary } = made(sketches.skipped);
 const shown = (id: string, fix: keyof typeof sketches, changed: Partial<Sketch> = {}): ScheduleResult =>
   made({ ...sketches[fix], ...changed, id }).result;
 const suspected = (result: ScheduleResult): ScheduleResult => ({
@@ -153,7 +153,7 @@ describe('a dual write that loses an event and publishes a phantom', () => {
   const phantom = shown('2b', 'dual-write', {
     kind: 'lost-request',
     at: 1,
-    diagnosis: { name: 'half-done', event: 'phantom', alias: 'lost' },
+    diagnosis: { name: 'half-done', event: 'phantom' },
     steps: [does.request, does.produce(), does.fault(changes.order, 'lost-request')],
   });
   const loss = (topic: string) =>
@@ -171,7 +171,7 @@ describe('a dual write that loses an event and publishes a phantom', () => {
     ['the offered entry', [toKnownBug(both)!], ['known: 2a 2b']],
     ['an entry for one half', [forLoss], ['failed: 2b', 'known: 2a']],
     ['an entry for each half', [forLoss, forPhantom], ['known: 2a', 'known: 2b']],
-    ['an entry that calls the phantom lost', [forLoss, asLost], ['known: 2a', 'known: 2b']],
+    ['an entry that calls the phantom lost', [forLoss, asLost], ['failed: 2b', 'known: 2a']],
     ['such an entry for another table', [{ ...asLost, in: ['refunds'] }], ['failed: 2a 2b']],
   ])('with %s', (_, lines, groups) => {
     expect(groupsOf(both, knowing(...lines), summary)).toEqual(groups);
@@ -229,11 +229,6 @@ describe('a known bug', () => {
 
   test('keeps the warnings that it explains', () => {
     expect(groupsOf([lost, shown('3b', 'not-retried')], knowing(line))).toEqual(['known: 1d 3b']);
-  });
-
-  test('covers only one bug, even if its entry matches two', () => {
-    const wide: KnownBug = { is: ['lost'], in: line.in, after: ['kill', 'error'] };
-    expect(groupsOf([lost, shown('2a', 'offset-first')], knowing(wide))).toEqual(['failed: 2a', 'known: 1d']);
   });
 
   test('that did not reproduce is reported, but only if all schedules ran', () => {
@@ -378,7 +373,7 @@ test('two entries never have the same difference and the same known line, whatev
       const { result: otherResult, baselineSummary: otherSummary } = made({ ...other, id: '2d' });
       if (JSON.stringify(summary) !== JSON.stringify(otherSummary)) continue;
       const looks = groupIntoBugs([result, otherResult], summary, ofFile.service).flatMap((bug) => {
-        const lines = knownLines(bug, summary, view).map((line) => line.replace(/ #.*/, ''));
+        const lines = knownLines(bug, view).map((line) => line.replace(/ #.*/, ''));
         const { diagnosis, differences } = scheduleFinding(bug.representative)!;
         return lines.length > 0 ? JSON.stringify([lines, diagnosis, differences]) : [];
       });

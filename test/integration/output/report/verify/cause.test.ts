@@ -120,7 +120,7 @@ test('a request that a backlog leaves without its event is the same dual write a
     at: 1,
     workload: { way: 'backlog', inputs: [1, 2], copies: 1, interleaves: false },
     faults: (faultPoint) => [{ kind: 'sigterm', faultPoint }],
-    diagnosis: { name: 'half-done', event: 'lost', alias: 'duplicated' },
+    diagnosis: { name: 'half-done', event: 'lost', isOfFailedRequest: true },
     differences: [{ ...differs.missing('table', 'orders'), kind: 'extra', isCopy: false }],
     more: { pending: ['orders'] },
     steps: [does.request, does.commit(rows.order), does.fault(produce, 'held'), does.service('terminated')],
@@ -179,7 +179,7 @@ test('a handler that goes on after a timeout is not told that it commits early',
   expect([causeAfter(0), causeAfter(3000)]).toEqual(['auto-commit', 'goes-on']);
 });
 
-test('a known entry with an origin accepts a phantom event under its earlier name', () => {
+test('a known entry with an origin accepts a phantom event only as half-done', () => {
   const { result, baselineSummary } = made(sketches['outbox-first']);
   const severitiesWith = (name: KnownBug['is'][number]) => {
     const known: KnownBug[] = [{ is: [name], origin: ['orders'], in: [], after: ['kill'] }];
@@ -187,7 +187,7 @@ test('a known entry with an origin accepts a phantom event under its earlier nam
     return groupIntoBugs([result], baselineSummary, subject.service).map(({ severity }) => severity);
   };
   expect((['lost', 'half-done', 'duplicated'] as const).map(severitiesWith)).toEqual([
-    ['known'],
+    ['failed'],
     ['known'],
     ['failed'],
   ]);
@@ -261,11 +261,18 @@ describe('a producer and its consumer that each split a transaction', () => {
   });
 
   test('accept both with the one line that lists every difference', () => {
-    expect(bugsWith([toKnownBug(results)!])).toEqual(['1a,2a split-transaction known']);
+    expect(bugsWith([toKnownBug(results)!])).toEqual(['1a split-transaction known', '2a split-transaction known']);
+  });
+
+  test('accept neither with another outcome, and get the corrected line', () => {
+    const [producerBug, consumerBug] = bugsWith([]);
+    expect(bugsWith([{ ...forProducer, is: ['duplicated'] }])).toEqual([
+      `${producerBug} # replaces the item with "is: duplicated", if that is the same bug`,
+      consumerBug,
+    ]);
   });
 
   test.each<[string, Partial<KnownBug>]>([
-    ['outcome', { is: ['duplicated'] }],
     ['trigger', { after: ['error'] }],
     ['list of differences', { in: ['order-events'] }],
   ])('accept neither with another %s', (_, changed) => {

@@ -1,0 +1,79 @@
+// Suggests the `known` items that accept an entry of the report.
+
+import { groupBy } from '../../common/base/groups.js';
+import { scopeOf } from '../causes/explain.js';
+import type { BaselineSummary, ScheduleResult } from '../model/result.js';
+import { type KnownBug, knownOutcomes } from '../service-file/service.js';
+import { accepts, toKnownBug } from './known.js';
+import type { Symptom } from './same-bug.js';
+import { scheduleSeverity, wouldFail } from './severity.js';
+import { differingSinks, impactName } from './symptoms.js';
+
+export interface KnownSuggestion {
+  readonly item: KnownBug;
+  /** The schedules of other entries that the item accepts too. */
+  readonly alsoAccepts: readonly ScheduleResult[];
+  /** An item of the service file that accepts nothing, and differs from this one only in `is`. */
+  readonly replaces?: KnownBug;
+}
+
+export interface SuggestionContext {
+  readonly summary: BaselineSummary;
+  /** The schedules of all entries that no item accepts. */
+  readonly unaccepted: readonly Symptom[];
+  readonly unusedItems: readonly KnownBug[];
+}
+
+/** Returns the items for the failures of an entry, or for its warnings if it has none. */
+export function suggestKnownItems(entry: readonly Symptom[], context: SuggestionContext): KnownSuggestion[] {
+  const { summary, unaccepted, unusedItems } = context;
+  const failures = entry.filter(({ result }) => wouldFail(result));
+  let remaining = failures.length > 0 ? failures : entry.filter(({ result }) => scheduleSeverity(result) === 'warning');
+  const others = unaccepted.filter((other) => !entry.includes(other));
+  const suggestions: KnownSuggestion[] = [];
+  const suggest = (item: KnownBug | null, replaces?: KnownBug) => {
+    if (!item || !remaining.some((symptom) => accepts(item, symptom, summary))) return;
+    remaining = remaining.filter((symptom) => !accepts(item, symptom, summary));
+    const alsoAccepts = others.flatMap((other) => (accepts(item, other, summary) ? other.result : []));
+    suggestions.push({ item, alsoAccepts, ...(replaces && { replaces }) });
+  };
+  for (const item of unusedItems) suggest(correctOutcomes(item, context), item);
+  // A bug of the whole service has unrelated effects, and one item would accept all their combinations.
+  const isOfService = entry.some(({ explanation }) => scopeOf(explanation) === 'service');
+  for (const part of groupBy(remaining, ({ result }) => isOfService && impactName(result)).values()) {
+    if (part.some((symptom) => needsOrigin(symptom, others))) suggest(toOriginItem(part));
+    suggest(toKnownBug(part.flatMap((symptom) => (remaining.includes(symptom) ? symptom.result : []))));
+  }
+  return suggestions;
+}
+
+/** Whether a list of the differences could hide the bug of a consumer, or of another operation with the same outcome. */
+function needsOrigin({ result, origin }: Symptom, others: readonly Symptom[]): boolean {
+  if (!origin) return false;
+  const sinks = differingSinks(result);
+  const looksAlike = (other: Symptom) =>
+    impactName(other.result) === impactName(result) &&
+    differingSinks(other.result).some((sink) => sinks.includes(sink));
+  const startsElsewhere = (other: Symptom) => other.origin && other.origin.operation.key !== origin.operation.key;
+  return origin.reachesConsumer || others.some((other) => startsElsewhere(other) && looksAlike(other));
+}
+
+/** Returns the item with the outcomes of the failures that it would accept but for its `is`. */
+function correctOutcomes(item: KnownBug, { unaccepted, summary }: SuggestionContext): KnownBug | null {
+  const failures = unaccepted.filter(
+    (symptom) => wouldFail(symptom.result) && accepts({ ...item, is: knownOutcomes }, symptom, summary),
+  );
+  // Any item would accept a failure without differences, so such a failure says nothing about this one.
+  const hasSinks = item.in.length > 0 || item.origin !== undefined;
+  const related = failures.filter(({ result }) => !hasSinks || differingSinks(result).length > 0);
+  const outcomes = toKnownBug(related.map(({ result }) => result))?.is;
+  return outcomes ? { ...item, is: outcomes } : null;
+}
+
+/** Returns an item that names only where the differences start. It leaves out those that have no origin. */
+function toOriginItem(symptoms: readonly Symptom[]): KnownBug | null {
+  const traced = symptoms.filter(({ result, origin }) => origin || differingSinks(result).length === 0);
+  const item = toKnownBug(traced.map(({ result }) => result));
+  const sinks = new Set(traced.flatMap(({ origin }) => origin?.sinks ?? []));
+  return item && sinks.size > 0 ? { ...item, origin: [...sinks].sort(), in: [] } : null;
+}
