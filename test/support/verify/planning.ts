@@ -5,6 +5,8 @@ import { findFaultPoints } from '../../../src/verify/plan/fault-points.js';
 import type { PlanningContext } from '../../../src/verify/plan/planning.js';
 import { request, shop } from './shop.js';
 
+const emptyState = { tables: [], calls: [] };
+
 export function toEffect(step: string): SideEffect {
   const [verb, name = '', topic = ''] = step.split(' ');
   if (verb === 'produce') return { kind: 'produce', topic: name };
@@ -31,7 +33,7 @@ function toCheckpoint(steps: string) {
         fetchedOffsets: new Map(offsets),
       });
   }
-  return { sideEffects, sideEffectsBeforeReply, statements: [], state: { tables: [] } };
+  return { sideEffects, sideEffectsBeforeReply, statements: [], state: emptyState };
 }
 
 /** Builds the baseline of requests that each cause the steps. Group `g` reads the fetched topics. */
@@ -41,7 +43,7 @@ export function createPlanning(steps: string, processCount: number, customers = 
   const run = {
     end: { tables: [] },
     polled: [],
-    checkpoints: [{ sideEffects: [], statements: [] }, ...customers.map(() => toCheckpoint(steps))],
+    checkpoints: [{ sideEffects: [], statements: [], state: emptyState }, ...customers.map(() => toCheckpoint(steps))],
   };
   const roles = { tablesWithRole: () => ['outbox'], outboxTargets: () => [{ outbox: 'outbox', to: 'relayed' }] };
   const topics = [...steps.matchAll(/fetch (\w+)/g)].map(([, topic]) => topic);

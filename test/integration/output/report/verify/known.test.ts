@@ -100,9 +100,13 @@ test('an item that accepts a bug gets no replacement for another outcome', () =>
 });
 
 test('a suggested line names the schedules of another bug that it accepts too', () => {
-  const { result } = made({ ...causeSketches['marker-outside'], id: '3a' });
+  const { result } = made({
+    ...causeSketches['commits-on-exit'],
+    id: '3d',
+    differences: [differs.missing('table', 'stock')],
+  });
   expect(report([afterError, result], []).entries.flatMap(({ lines }) => lines)).toEqual([
-    '- { is: lost, in: stock, after: error } # also accepts 3a',
+    '- { is: lost, in: stock, after: error } # also accepts 3d',
     '- { is: lost, in: stock, after: error } # also accepts 1d',
   ]);
 });
