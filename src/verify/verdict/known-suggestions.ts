@@ -47,15 +47,16 @@ export function suggestKnownItems(entry: readonly Symptom[], context: Suggestion
   return suggestions;
 }
 
-/** Whether a list of the differences could hide the bug of a consumer, or of another operation with the same outcome. */
+/** Whether the bug reaches a consumer, or shares a table with a bug of another operation that a list could confuse it with. */
 function needsOrigin({ result, origin }: Symptom, others: readonly Symptom[]): boolean {
   if (!origin) return false;
   const sinks = differingSinks(result);
-  const looksAlike = (other: Symptom) =>
-    impactName(other.result) === impactName(result) &&
-    differingSinks(other.result).some((sink) => sinks.includes(sink));
-  const startsElsewhere = (other: Symptom) => other.origin && other.origin.operation.key !== origin.operation.key;
-  return origin.reachesConsumer || others.some((other) => startsElsewhere(other) && looksAlike(other));
+  const mayBeConfused = (other: Symptom) => {
+    if (!other.origin || other.origin.operation.key === origin.operation.key) return false;
+    const sharesSink = differingSinks(other.result).some((sink) => sinks.includes(sink));
+    return sharesSink && (other.origin.reachesConsumer || impactName(other.result) === impactName(result));
+  };
+  return origin.reachesConsumer || others.some(mayBeConfused);
 }
 
 /** Returns the item with the outcomes of the failures that it would accept but for its `is`. */
