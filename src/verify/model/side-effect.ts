@@ -73,7 +73,6 @@ export function isSameSideEffect(one: SideEffect | null, other: SideEffect | nul
 }
 
 export const isCommit = (effect: SideEffect) => effect.kind === 'commit';
-export const isOffsetCommit = ({ kind }: SideEffect) => kind === 'offset-commit' || kind === 'commit-transaction';
 export const sideEffectsIn = (timeline: readonly TimelineEvent[]): SideEffect[] =>
   timeline.flatMap((event) => toSideEffect(event) ?? []);
 export const writesAnyTable = (effect: SideEffect, tables: readonly string[]) =>

@@ -7,7 +7,7 @@ import { externalTarget, isSameSideEffect, sideEffectKey, sideEffectsIn } from '
 import { isBusinessEffect } from '../plan/fault-points.js';
 import type { Service } from '../service-file/service.js';
 import { scheduleFinding } from '../verdict/symptoms.js';
-import { causesDifference } from './database-origin.js';
+import { causesDifference } from './causes-difference.js';
 import { faultPointsOfInput, filledOutboxes, findOperations, type Operation } from './operations.js';
 
 export interface BugOrigin {
