@@ -128,8 +128,8 @@ function splitByItem(group: readonly Symptom[], items: readonly KnownBug[], summ
     .map((item) => ({ item, accepted: group.filter((symptom) => accepts(item, symptom, summary)) }))
     .sort((one, other) => other.accepted.length - one.accepted.length);
   const findItem = (symptom: Symptom) => {
-    // A failure must be listed itself, but a warning is also accepted with the failure that explains it.
-    const explains = (failure: Symptom) => !wouldFail(symptom.result) && isConsequence(symptom, failure);
+    // A milder form of a bug needs no fix of its own, so it is accepted with the failure that explains it.
+    const explains = (failure: Symptom) => isConsequence(symptom, failure);
     const candidate =
       candidates.find(({ accepted }) => accepted.includes(symptom)) ??
       candidates.find(({ accepted }) => accepted.some(explains));

@@ -30,6 +30,14 @@ const onNode = (queue: string, ...edits: NonNullable<TestedService['edits']>): T
 const withSetting = (queue: string, setting: string) =>
   onNode(queue, { file: `${queue}.mjs`, from: '({ connectionString', to: `({ ${setting}, connectionString` });
 
+const graphile = withSetting('graphile-worker', 'minResetLockedInterval: 2000, maxResetLockedInterval: 2000');
+/** A worker that cannot mark its job as done exits, and its pool does not replace it. */
+const workerExits = {
+  file: 'service.yaml',
+  from: '\ninput:',
+  to: '\nknown:\n  - { is: needs-restart, origin: graphile_worker._private_jobs, after: error }\ninput:',
+};
+
 const swallow = { file: 'shop.mjs', from: 'messages });', to: 'messages }).catch(console.error);' };
 const send = 'writer.WriteMessages(ctx, message)';
 const swallowInGo = (file: string) => ({ file, from: `return ${send}`, to: `log.Print(${send})\n\t\treturn nil` });
@@ -45,6 +53,6 @@ export const jobQueues: Readonly<Record<string, TestedService>> = {
   // Each abandoned job waits two minutes for the sweeper, whose own write fails in 3d+1d.
   'pg-boss-defaults': { ...onNode('pg-boss'), flags: ['--replay', '2a,2c,4d,3d+1d'] },
   'pg-boss-swallows': { ...onNode('pg-boss', swallow), ...losesEvent },
-  graphile: withSetting('graphile-worker', 'minResetLockedInterval: 2000, maxResetLockedInterval: 2000'),
+  graphile: { ...graphile, edits: [...(graphile.edits ?? []), workerExits] },
   'graphile-swallows': { ...onNode('graphile-worker', swallow), ...losesEvent },
 };

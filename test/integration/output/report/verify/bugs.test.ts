@@ -227,7 +227,7 @@ describe('a known bug', () => {
     });
   });
 
-  test('keeps the warnings that it explains', () => {
+  test('keeps the milder failures that it explains', () => {
     expect(groupsOf([lost, shown('3b', 'not-retried')], knowing(line))).toEqual(['known: 1d 3b']);
   });
 

@@ -83,8 +83,11 @@ test('a bug names each process that keeps exiting', () => {
 
 test('a bug lists the schedules that only warned apart from those that failed', () => {
   const steps = [does.record(), does.error(work), does.service('stopped', 'restarted'), does.fetch()];
-  const warned: Sketch = { ...sketches.skipped, id: '3d', outcome: 'needs-restart', more: {}, steps };
-  expect(buildEntries([sketches.skipped, warned])).toMatchObject([{ shownBy: ['1d; with a warning: 3d'] }]);
+  const stalled: Sketch = { ...sketches.skipped, id: '3d', outcome: 'needs-restart', more: {}, steps };
+  const warned: Sketch = { ...sketches.skipped, id: '4d', outcome: 'not-confirmed' };
+  expect(buildEntries([sketches.skipped, stalled, warned])).toMatchObject([
+    { shownBy: ['1d, 3d; with a warning: 4d'] },
+  ]);
 });
 
 test('a group that never commits is first told to check the error of its commit', () => {
