@@ -111,7 +111,8 @@ function startsElsewhere({ result, origin }: Symptom, other: Symptom): boolean {
 }
 
 function weighEvidence(one: Symptom, other: Symptom): number {
-  const [explanation, otherExplanation] = [one.explanation, other.explanation];
+  const { explanation } = one;
+  const otherExplanation = other.explanation;
   if (explanation?.bug && otherExplanation?.bug)
     return explanation.bug === otherExplanation.bug ? weights.sameCause : 0;
   if (explanation && explanation.cause === otherExplanation?.cause) return weights.sameCause;

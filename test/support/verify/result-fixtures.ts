@@ -211,7 +211,7 @@ export interface Sketch {
   readonly diagnosis: Finding['diagnosis'];
   readonly differences: readonly Difference[];
   readonly more?: Partial<Finding>;
-  readonly outcome?: 'needs-restart';
+  readonly outcome?: 'needs-restart' | 'not-confirmed';
   /** Used instead of a finding for a poison record. */
   readonly poisonHandling?: PoisonHandling;
   /** Derived from the kind by default. */

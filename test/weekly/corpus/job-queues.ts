@@ -30,13 +30,16 @@ const onNode = (queue: string, ...edits: NonNullable<TestedService['edits']>): T
 const withSetting = (queue: string, setting: string) =>
   onNode(queue, { file: `${queue}.mjs`, from: '({ connectionString', to: `({ ${setting}, connectionString` });
 
-const graphile = withSetting('graphile-worker', 'minResetLockedInterval: 2000, maxResetLockedInterval: 2000');
 /** A worker that cannot mark its job as done exits, and its pool does not replace it. */
-const workerExits = {
-  file: 'service.yaml',
-  from: '\ninput:',
-  to: '\nknown:\n  - { is: needs-restart, origin: graphile_worker._private_jobs, after: error }\ninput:',
-};
+const workerExits = '{ is: needs-restart, origin: graphile_worker._private_jobs, after: error }';
+const graphile = withSetting('graphile-worker', 'minResetLockedInterval: 2000, maxResetLockedInterval: 2000');
+
+const withKnownBug = (service: TestedService, item: string): TestedService => ({
+  ...service,
+  edits: (service.edits ?? []).map((edit) =>
+    edit.file === 'service.yaml' ? { ...edit, to: `${edit.to}\nknown:\n  - ${item}` } : edit,
+  ),
+});
 
 const swallow = { file: 'shop.mjs', from: 'messages });', to: 'messages }).catch(console.error);' };
 const send = 'writer.WriteMessages(ctx, message)';
@@ -53,6 +56,6 @@ export const jobQueues: Readonly<Record<string, TestedService>> = {
   // Each abandoned job waits two minutes for the sweeper, whose own write fails in 3d+1d.
   'pg-boss-defaults': { ...onNode('pg-boss'), flags: ['--replay', '2a,2c,4d,3d+1d'] },
   'pg-boss-swallows': { ...onNode('pg-boss', swallow), ...losesEvent },
-  graphile: { ...graphile, edits: [...(graphile.edits ?? []), workerExits] },
+  graphile: withKnownBug(graphile, workerExits),
   'graphile-swallows': { ...onNode('graphile-worker', swallow), ...losesEvent },
 };
