@@ -39,3 +39,5 @@ input:
   - http: { to: shop, post: /orders, json: { customer: anna, amount: 30 } }
   - http: { to: shop, post: /orders, json: { customer: anna, amount: 50 } }
 patience: 20s
+known:
+  - { is: needs-restart, origin: outbox.event.order, after: error }
