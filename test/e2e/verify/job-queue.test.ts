@@ -26,10 +26,10 @@ function jobQueue(mode: string, changes: Partial<Service> = {}): Service {
 describe.concurrent('a job queue', { tags: 'slow', timeout }, () => {
   const { verify } = useOwnServer();
 
-  // 9a kills the service after a claim, and 10a before it deletes the checkpoint.
+  // 9a kills the service before it deletes the checkpoint, and 10a before it finishes a job.
   test('with a periodic job raises only questions about its bookkeeping', async () => {
     const verification = await verify(jobQueue('periodic', { recoveryTimeout: 2000 }), { replay: ['9a', '10a'] });
-    expect(verdictsOf(verification)).toEqual({ 'question history': '9a', 'question steps': '10a' });
+    expect(verdictsOf(verification)).toEqual({ 'question steps': '9a', 'question history': '10a' });
   });
 
   // Isolation makes the result independent of the servers on this machine.

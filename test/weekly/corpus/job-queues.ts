@@ -48,7 +48,6 @@ const losesEvent = { flags: ['--replay', '4d'], findings: ['Half done'] };
 
 export const jobQueues: Readonly<Record<string, TestedService>> = {
   river,
-  // The id of the produce depends on how many of the leader's heartbeats reserve a number.
   'river-swallows': { ...river, ...losesEvent, flags: ['--replay', 'error'], edits: [swallowInGo('river.go')] },
   gue: gue(),
   'gue-swallows': { ...gue(swallowInGo('gue/main.go')), ...losesEvent, flags: ['--replay', '3d'] },

@@ -78,7 +78,9 @@ export class BadInputDriver extends ScheduleDriver {
 
   async #judge(): Promise<'same' | UnconfirmedFinding> {
     const { harness } = this;
-    if (!isDamaged(await this.#awaitOthers())) await this.#awaitQuiet(watchTimes(harness.service).schedule);
+    // A row that the relay has yet to mark as sent would look like a record of the failure.
+    const quietTime = Math.max(watchTimes(harness.service).schedule, this.limits.stallTimeout);
+    if (!isDamaged(await this.#awaitOthers())) await this.#awaitQuiet(quietTime);
     const damage = await this.#findDamage();
     if (damage.duplicates.length > 0) return this.#toFinding('duplicated', damage.duplicates);
     if (damage.lacking.length === 0) return this.#endWith(await this.#classifyOwnResult());
