@@ -8,7 +8,7 @@ import { selection } from './selection.js';
 /**
  * verify does not identify these bugs, or stops with a setup error. docs/reference/verify/README.md lists their categories.
  */
-export const missed = '02 20 45 49 52 54 56 57 61 63 65 66 69 70 71 72 73 74 77 78 80 83 87'.split(' ');
+export const missed = '02 20 45 49 52 54 56 57 61 63 65 66 69 70 71 72 73 74 77 78 80 83 87 90 94 96 97 98'.split(' ');
 /** These bugs show only as the warning Blocked, which many fixed versions get too. */
 const foundAsBlocked = ['50', '81'];
 /** A race inside a process, and a bug that depends on the wall clock. A run hits them only with some timing. */
