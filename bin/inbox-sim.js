@@ -1,10 +1,9 @@
 #!/usr/bin/env node
 import { existsSync } from 'node:fs';
 
-const [major, minor] = process.versions.node.split('.').map(Number);
 const main = new URL('../dist/node/main.js', import.meta.url);
-if (major < 20 || (major === 20 && minor < 19)) {
-  process.stderr.write(`inbox-sim: Node 20.19 or newer is needed, this is ${process.versions.node}.\n`);
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  process.stderr.write(`inbox-sim: Node 26 or newer is needed, this is ${process.versions.node}.\n`);
   process.exit(2);
 }
 if (!existsSync(main)) {

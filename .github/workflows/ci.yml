@@ -40,13 +40,10 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: "20.19"
+          node-version: "26"
           cache: npm
       - if: matrix.part == 'slow-package'
-        uses: actions/setup-go@v6
-        with:
-          go-version-file: examples/service-go/go.mod
-          cache-dependency-path: examples/*/go.sum
+        uses: ./.github/actions/toolchains
       - if: endsWith(matrix.part, 'verify') || endsWith(matrix.part, 'package')
         name: Allow the user namespaces that verify needs for isolation
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
@@ -58,7 +55,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ["22", "24", "lts/*", latest]
+        node: ["lts/*", latest]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -75,7 +72,7 @@ jobs:
       # This tarball may be published, so it is built without a shared cache.
       - uses: actions/setup-node@v5
         with:
-          node-version: "20.19"
+          node-version: "26"
       - run: npm ci && npm pack
       - uses: actions/upload-artifact@v4
         with:
@@ -91,7 +88,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [windows-latest, macos-latest]
-        node: ["20.19", "22", "24", "lts/*"]
+        node: ["26", "lts/*"]
     steps:
       - uses: actions/checkout@v5
         with:

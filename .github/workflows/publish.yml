@@ -26,7 +26,7 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           # Its npm supports trusted publishing.
-          node-version: "24"
+          node-version: "26"
           registry-url: https://registry.npmjs.org
       - uses: actions/download-artifact@v5
         with:

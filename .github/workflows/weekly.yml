@@ -21,11 +21,8 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: "20.19"
+          node-version: "26"
           cache: npm
       - if: startsWith(matrix.suite, 'corpus')
-        uses: actions/setup-go@v6
-        with:
-          go-version-file: examples/service-go/go.mod
-          cache-dependency-path: "**/go.sum"
+        uses: ./.github/actions/toolchains
       - run: .ci/weekly ${{ matrix.suite }}

@@ -22,7 +22,7 @@ const commonOptions = {
   bundle: true,
   platform: 'node',
   format: 'esm',
-  target: 'node20.19',
+  target: 'node26',
   packages: 'external',
   alias: { '#platform': './src/common/platform/node/platform.ts' },
   sourcemap: true,

@@ -1,4 +1,3 @@
-import { platform } from '#platform';
 import { watchInterrupts } from './interrupt.js';
 import { runCommand } from './run-command.js';
 
@@ -15,8 +14,6 @@ for (const stream of [process.stdout, process.stderr]) {
   stream.on('error', () => {});
 }
 watchInterrupts();
-// Node 21 and Node 22 before 22.12 cannot require an ES module.
-if (!process.features.require_module) await platform.preloadStringWidth();
 const code = await runCommand(process.argv.slice(2));
 await flush(process.stdout);
 await flush(process.stderr);

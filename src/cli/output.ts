@@ -8,13 +8,13 @@ import {
   readlinkSync,
   realpathSync,
   renameSync,
+  rmSync,
   statSync,
   writeSync,
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { cliMessages, fileErrorText } from '../app/cli-messages.js';
 import { UsageError } from '../app/errors.js';
-import { removeFile } from '../common/platform/node/remove.js';
 import { escapeCiCommands, escapeControlChars } from '../common/text/visible.js';
 
 /** The destination of a command's result: stdout or a file. */
@@ -75,7 +75,7 @@ export function fileOutput(path: string): Output<string | Uint8Array> {
   };
   const abandon = () => {
     close();
-    if (!isDirect) removeFile(target);
+    if (!isDirect) rmSync(target, { force: true });
   };
   // The temporary file was opened only to test write access. Remove it now, so that a signal leaves nothing behind;
   // `finish` creates it again.

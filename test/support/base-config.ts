@@ -27,24 +27,11 @@ const tags = [
   { name: 'linux', description: 'Skipped on other systems.', ...(process.platform !== 'linux' && { skip: true }) },
 ];
 
-/**
- * With its defaults, V8's optimizing compiler takes more than a tenth of all CPU time. Only Node 20 gets these flags,
- * because they change between versions, and Node refuses an unknown one.
- */
-const compilerFlags = [
-  '--interrupt-budget=300000',
-  '--max-inlined-bytecode-size-cumulative=200',
-  '--no-turbo-escape',
-  '--no-turbo-loop-peeling',
-  '--no-flush-bytecode',
-];
-
 const v8Flags = [
   // Every core has a worker, so helper threads of the garbage collector would only add work.
   '--single-threaded-gc',
   // A search makes much short-lived garbage, which a larger young generation collects less often.
   '--max-semi-space-size=48',
-  ...(process.versions.node.startsWith('20.') ? compilerFlags : []),
 ];
 
 export const rootOptions = { globalSetup: ['test/support/fresh-build.ts', 'test/support/state-root.ts'] };

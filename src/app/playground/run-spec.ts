@@ -5,8 +5,7 @@ import type { Edit } from '../../simulator/stepping/edit.js';
 
 /** A bundled lesson by its id, or the YAML of any scenario with the files that it reads. */
 export type Source =
-  | { readonly lesson: string }
-  | { readonly text: string; readonly files?: Readonly<Record<string, string>> };
+  { readonly lesson: string } | { readonly text: string; readonly files?: Readonly<Record<string, string>> };
 
 export type { Edit };
 

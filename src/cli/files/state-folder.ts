@@ -1,7 +1,6 @@
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { cliMessages, fileErrorText } from '../../app/cli-messages.js';
-import { removeFile } from '../../common/platform/node/remove.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 
 /**
@@ -27,7 +26,7 @@ export function writeState(path: string, data: unknown): void {
     writeFileSync(tempPath, `${JSON.stringify(data, null, 2)}\n`);
     renameSync(tempPath, path);
   } finally {
-    removeFile(tempPath);
+    rmSync(tempPath, { force: true });
   }
 }
 

@@ -1,11 +1,10 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { removeRecursively } from '../platform/node/remove.js';
 import type { ProcessTree, TreeRoot } from './process-tree.js';
 
 /** The environment variable that passes a secret to the job. Unlike the command line, other users cannot read it. */
@@ -158,7 +157,7 @@ export class ProcessReaper {
 
 export function removeFolder(folder: string | null | undefined): void {
   try {
-    if (folder) removeRecursively(folder, removalRetries);
+    if (folder) rmSync(folder, { recursive: true, force: true, maxRetries: removalRetries });
   } catch {
     // A leftover folder must not fail the run.
   }

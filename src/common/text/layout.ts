@@ -41,7 +41,7 @@ function graphemeWidth(grapheme: string): number {
 
 /** Splits `text` into chunks at grapheme boundaries, so that segmenting takes linear time. */
 function* splitIntoChunks(text: string): Generator<string> {
-  for (let from = 0; from < text.length; ) {
+  for (let from = 0; from < text.length;) {
     let end = from + chunkLength;
     if (end < text.length) {
       // The last grapheme may be incomplete, so it moves to the next chunk. Keep a surrogate pair together, because

@@ -1,10 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import { chmodSync, chownSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { chmodSync, chownSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { cliMessages, fileErrorText } from '../../app/cli-messages.js';
 import { UsageError } from '../../app/errors.js';
-import { removeRecursively } from '../../common/platform/node/remove.js';
 import { ProcessReaper } from '../../common/processes/process-reaper.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { markServerReachable } from '../../servers/postgres/server/connect-timeout.js';
@@ -123,7 +122,7 @@ function createFolder(password: string, user: ServerUser | null): Pick<ServerPla
     }
     return { folder, data, passwordFile };
   } catch (error) {
-    if (folder !== null) removeRecursively(folder);
+    if (folder !== null) rmSync(folder, { recursive: true, force: true });
     const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
     throw new UsageError(
       cliMessages().server.local.noFolder(escapeControlChars(parent), fileErrorText(error), variable),

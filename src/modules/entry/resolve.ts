@@ -1,4 +1,4 @@
-// Finds the file of an import. Node 20 has no synchronous resolver for ES modules, and none for TypeScript.
+// Finds the file of an import. Node's resolver ignores the `paths` and the file extensions of TypeScript.
 
 import { realpathSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';

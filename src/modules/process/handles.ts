@@ -35,7 +35,7 @@ export async function expireIdleHandles(loop: EntryLoop, state: ModuleState): Pr
   const milliseconds = measureIdleTime(state);
   loop.idleMilliseconds = milliseconds;
   // A pool may close only a few connections each time.
-  for (let sessions = Number.POSITIVE_INFINITY; instance.sessions.size < sessions; ) {
+  for (let sessions = Number.POSITIVE_INFINITY; instance.sessions.size < sessions;) {
     sessions = instance.sessions.size;
     const due = instance.timers.pending.filter(({ origin, delay }) => origin === null && delay <= milliseconds);
     for (const timer of due) instance.post(['idle', timer.id, milliseconds], () => instance.timers.fire(timer));

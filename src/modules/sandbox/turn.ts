@@ -51,18 +51,8 @@ export function patchBuiltInModules(): () => void {
   };
 }
 
-let hasStray = false;
-
 /** A real callback may run after the command has ended, so the guards are then never removed. */
-const resourceHook = createResourceHook(() => {
-  hasStray = true;
-  applyGuards();
-});
-
-/** Whether a program has created something real that may call it back. */
-export function hasStrayCallback(): boolean {
-  return hasStray;
-}
+const resourceHook = createResourceHook(applyGuards);
 
 /** Counts the starts and ends of turns, so it is odd during one. Another thread can watch it. */
 export const turnCounter = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));

@@ -44,8 +44,8 @@ async function importFile(path: string, toError: ToError): Promise<Record<string
       });
     const loader = 'NODE_OPTIONS="--import tsx"';
     throw toError({
-      en: `Node ${process.versions.node} cannot import the TypeScript in ${name}. Compile it and pass the .js file, or install tsx and set ${loader}. Node 22.18 and later import TypeScript that has only erasable syntax.`,
-      ru: `Node ${process.versions.node} не может импортировать TypeScript из ${name}. Скомпилируйте его и передайте файл .js или установите tsx и задайте ${loader}. Node 22.18 и новее импортируют TypeScript, из которого достаточно стереть типы.`,
+      en: `Node cannot import the TypeScript in ${name}. It supports only erasable syntax, outside node_modules. Compile it and pass the .js file, or install tsx and set ${loader}.`,
+      ru: `Node не может импортировать TypeScript из ${name}. Он поддерживает только код вне node_modules, из которого достаточно стереть типы. Скомпилируйте его и передайте файл .js или установите tsx и задайте ${loader}.`,
     });
   }
 }

@@ -8,8 +8,7 @@ import type { ProcessLoop } from '../../simulator/explore/free-run/process-loop.
 import { trackQueryOrigins } from '../postgres/query-origins.js';
 import { FreeModuleLoop } from '../process/module-loop.js';
 import { WorldModules } from '../process/runtime.js';
-import { programContext } from '../sandbox/guards.js';
-import { hasStrayCallback, patchBuiltInModules } from '../sandbox/turn.js';
+import { patchBuiltInModules } from '../sandbox/turn.js';
 import { ObservedModule } from './observed-module.js';
 
 class LoadedModule extends ObservedModule implements ExplorableModule {
@@ -30,7 +29,6 @@ interface ModuleScope {
 }
 
 const currentScope = new AsyncLocalStorage<ModuleScope>();
-let openScopes = 0;
 
 /** The export `orderApi` also matches the process `order-api`. */
 export function toExportName(process: string): string {
@@ -82,7 +80,6 @@ export async function withModules<T>(
   setModuleLookup(findCurrentModule);
   const revert = patchBuiltInModules();
   const stopTracking = trackQueryOrigins(entries.map(([, { driver }]) => driver.pg));
-  openScopes++;
   try {
     return await currentScope.run({ modules: new Map(entries), seenProcesses: new Map() }, work);
   } finally {
@@ -92,12 +89,5 @@ export async function withModules<T>(
     }
     stopTracking();
     revert();
-    if (--openScopes === 0) stopFollowingPromises();
   }
-}
-
-/** Before Node 24, a storage that has been used slows down every promise of the process, until it is disabled. */
-function stopFollowingPromises(): void {
-  currentScope.disable();
-  if (!hasStrayCallback()) programContext.disable();
 }

@@ -171,8 +171,7 @@ export interface DriverSession extends Session {
 }
 
 export type ConversionResult<Value> =
-  | { readonly kind: 'done'; readonly value: Value }
-  | { readonly kind: 'error'; readonly failure: SqlFailure };
+  { readonly kind: 'done'; readonly value: Value } | { readonly kind: 'error'; readonly failure: SqlFailure };
 
 export interface TableRows {
   readonly table: string;

@@ -28,8 +28,7 @@ export interface FaultEdit {
  * by one minute.
  */
 export type Action =
-  | { readonly kind: 'run' | 'crash' | 'restart'; readonly process: string }
-  | { readonly kind: 'wait' };
+  { readonly kind: 'run' | 'crash' | 'restart'; readonly process: string } | { readonly kind: 'wait' };
 
 /** Inserts a step before a point, or after the last step. */
 export type StepEdit = Action & { readonly at: Point | 'end' };

@@ -2,9 +2,7 @@ import type { TraceEvent } from './event.js';
 
 /** A place where work takes effect. */
 export type WriteTarget =
-  | { readonly database: string; readonly table: string }
-  | { readonly effect: string }
-  | { readonly output: string };
+  { readonly database: string; readonly table: string } | { readonly effect: string } | { readonly output: string };
 
 function targetKey(target: WriteTarget): string {
   if ('table' in target) return `table ${target.database}.${target.table}`;

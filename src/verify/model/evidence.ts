@@ -69,8 +69,7 @@ export type UntestedOutcome =
   | { readonly kind: 'impossible'; readonly why: 'fixed-port' };
 
 export type Evidence =
-  | { readonly kind: 'tested'; readonly bound?: Bound; readonly warning?: PolicyWarning }
-  | UntestedOutcome;
+  { readonly kind: 'tested'; readonly bound?: Bound; readonly warning?: PolicyWarning } | UntestedOutcome;
 
 export const tested: Evidence = { kind: 'tested' };
 export const notTested = (reason: NotTestedReason): UntestedOutcome => ({ kind: 'not-tested', reason });

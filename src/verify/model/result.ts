@@ -68,8 +68,7 @@ export interface Finding {
  * `parks` means that it stored the record as a dead letter, and `contains` only that the other inputs are right.
  */
 export type PoisonHandling =
-  | { readonly name: 'blocks' | 'drops' | 'contains' }
-  | { readonly name: 'parks'; readonly sink: Sink };
+  { readonly name: 'blocks' | 'drops' | 'contains' } | { readonly name: 'parks'; readonly sink: Sink };
 
 export type Outcome =
   | { readonly kind: 'same'; readonly bound?: Bound }

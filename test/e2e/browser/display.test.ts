@@ -41,7 +41,7 @@ function findHiddenParts(page: Page, parts: string[][]): Promise<string[]> {
       return [top + 2, bottom - 2].every((y) => area?.contains(document.elementFromPoint((left + right) / 2, y)));
     };
     const hidden: string[] = [];
-    for (let screen = '0'; screen !== 'end'; ) {
+    for (let screen = '0'; screen !== 'end';) {
       (one('[data-answer]:enabled, [data-action=expand]') ?? one('[data-action=next]'))?.click();
       for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
       screen = one('.player')?.dataset.screen ?? '';

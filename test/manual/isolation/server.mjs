@@ -68,7 +68,7 @@ function handleStartup(socket, packet) {
 
 /** The length of the first batch of messages that ends in Query or Sync; 0 if it is incomplete. */
 function batchLength(bytes) {
-  for (let end = 0; end + headerBytes <= bytes.length; ) {
+  for (let end = 0; end + headerBytes <= bytes.length;) {
     const type = String.fromCharCode(bytes[end]);
     end += sizeAt(bytes, end);
     if (end <= bytes.length && 'QS'.includes(type)) return end;

@@ -1,6 +1,6 @@
 // The statements of random schedules, in groups that collide with one another.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Draws the first of `values` more often than all others, so that sessions collide on it. */
 const mostly = (...values: [string, ...string[]]) =>

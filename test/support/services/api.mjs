@@ -82,7 +82,7 @@ function send(event) {
 /** The first send ends with the second order, or after two seconds. Two hasty runs would agree on where it belongs. */
 async function sendAfterWarmUp(event) {
   const isAlone = async () => (await pool.query('SELECT FROM orders')).rowCount === 1;
-  for (const end = Date.now() + 2000; Date.now() < end && (await isAlone()); ) await sleep(50);
+  for (const end = Date.now() + 2000; Date.now() < end && (await isAlone());) await sleep(50);
   return send(event);
 }
 

@@ -31,8 +31,6 @@ function bundle() {
     bundle: true,
     platform: 'node',
     write: false,
-    // On Node 20, pg would load all of `fetch` to find out whether it runs on Cloudflare.
-    define: { Response: 'undefined' },
   });
   return `(exports, require) => {${outputFiles[0].text}}`;
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Moment } from '../../../src/output/picture/picture.js';
 import { alignRuns, sharedLength } from '../../../src/page/player/align.js';
@@ -32,14 +32,14 @@ it.each([
   expect(alignRuns(run(one), run(other)).join(' ')).toBe(pairs);
 });
 
-it('plays every moment of both runs in order, however long they are', () => {
+it('plays every moment of both runs in order, however long they are', async () => {
   const words = fc.array(fc.constantFrom('a', 'b', 'c')).map((all) => all.join(' '));
   const property = fc.property(words, words, (one, other) => {
     const pairs = alignRuns(run(one), run(other));
     const played = [0, 1].map((side) => [...new Set(pairs.map((pair) => pair[side]))].filter(Boolean));
     expect(played).toEqual([one, other].map((source) => run(source).map((_, index) => index + 1)));
   });
-  fc.assert(property, { seed: 1, examples: [['a '.repeat(1100), 'b '.repeat(1000)]] });
+  await fc.assert(property, { seed: 1, examples: [['a '.repeat(1100), 'b '.repeat(1000)]] });
 });
 
 it('finds the first difference in the facts, and ignores questions', () => {

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
-import { removeFile } from '../../../common/platform/node/remove.js';
 import { isObject } from '../../../simulator/course/progress.js';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import { statePath, tryStateChange, writeState } from '../../files/state-folder.js';
@@ -56,7 +55,7 @@ export class Draft {
     this.followsSolution = this.isChanged && (this.followsSolution || hasSeenSolution);
     this.saveFailure = tryStateChange(this.path, (path) => {
       if (this.isChanged) writeState(path, { version: 1, texts: this.texts, followsSolution: this.followsSolution });
-      else removeFile(path);
+      else rmSync(path, { force: true });
     });
   }
 

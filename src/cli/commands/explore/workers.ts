@@ -1,6 +1,6 @@
+import { availableParallelism } from 'node:os';
 import type { LocalText } from '../../../common/model/text.js';
 import { reduceOptimization } from '../../../common/platform/node/compiler-flags.js';
-import { countUsableCores } from '../../../common/platform/node/machine.js';
 import type { WorkerSettings } from '../../../library/workers/search-workers.js';
 import { findWorkerObstacle } from '../../../library/workers/worker-count.js';
 import { ownsProcess } from '../../interrupt.js';
@@ -26,7 +26,7 @@ export function chooseWorkers(
       ru: `памяти хватило на ${count} из ${asked} воркеров; --memory-limit действует на всех вместе`,
     });
   // The top-level code of a module is promised to run once.
-  const count = asked ?? (modules.length > 0 ? 1 : countUsableCores());
+  const count = asked ?? (modules.length > 0 ? 1 : availableParallelism());
   const onStart = ownsProcess() ? reduceOptimization : undefined;
   return { count, file, modules, entries, limits: flags, onStart, ...(asked !== undefined && { onShortage }) };
 }

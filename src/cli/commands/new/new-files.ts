@@ -1,6 +1,5 @@
-import { closeSync, lstatSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
+import { closeSync, lstatSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { removeRecursively } from '../../../common/platform/node/remove.js';
 import { withWriteError } from '../../output.js';
 
 export interface NewFile {
@@ -15,7 +14,7 @@ export interface NewFile {
 export function createFiles(files: readonly NewFile[]): () => void {
   const createdPaths: string[] = [];
   const remove = () => {
-    for (const path of createdPaths) removeRecursively(path);
+    for (const path of createdPaths) rmSync(path, { recursive: true, force: true });
   };
   const createFolder = (folder: string) => {
     if (pathExists(folder)) return;

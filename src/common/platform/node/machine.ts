@@ -1,7 +1,7 @@
-// The cores and the memory that this process may use, also in a container.
+// The memory that this process may use, also in a container.
 
 import { readFileSync } from 'node:fs';
-import { availableParallelism, freemem, totalmem } from 'node:os';
+import { freemem, totalmem } from 'node:os';
 import { posix } from 'node:path';
 
 const usableShareOfMemoryLimit = 0.75;
@@ -27,19 +27,6 @@ export function readMemoryLimit(read: ReadFile = readIfPresent): number {
     ...listGroupFolders(read, 'memory').map((folder) => `${folder}/memory.limit_in_bytes`),
   ];
   return Math.min(...files.map((file) => Number(read(file))).filter((bytes) => bytes > 0));
-}
-
-/** Node 20 counts all cores of the host, even if a container may use only some of their time. */
-export function countUsableCores(read: ReadFile = readIfPresent, cores = availableParallelism()): number {
-  const quotas = [
-    ...listGroupFolders(read, '').map((folder) => read(`${folder}/cpu.max`).split(' ')),
-    ...listGroupFolders(read, 'cpu').map((folder) => [
-      read(`${folder}/cpu.cfs_quota_us`),
-      read(`${folder}/cpu.cfs_period_us`),
-    ]),
-  ];
-  const limits = quotas.map(([quota, period]) => Number(quota) / Number(period)).filter((share) => share > 0);
-  return Math.max(1, Math.floor(Math.min(cores, ...limits)));
 }
 
 /** The control group of this process and its parents. Version 1 has a tree for each controller; version 2 names none. */

@@ -7,8 +7,8 @@ export const tarballFileName = 'inbox-sim.tgz';
 const labels = {
   title: { en: 'Install inbox-sim', ru: 'Как установить inbox-sim' },
   needs: {
-    en: 'The lessons here need no installation, but commands that begin with inbox-sim do. You need Node.js 20.19 or newer.',
-    ru: 'Для уроков на сайте ничего ставить не нужно, а для команд inbox-sim нужно. Понадобится Node.js 20.19 или новее.',
+    en: 'The lessons here need no installation, but commands that begin with inbox-sim do. You need Node.js 26 or newer.',
+    ru: 'Для уроков на сайте ничего ставить не нужно, а для команд inbox-sim нужно. Понадобится Node.js 26 или новее.',
   },
   download: { en: `Download ${tarballFileName}`, ru: `Скачайте ${tarballFileName}` },
   run: { en: 'and run this in the folder with the file:', ru: 'и выполните в папке с этим файлом:' },

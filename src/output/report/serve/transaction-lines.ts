@@ -4,11 +4,7 @@ import type { LogEntry } from './serve-line.js';
 import { nameText, truncateTopicName } from './shown-text.js';
 
 type Kind =
-  | 'producer-initialized'
-  | 'transaction-ended'
-  | 'marker-appended'
-  | 'offset-sent'
-  | 'transactional-id-expired';
+  'producer-initialized' | 'transaction-ended' | 'marker-appended' | 'offset-sent' | 'transactional-id-expired';
 
 export function transactionLine(event: Extract<BrokerEvent, { kind: Kind }>, words: ServeWording): LogEntry {
   const { transactions } = words;

@@ -11,15 +11,7 @@ import { usage } from './usage.js';
 
 /** The file system error codes that have a translation. */
 type FileErrorCode =
-  | 'ENOENT'
-  | 'EACCES'
-  | 'EPERM'
-  | 'EROFS'
-  | 'ENOSPC'
-  | 'EDQUOT'
-  | 'EISDIR'
-  | 'ENOTDIR'
-  | 'ENAMETOOLONG';
+  'ENOENT' | 'EACCES' | 'EPERM' | 'EROFS' | 'ENOSPC' | 'EDQUOT' | 'EISDIR' | 'ENOTDIR' | 'ENAMETOOLONG';
 
 const replay: Readonly<
   Record<

@@ -58,7 +58,7 @@ function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
 
 async function readBounded(reader: ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>>): Promise<string> {
   const chunks: BlobPart[] = [];
-  for (let size = 0; size <= linkLimits.bytes; ) {
+  for (let size = 0; size <= linkLimits.bytes;) {
     const { done, value } = await reader.read();
     if (done) return new Blob(chunks).text();
     chunks.push(value);

@@ -27,15 +27,7 @@ export const postgresAssets: readonly string[] = [
 
 /** Why the simulator or its PostgreSQL is not running. */
 export type EndReason =
-  | 'stopped'
-  | 'download'
-  | 'memory'
-  | 'memory-limit'
-  | 'time-limit'
-  | 'unsupported'
-  | 'file'
-  | 'stuck'
-  | 'crashed';
+  'stopped' | 'download' | 'memory' | 'memory-limit' | 'time-limit' | 'unsupported' | 'file' | 'stuck' | 'crashed';
 
 /** `scenario` means an error in the scenario or in the call's arguments. */
 export type FailureKind = EndReason | 'scenario' | 'cancelled' | 'bug';

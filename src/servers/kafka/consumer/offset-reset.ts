@@ -4,8 +4,7 @@ import { KafkaRejection } from '../errors.js';
 
 /** A parsed `auto.offset.reset`. The duration is in milliseconds. */
 export type ParsedReset =
-  | { readonly to: (typeof RESET_POLICIES)[number] }
-  | { readonly to: 'by_duration'; readonly duration: number };
+  { readonly to: (typeof RESET_POLICIES)[number] } | { readonly to: 'by_duration'; readonly duration: number };
 
 /** @throws KafkaRejection ConfigException for an unknown policy or a negative duration. */
 export function parseOffsetReset(policy: string): ParsedReset {

@@ -54,10 +54,7 @@ const statesDuringCall = {
 
 /** Corresponds to `TransactionManager.State`. */
 export type TransactionState =
-  | (typeof statesDuringCall)[keyof typeof statesDuringCall]
-  | TransactionFailure['state']
-  | 'ready'
-  | 'in-transaction';
+  (typeof statesDuringCall)[keyof typeof statesDuringCall] | TransactionFailure['state'] | 'ready' | 'in-transaction';
 
 interface ClientState {
   readonly state: TransactionState;

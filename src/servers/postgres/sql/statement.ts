@@ -10,14 +10,7 @@ type IsolationLevel = 'read uncommitted' | 'read committed' | 'repeatable read' 
 
 /** The kinds of transaction control statement. Every other non-empty statement is a `query`. */
 export type StatementKind =
-  | 'empty'
-  | 'begin'
-  | 'commit'
-  | 'rollback'
-  | 'savepoint'
-  | 'release'
-  | 'rollback-to'
-  | 'query';
+  'empty' | 'begin' | 'commit' | 'rollback' | 'savepoint' | 'release' | 'rollback-to' | 'query';
 
 export interface StatementDescription {
   /** The number of statements in the text; a step requires exactly one. */

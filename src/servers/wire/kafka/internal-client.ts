@@ -233,7 +233,7 @@ async function readFirstFrame(socket: Socket, signal: AbortSignal): Promise<Buff
   );
   const chunks = on(socket, 'data', { signal });
   while (!frames[0]) {
-    const [chunk] = (await chunks.next()).value;
+    const [chunk] = (await chunks.next()).value as [Buffer];
     const problem = splitter.push(chunk);
     if (problem) throw problem;
   }

@@ -75,7 +75,7 @@ export class MessageReader {
   async #fill(count: number): Promise<boolean> {
     if (this.#buffered.length >= count) return true;
     const chunks = [this.#buffered];
-    for (let size = this.#buffered.length; size < count; ) {
+    for (let size = this.#buffered.length; size < count;) {
       const chunk = await this.source.nextChunk();
       if (!chunk) return false;
       chunks.push(chunk);

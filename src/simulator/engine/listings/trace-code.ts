@@ -103,7 +103,7 @@ class ParticipantTracer {
   /** Each request runs the routine that accounts for the most operations. */
   async #replayRequests(operations: readonly OperationDone[]): Promise<ReplayedIteration[] | null> {
     const iterations: ReplayedIteration[] = [];
-    for (let used = 0; used < operations.length; ) {
+    for (let used = 0; used < operations.length;) {
       let best: ReplayedIteration | null = null;
       for (const routine of this.#routines) {
         const iteration = await replayListing(routine, undefined, operations, used, this.world);

@@ -111,5 +111,4 @@ export interface Subtest {
 
 /** The subtests of one condition, cheap ones first. `notes` are sentences about what they leave out. */
 export type ConditionPlan =
-  | { readonly kind: 'subtests'; readonly subtests: readonly Subtest[]; readonly notes: readonly LocalText[] }
-  | Gap;
+  { readonly kind: 'subtests'; readonly subtests: readonly Subtest[]; readonly notes: readonly LocalText[] } | Gap;

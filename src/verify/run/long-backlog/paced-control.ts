@@ -67,7 +67,7 @@ class PacedSender {
     const { harness, baseline, stallTimeout } = this.expectedState;
     const groupSize = Math.min(pacing.maxGroup, Math.ceil((copies.length * baseline.quietTime) / pacing.milliseconds));
     let workPerCopy = firstWork;
-    for (let sentCount = 1; sentCount < copies.length; ) {
+    for (let sentCount = 1; sentCount < copies.length;) {
       const size = Math.min(groupSize, copies.length - sentCount);
       const workBefore = this.#countWork();
       const countPerCopy = () => (this.#countWork() - workBefore) / size;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseRule } from '../../../../src/library/servers/rule-parser.js';
 import { ruleText, type ServeRule } from '../../../../src/output/report/serve/rule-text.js';
@@ -69,9 +69,9 @@ test('condition order, the choice of topic keyword and whitespace do not matter'
   expect(ruleText(parse('  fetch  client c topic t :delay 60s 1 time'))).toBe('fetch from t client c: delay 1min');
 });
 
-test('any name round-trips through formatting and parsing', () => {
+test('any name round-trips through formatting and parsing', async () => {
   const name = fc.string({ unit: fc.constantFrom('a', 'я', ' ', ':', '"', '\\', '#') });
-  fc.assert(
+  await fc.assert(
     fc.property(name, name, (group, clientId) => {
       const rule: FaultRule = { operation: 'join', group, clientId, fault: { kind: 'lost-reply' } };
       expect(parse(ruleText(rule))).toEqual(rule);

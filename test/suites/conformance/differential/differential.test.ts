@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodeHost } from '../../../../src/common/platform/node/host.js';
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
@@ -49,18 +49,18 @@ describe('the embedded engine and a server give the same replies', () => {
 
   it(`${count} schedules`, { tags: 'slow', timeout: longestMilliseconds }, async () => {
     const tally = emptyTally();
-    let difference: string | null = null;
-    const property = fc.asyncProperty(schedules, async (schedule) => {
+    let isShrinking = false;
+    const property = fc.property(schedules, async (schedule) => {
       const found = await compare(schedule, players.ours, players.real, tally);
       if (tally.schedules % 500 === 0) process.stderr.write(`${tally.schedules} of ${count} schedules\n`);
-      if (found && !difference) process.stderr.write(`Shrinking this difference:\n${found}\n`);
-      difference = found ?? difference;
-      return found === null;
+      if (found && !isShrinking) process.stderr.write(`Shrinking this difference:\n${found}\n`);
+      if (!found) return;
+      isShrinking = true;
+      const steps = schedule.map(({ session, text }) => `${session} ${text}`);
+      throw new Error([found, ...steps].join('\n'));
     });
-    const { failed, counterexample } = await fc.check(property, { numRuns: count, seed });
-    const steps = counterexample?.[0].map(({ session, text }) => `${session} ${text}`);
+    await fc.assert(property, { numRuns: count, seed });
     console.log(JSON.stringify({ seed, ...tally }));
-    expect({ failed, difference, steps, seed }).toEqual({ failed: false, difference: null, steps: undefined, seed });
     // The test would prove nothing if no statement waited, or if chance decided most schedules.
     expect(tally.blocked).toBeGreaterThanOrEqual(Math.floor(count / 10));
     expect(tally.leftOpen).toBeLessThan(Math.max(count / 10, 5));

@@ -32,7 +32,7 @@ function withoutRetries(onError) {
 }
 
 function burn(milliseconds) {
-  for (const end = performance.now() + milliseconds; performance.now() < end; );
+  for (const end = performance.now() + milliseconds; performance.now() < end;);
 }
 
 /** What is wrong with each shows without a fault, or is neither a loss nor a double. */

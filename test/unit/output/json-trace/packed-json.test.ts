@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { packJson, unpackJson } from '../../../../src/output/json-trace/packed-json.js';
 
-test('any JSON value survives packing, with the order of its keys', () => {
+test('any JSON value survives packing, with the order of its keys', async () => {
   const survives = (value: unknown) =>
     JSON.stringify(unpackJson(JSON.parse(JSON.stringify(packJson(value))))) === JSON.stringify(value);
-  fc.assert(fc.property(fc.jsonValue(), survives), { seed: 1 });
+  await fc.assert(fc.property(fc.jsonValue(), survives), { seed: 1 });
   expect(survives([JSON.parse('{"__proto__":[-1]}'), { absent: undefined }, [], '[-1]'])).toBe(true);
 });
 

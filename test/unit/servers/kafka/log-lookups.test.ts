@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Broker } from '../../../../src/servers/kafka/broker/broker.js';
 import { PartitionLog } from '../../../../src/servers/kafka/broker/partition-log.js';
 import { batch, WireClient } from '../../../support/kafka/wire-client.js';
 
-test('log lookups match a full scan', () => {
+test('log lookups match a full scan', async () => {
   const change = fc.oneof(
     { weight: 5, arbitrary: fc.array(fc.nat(20), { minLength: 1, maxLength: 3 }) },
     fc.nat(15),
@@ -33,7 +33,7 @@ test('log lookups match a full scan', () => {
       log.read(since, 10_000, true).bytes,
     ]);
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
 test('after a failover, a client can find where its epoch ended, and is fenced until it knows the new one', () => {

@@ -1,5 +1,5 @@
 import avsc from 'avsc';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { BinaryCodec } from '../../../../src/servers/wire/registry/avro/binary.js';
 import { datumFromJson, Mismatch } from '../../../../src/servers/wire/registry/avro/from-json.js';
@@ -115,7 +115,7 @@ test.each<[unknown, string, string]>([
   expect(roundTrip(schema, json)).toBe(expected);
 });
 
-test('the encoding equals that of avsc with the original schema', () => {
+test('the encoding equals that of avsc with the original schema', async () => {
   const schema = record('R', {
     id: 'string',
     color,
@@ -127,7 +127,7 @@ test('the encoding equals that of avsc with the original schema', () => {
   const counts = fc.dictionary(fc.stringMatching(/^k\w{0,5}$/), fc.option(fc.integer()));
   const values = fc.record({ id: fc.string({ unit: 'grapheme' }), color: colors, counts, lines: fc.array(line) });
   const reference = avsc.Type.forSchema(schema as avsc.Schema);
-  for (const value of fc.sample(values, { seed: 1, numRuns: 100 })) {
+  for (const value of await fc.sample(values, { seed: 1, numRuns: 100 })) {
     const json = JSON.stringify(value);
     expect(roundTrip(schema, json)).toBe(`${reference.toBuffer(value).toString('hex')} ${json}`);
   }

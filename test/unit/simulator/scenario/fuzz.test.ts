@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { DIAGNOSTIC_CODES } from '../../../../src/common/model/diagnostic.js';
@@ -157,8 +157,9 @@ const treeInPlace = fc
     fc.boolean(),
   )
   .map(([parts, flow]) => {
+    const required = { id: 'a', title: 'a', teaches: 'a', topics: { t: { partitions: 1 } } };
     const options = flow ? { collectionStyle: 'flow' as const } : {};
-    return stringify({ id: 'a', title: 'a', teaches: 'a', topics: { t: { partitions: 1 } }, ...parts }, options);
+    return stringify({ ...required, ...parts }, options);
   });
 
 /** The inputs are fixed so that failures are reproducible. Set `INBOX_SIM_FUZZ` to run more. */
@@ -185,8 +186,8 @@ describe('any input gives a scenario or errors with positions inside the text, a
     ],
     ['trees', fc.jsonValue().map((value) => stringify(value))],
     ...slowRows,
-  ])('%s', (_, texts) => {
-    fc.assert(
+  ])('%s', async (_, texts) => {
+    await fc.assert(
       fc.property(texts, (text) => {
         expect(broken(text)).toEqual([]);
       }),

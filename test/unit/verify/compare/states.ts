@@ -67,7 +67,7 @@ export function state(...parts: (Table | LogRecord | Call)[]): State {
 /** Scrambles a number into hexadecimal digits. */
 export function hex(seed: number, length: number): string {
   let text = '';
-  for (let value = seed + 1; text.length < length; ) {
+  for (let value = seed + 1; text.length < length;) {
     value = Math.imul(value ^ (value >>> 15), 0x2c1b3c6d) + 0x297a2d39;
     text += (value >>> 0).toString(16).padStart(8, '0');
   }

@@ -1,5 +1,5 @@
 import { Ajv } from 'ajv';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { loadService } from '../../../../src/verify/service-file/load.js';
@@ -218,7 +218,7 @@ test.each([...codeBlocks(page, 'yaml'), 'input: [{send: {topic: t, file: e.jsonl
 
 test('any value in any position produces either a service or a diagnostic located within the file', {
   tags: 'slow',
-}, () => {
+}, async () => {
   const base = parse(
     everyKey.replace(/^setup:.*/, 'setup: [db/V1__tables.sql]').replace('app.ini.template', 'db/V2_index.sql'),
   );
@@ -238,10 +238,10 @@ test('any value in any position produces either a service or a diagnostic locate
       loaded.diagnostics.every(({ span }) => span.start <= span.end && span.end <= text.length)
     );
   });
-  fc.assert(property, { seed: 34, numRuns: 200 });
+  await fc.assert(property, { seed: 34, numRuns: 200 });
 });
 
-test('the loader accepts exactly the templates that can be filled in', () => {
+test('the loader accepts exactly the templates that can be filled in', async () => {
   const pieces = fc.array(fc.constantFrom('$', '${', '}', '{', 'port', '${port}', '$${', '\n', ' '), { maxLength: 7 });
   const property = fc.property(pieces, (parts) => {
     const template = parts.join('');
@@ -255,5 +255,5 @@ test('the loader accepts exactly the templates that can be filled in', () => {
     });
     return fills === (loaded.kind === 'service');
   });
-  fc.assert(property, { seed: 34, numRuns: 500 });
+  await fc.assert(property, { seed: 34, numRuns: 500 });
 });

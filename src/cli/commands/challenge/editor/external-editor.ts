@@ -1,12 +1,11 @@
 // Opens the student's text editor on a file that contains only the editable parts.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { normalizeTypography, type PartTexts } from '../../../../app/challenge/edited-challenge.js';
 import { decodeText } from '../../../../common/base/encoding.js';
-import { removeRecursively } from '../../../../common/platform/node/remove.js';
 import { quoteForPosix } from '../../../../common/text/visible.js';
 
 const notePrefix = '--|';
@@ -36,7 +35,7 @@ export function editInFile(editor: string, notes: readonly string[], texts: Part
   } catch {
     return null;
   } finally {
-    if (folder) removeRecursively(folder);
+    if (folder) rmSync(folder, { recursive: true, force: true });
   }
 }
 

@@ -65,7 +65,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - run: npm install
       # ${t({ en: 'Checks the snapshots that you commit. Remove "env" to also fail a lesson that has none.', ru: 'Сверяет закоммиченные снапшоты. Уберите "env", чтобы урок без снапшота тоже не проходил.' })}
       - run: npx inbox-sim test ${flags} --reporter default --reporter github

@@ -122,7 +122,7 @@ function packageTemplate(id: string, tarball: string): string {
 const typeScriptConfig = `\
 {
   "compilerOptions": {
-    "target": "es2022",
+    "target": "es2025",
     "module": "nodenext",
     "strict": true,
     "skipLibCheck": true,

@@ -5,12 +5,7 @@ import type { PartitionLog } from '../partition-log.js';
 
 /** Mirrors Kafka's `TransactionState`. In a `Prepare` state the outcome is decided, but a marker is not replicated. */
 export type TransactionState =
-  | 'Empty'
-  | 'Ongoing'
-  | 'PrepareCommit'
-  | 'PrepareAbort'
-  | 'CompleteCommit'
-  | 'CompleteAbort';
+  'Empty' | 'Ongoing' | 'PrepareCommit' | 'PrepareAbort' | 'CompleteCommit' | 'CompleteAbort';
 
 export interface WrittenMarker {
   readonly offset: number;

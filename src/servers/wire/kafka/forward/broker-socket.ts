@@ -57,7 +57,7 @@ export class BrokerSocket {
         this.#end(isConnected ? 'closed' : 'unreachable', error.message || String(error.code)),
       )
       .on('close', () => this.#end('closed', 'the broker closed the connection'))
-      .on('data', (chunk) => this.#onData(chunk));
+      .on('data', (chunk: Buffer) => this.#onData(chunk));
   }
 
   /**

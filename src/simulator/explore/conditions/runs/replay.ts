@@ -156,7 +156,7 @@ async function tryReplay(
 
 /** A module's timers move the clock within a step. If that made a failed replay too late, it starts that much earlier. */
 async function runReplay(runner: Runner, script: ReplayScript, options: ReplayOptions): Promise<ScriptRun> {
-  for (let milliseconds: number = limits.replayMilliseconds; milliseconds > 0; ) {
+  for (let milliseconds: number = limits.replayMilliseconds; milliseconds > 0;) {
     const result = await runner.run(script.write(options, milliseconds));
     const excess = measureReplayAge(result) - limits.replayMilliseconds;
     if (excess <= 0 || !runner.hasFailed(result)) return result;

@@ -118,7 +118,7 @@ export class Runner {
   /** Finds the smallest size from `min` that fails, if all larger ones do. `failed` has the size `max`. */
   async minimize(min: number, max: number, failed: ScriptRun, runSize: (size: number) => Promise<ScriptRun>) {
     let smallest = { size: max, result: failed };
-    for (let low = min; low < smallest.size; ) {
+    for (let low = min; low < smallest.size;) {
       const size = Math.floor((low + smallest.size) / 2);
       const result = await runSize(size);
       if (this.hasFailed(result)) smallest = { size, result };

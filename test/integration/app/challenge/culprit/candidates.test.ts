@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { listCandidates } from '../../../../../src/app/challenge/culprit/candidates.js';
 import { canFindCulprit } from '../../../../../src/app/challenge/culprit/search.js';
@@ -71,7 +71,7 @@ test("the search needs an edited solution, and the author's", () => {
   }).toEqual({ starter: false, reformatted: false, withheld: false, edited: true });
 });
 
-test('the differences of two texts turn one into the other', () => {
+test('the differences of two texts turn one into the other', async () => {
   const words = fc.array(fc.constantFrom('a', 'b', ':a', '(', "'a b'"));
   const property = fc.property(words, words, (own, other) => {
     const patched = [...own];
@@ -81,5 +81,5 @@ test('the differences of two texts turn one into the other', () => {
     }
     expect(patched).toEqual(other);
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });

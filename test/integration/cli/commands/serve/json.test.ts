@@ -12,7 +12,7 @@ async function serveJson(...args: string[]) {
   const child = spawn(process.execPath, [bin, 'serve', '--format', 'json', '--topic', 'orders', ...args], { env: {} });
   onTestFinished(() => void child.kill('SIGKILL'));
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
-  const ready = JSON.parse((await lines.next()).value);
+  const ready = JSON.parse((await lines.next()).value!);
   const events: Record<string, unknown>[] = [];
   /** Without a type, reads to the end. Omits the messages, whose wording may change. */
   async function readUntil(type?: string): Promise<void> {

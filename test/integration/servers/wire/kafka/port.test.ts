@@ -26,7 +26,7 @@ describe('a connection', () => {
     const app = await client();
     const bytes = Buffer.concat(Array.from({ length: 600 }, (_, at) => heartbeat(at)));
     const random = seededRandom(1);
-    for (let at = 0; at < 200; ) {
+    for (let at = 0; at < 200;) {
       const end = at + 1 + random(9);
       await new Promise((resolve) =>
         app.socket.write(bytes.subarray(at, Math.min(end, 200)), () => setImmediate(resolve)),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { DatabaseServer } from '../../../../../src/servers/postgres/database.js';
 import { CachingServer } from '../../../../../src/simulator/explore/reply-cache/caching-server.js';
@@ -83,7 +83,7 @@ describe('the reply cache answers as PostgreSQL does, and from the cache the sec
   ] as const)('%s', { tags: 'slow', timeout: 60_000 * count }, async ([, definition, drawn]) => {
     const swaps = fc.noBias(fc.array(fc.nat(), { minLength: 25, maxLength: 25 }));
     const totals = { replies: 0, misses: 0 };
-    const property = fc.asyncProperty(drawn, turns, swaps, fc.boolean(), async (workload, first, drawnSwaps, fails) => {
+    const property = fc.property(drawn, turns, swaps, fc.boolean(), async (workload, first, drawnSwaps, fails) => {
       const statements = workload.map((texts) =>
         texts.flatMap((text) => (fails && text === 'ROLLBACK' ? [failure, text] : text)),
       );

@@ -89,7 +89,7 @@ export async function ended(
 export async function readLog(broker: Interview, { topicId }: Topic, isolationLevel: number, from = 0) {
   const batches: string[] = [];
   const aborted = new Set<number>();
-  for (let fetchOffset = from; ; ) {
+  for (let fetchOffset = from; ;) {
     const topics = [{ topicId, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 100_000 }] }];
     const { responses } = await broker.send('Fetch', { isolationLevel, maxBytes: 100_000, topics });
     const reply = assertDefined(responses[0]?.partitions[0], 'partition');

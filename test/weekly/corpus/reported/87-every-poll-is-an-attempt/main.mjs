@@ -48,7 +48,7 @@ async function recover() {
     await reader.connect();
     await reader.subscribe({ topic: HISTORY, fromBeginning: true });
     await reader.run({ autoCommit: false, eachMessage: async ({ message }) => void fetched.push(message) });
-    for (let attempts = 0; next < end; ) {
+    for (let attempts = 0; next < end;) {
       if (attempts >= MAX_ATTEMPTS) throw new Error('the history could not be restored');
       if (fetched.length === 0) await sleep(POLL_INTERVAL);
       const messages = fetched.splice(0, MAX_POLL_RECORDS);

@@ -63,7 +63,7 @@ function findDecompressedEnd(block: Uint8Array, start: number): number {
 /** A nibble of 15 is followed by bytes to add to it, up to the first one below 255. */
 function readLength(nibble: number, reader: ByteReader): number {
   let length = nibble;
-  for (let shouldContinue = nibble === 0x0f; shouldContinue; ) {
+  for (let shouldContinue = nibble === 0x0f; shouldContinue;) {
     const byte = reader.uint8();
     length += byte;
     shouldContinue = byte === 0xff;

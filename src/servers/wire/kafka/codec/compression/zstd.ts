@@ -42,7 +42,7 @@ function readMaxFrameSize(reader: ByteReader): number {
   const sizeBytes = sizeFlag === 0 ? minSizeBytes : 2 ** sizeFlag;
   reader.skip(windowBytes + dictionaryBytes + sizeBytes);
   let maxSize = 0;
-  for (let isLast = false; !isLast; ) {
+  for (let isLast = false; !isLast;) {
     // From the lowest bit: the last-block flag, two bits of type, and the size.
     const blockHeader = reader.littleEndian(3);
     const type = (blockHeader >> 1) & 3;
