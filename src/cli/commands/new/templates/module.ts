@@ -114,7 +114,7 @@ function packageTemplate(id: string, tarball: string): string {
     type: 'module',
     scripts: { test: 'vitest run' },
     dependencies: { pg: '^8.23.1' },
-    devDependencies: { '@types/pg': '^8.23.1', 'inbox-sim': `file:${tarball}`, vitest: '^4.1.12' },
+    devDependencies: { '@types/pg': '^8.23.1', 'inbox-sim': `file:${tarball}`, vitest: '^5.1.2' },
   };
   return `${JSON.stringify(manifest, null, 2)}\n`;
 }
