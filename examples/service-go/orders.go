@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"log/slog"
 	"net/http"
+	"uuid"
 
-	"github.com/google/uuid"
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 )
@@ -54,7 +54,7 @@ func placeOrder(ctx context.Context, db *pgxpool.Pool, o order) error {
 		}
 		_, err = tx.Exec(ctx,
 			`INSERT INTO outbox (topic, key, payload) VALUES ('order-events', $1, $2)`,
-			o.ID, orderPlaced{EventID: uuid.NewString(), Order: o})
+			o.ID, orderPlaced{EventID: uuid.New().String(), Order: o})
 		return err
 	})
 }

@@ -59,8 +59,7 @@ func handle(ctx context.Context, db *pgxpool.Pool, record *kgo.Record) error {
 	}
 	err := credit(ctx, db, p)
 	// Class 22 means that PostgreSQL rejects the data itself.
-	var pgErr *pgconn.PgError
-	if errors.As(err, &pgErr) && strings.HasPrefix(pgErr.Code, "22") {
+	if pgErr, ok := errors.AsType[*pgconn.PgError](err); ok && strings.HasPrefix(pgErr.Code, "22") {
 		return park(ctx, db, record, pgErr.Message)
 	}
 	return err
