@@ -110,11 +110,7 @@ export const examples: Readonly<Record<ExampleName, Example>> = {
 };
 
 function goCommand(folder: string, verb: string, args: string): string {
-  if (folder === '.') return `go ${verb} ${args}`;
-  // `-C` needs Go 1.20, so it is used only where there is no subshell.
-  return platform.isWindows()
-    ? `go ${verb} -C ${pathArgument(folder)} ${args}`
-    : commandInFolder(folder, `go ${verb} ${args}`);
+  return folder === '.' ? `go ${verb} ${args}` : `go ${verb} -C ${pathArgument(folder)} ${args}`;
 }
 
 function findPythonTools(folder: string): Record<'python' | 'pip' | 'venvPython', string> {

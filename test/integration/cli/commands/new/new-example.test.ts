@@ -38,10 +38,10 @@ test('the Go example becomes part of the enclosing module, under the given name'
     mkdirSync(join(cwd, 'cmd'));
     const { out } = await cli(['new', 'mine', '--template', 'go', '--dir', 'cmd', '--lang', 'ru'], { cwd });
     expect(commandsIn(out)).toEqual([
-      '(cd cmd && go get ./mine)',
-      '(cd cmd && go build -o /dev/null ./mine)',
-      '(cd cmd && go test ./mine)',
-      "inbox-sim check '(cd cmd && go run ./mine)' --lang ru",
+      'go get -C cmd ./mine',
+      'go build -C cmd -o /dev/null ./mine',
+      'go test -C cmd ./mine',
+      "inbox-sim check 'go run -C cmd ./mine' --lang ru",
     ]);
     expect([readdirSync(join(cwd, 'cmd')), readFileSync(join(cwd, 'go.mod'), 'utf8')]).toEqual([
       ['mine'],
