@@ -80,7 +80,7 @@ export const brokenRules = {
     go: ['return OutcomeAlreadyApplied, nil', 'committed = true\n\treturn OutcomeAlreadyApplied, repo.Rollback()'],
     typescript: ['repo.rollback().catch(() => {})', 'repo.rollback()'],
     python: ['pass  #', 'raise  #'],
-    java: ['(SQLException ignored) {', '(SQLException error) { throw error;'],
+    java: ['(SQLException _) {', '(SQLException error) { throw error;'],
   },
 } as const satisfies Record<string, Record<ExampleName, Replacement>>;
 

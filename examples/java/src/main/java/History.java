@@ -11,7 +11,7 @@ import org.json.JSONException;
 import org.json.JSONObject;
 
 /** Reads one record per line from standard input and prints one outcome for each. */
-public class History {
+class History {
     /** Writes the inbox and history rows in one transaction. If it throws, the outcome is unknown. */
     static String processHistoryOnce(Repository repo, Event event) throws SQLException {
         repo.begin();
@@ -26,7 +26,7 @@ public class History {
         } finally {
             try {
                 if (!committed) repo.rollback();
-            } catch (SQLException ignored) {
+            } catch (SQLException _) {
                 // Its error must not replace the outcome.
             }
         }
@@ -57,8 +57,8 @@ public class History {
         }
     }
 
-    public static void main(String[] args) throws IOException {
+    static void main() throws IOException {
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line; (line = input.readLine()) != null; ) System.out.println(handle(line));
+        for (String line; (line = input.readLine()) != null; ) IO.println(handle(line));
     }
 }

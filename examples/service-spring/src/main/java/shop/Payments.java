@@ -39,7 +39,7 @@ class Payments {
     void handle(ConsumerRecord<String, String> record) {
         try {
             var payment = record.value() == null ? null : json.readValue(record.value(), Payment.class);
-            if (payment != null && payment.isValid()) transaction.executeWithoutResult(status -> credit(payment));
+            if (payment != null && payment.isValid()) transaction.executeWithoutResult(_ -> credit(payment));
             else park(record, "not a payment");
         } catch (JacksonException | DataIntegrityViolationException e) {
             park(record, e.getClass().getSimpleName());

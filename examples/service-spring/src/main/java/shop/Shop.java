@@ -11,7 +11,7 @@ import org.springframework.util.backoff.FixedBackOff;
 @SpringBootApplication
 @EnableScheduling
 public class Shop {
-    public static void main(String[] args) {
+    static void main(String[] args) {
         SpringApplication.run(Shop.class, args);
     }
 
