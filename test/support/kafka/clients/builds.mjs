@@ -56,7 +56,7 @@ export const kafkaCommand = (main) => java(jars('java'), main);
 
 function javaProgram(folder, main, ...shared) {
   const sources = [`${folder}/${main}.java`, ...shared];
-  const compile = ['javac', '-proc:none', '-cp', jars(folder), ...sources.map((source) => basename(source))];
+  const compile = ['javac', '--release', '25', '-cp', jars(folder), ...sources.map((source) => basename(source))];
   return java([built(main, sources, compile), jars(folder)].join(delimiter), main);
 }
 

@@ -1,6 +1,6 @@
 module inbox-sim/conn
 
-go 1.22
+go 1.27
 
 require github.com/segmentio/kafka-go v0.4.47
 
