@@ -58,7 +58,7 @@ async function prepare() {
     return { startKafka: await prepareKafka(folder), pass: startClient() };
   } catch (error) {
     if (!(error instanceof MissingTool)) throw error;
-    console.error(`The figures of serve need Java 17 and Maven: ${error.message}.`);
+    console.error(`The figures of serve need Java 25 and Maven 3.10: ${error.message}.`);
     process.exit(1);
   }
 }
