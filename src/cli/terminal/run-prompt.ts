@@ -65,7 +65,7 @@ async function runUntilErased<T>(
   // On a TTY, Inquirer ignores the keys that were pressed before it asked. Between lines of code, they are the next line.
   const input = Object.assign(new PassThrough(), { isTTY: kind !== 'lines', setRawMode: setKeyMode });
   input.on('pause', () => stdin.pause());
-  // After Ctrl-D the prompt never settles, so the event loop would drain and the process would exit silently.
+  // Without a TTY, the prompt never settles after Ctrl-D, so the event loop would drain and the process would exit silently.
   const abortController = new AbortController();
   const close = () => abortController.abort();
   process.once('beforeExit', close);
@@ -115,7 +115,9 @@ async function runUntilErased<T>(
     if (reason === 'paste') return null;
     if (reason instanceof Interruption) return reason;
     if (reason instanceof PromptDismissed) throw reason;
-    if (error instanceof Error && error.name === 'ExitPromptError') throw new PromptCancelled(exitCodes.interrupted);
+    // Only the message tells Ctrl-D from Ctrl-C.
+    if (error instanceof Error && error.name === 'ExitPromptError')
+      throw new PromptCancelled(error.message.endsWith('EOF') ? exitCodes.success : exitCodes.interrupted);
     if (error instanceof Error && error.name === 'AbortPromptError') throw new PromptCancelled(exitCodes.success);
     throw error;
   } finally {

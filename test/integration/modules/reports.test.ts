@@ -32,7 +32,7 @@ describe('the log of a service', () => {
     expect(/ {3}Errors in the log.*?\n(?=Replay)/s.exec(out)?.[0]).toMatchInlineSnapshot(`
       "   Errors in the log of worker:
            main.cjs:2: poll failed: RangeError: too far (×4)
-           main.cjs:3: no luck (×2)
+           main.cjs:3: no luck \\u{7} (×2)
            main.cjs:4: send failed: broken (×2)
       "
     `);

@@ -294,7 +294,10 @@ describe('usage errors', () => {
     [['run', 'duplicate-900', '--variant', 'inbx'], 'inbox-sim: there is no variant "inbx"; did you mean inbox?\n'],
     [['rnu'], "error: unknown command 'rnu'\n(Did you mean run?)\n"],
     [['run'], "error: missing required argument 'scenario'\n"],
-    [['run', 'duplicate-900', 'more'], "error: too many arguments for 'run'. Expected 1 argument but got 2.\n"],
+    [
+      ['run', 'duplicate-900', 'more'],
+      "error: too many arguments for 'run'. Expected 1 argument but got 2: duplicate-900, more.\n",
+    ],
     [['run', 'duplicate-900', '--fromat', 'json'], "error: unknown option '--fromat'\n(Did you mean --format?)\n"],
     [
       ['run', 'duplicate-900', '--format', 'xml'],
