@@ -2,6 +2,7 @@
 
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { runInThisContext } from 'node:vm';
 import { findOriginalPosition, sourceMaps } from './entry/source-maps.js';
 import { isKafkajsFile } from './kafka/kafkajs-files.js';
 import { running } from './sandbox/sandbox.js';
@@ -112,6 +113,13 @@ export function locateCaller(): string | null {
   const location = toLocation(formattedLine ?? '') ?? toLocation(position);
   if (location) locations.set(position, location);
   return location;
+}
+
+/** A test runner may keep a script's source map to itself, so this lets it format a stack that starts at the position. */
+export function locatePosition(url: string, lineOffset: number, columnOffset: number): string | null {
+  const filename = url.startsWith('file:') ? fileURLToPath(url) : url;
+  const error: Error = runInThisContext('new Error()', { filename, lineOffset, columnOffset });
+  return toLocation(listFrameLines(error.stack)[0] ?? '');
 }
 
 /** The paths or URLs of the user's files in the stack. */

@@ -64,6 +64,12 @@ export class User {
     return ended(child);
   }
 
+  /** Returns the JSON report of the test files that match `filter`. */
+  async runVitest(filter: string) {
+    await this.run(`vitest run ${filter} --reporter=json --outputFile=vitest-report.json --test-timeout=180000`);
+    return JSON.parse(this.read('vitest-report.json'));
+  }
+
   /** Returns the standard output of a command that must succeed. */
   async run(command: string, input = ''): Promise<string> {
     const { code, out, err } = await this.attempt(command, input);

@@ -3,6 +3,7 @@ import type { Debugger } from 'node:inspector';
 import { SourceMap } from 'node:module';
 import { basename } from 'node:path';
 import type { SourceSite } from '../../common/model/program-module.js';
+import { locatePosition } from '../call-stack.js';
 import type { Inspector, Script } from './inspector.js';
 import type { ReachableCode, ReachedFunction } from './reachable-code.js';
 import { findSourceWrites } from './source-writes.js';
@@ -50,7 +51,7 @@ function findSites(inspector: Inspector, { source, script, line, readVariables }
 function locateInSource(script: Script, { lineNumber, columnNumber = 0 }: Debugger.Location): string {
   const entry = loadSourceMap(script)?.findEntry(lineNumber, columnNumber);
   if (entry && 'originalSource' in entry) return `${basename(entry.originalSource)}:${entry.originalLine + 1}`;
-  return `${basename(script.url).replace(/\?.*/, '')}:${lineNumber + 1}`;
+  return locatePosition(script.url, lineNumber, columnNumber) ?? `${basename(script.url)}:${lineNumber + 1}`;
 }
 
 /** Returns null if the map is missing or invalid. */

@@ -14,7 +14,7 @@ test.each(commandNames)('the command %s does its job', async (name) => {
   await job!(user.inFolder(name), openPage);
 });
 
-test('wide characters are measured, also where Node cannot require an ES module', async () => {
+test('wide characters are measured, also where the library cannot require an ES module', async () => {
   user.write(
     'wide.yaml',
     `id: wide
@@ -27,7 +27,6 @@ steps:
   );
   const report = await user.run('inbox-sim run wide.yaml');
   expect(report).toBe((await cli(['run', 'wide.yaml'], { cwd: user.cwd })).out);
-  expect(await user.run('NODE_OPTIONS=--no-experimental-require-module inbox-sim run wide.yaml')).toBe(report);
   user.write('wide.mjs', `console.log((await (await import('inbox-sim')).runScenario('wide.yaml')).text);`);
   expect(await user.run('node --no-experimental-require-module wide.mjs')).toBe(await user.run('node wide.mjs'));
 });

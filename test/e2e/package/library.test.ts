@@ -32,9 +32,7 @@ describe.concurrent('the library works in', () => {
 
   test('vitest', async () => {
     writeTests('in-vitest.test.js', 'vitest');
-    expect(JSON.parse(await user.run('vitest run in-vitest --reporter=json --test-timeout=180000'))).toMatchObject(
-      passed,
-    );
+    expect(await user.runVitest('in-vitest')).toMatchObject(passed);
   });
 
   test('node:test', async () => {

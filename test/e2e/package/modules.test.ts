@@ -61,7 +61,7 @@ describe.each(Object.keys(installCommands))("with %s, the pool comes from the pr
 
   test('in vitest', async () => {
     user.write('own-pg.test.js', user.read('own-pg-cases.mjs'));
-    const report = JSON.parse(await user.run('vitest run own-pg --reporter=json --test-timeout=180000'));
+    const report = await user.runVitest('own-pg');
     expect(report).toMatchObject({ success: true, numPassedTests: 3 });
   });
 });
@@ -96,7 +96,7 @@ describe('in an npm project', () => {
 
   test('Kysely, Knex, loggers and id generators work in vitest', async () => {
     user.write('libraries.test.js', user.read('library-cases.mjs'));
-    const report = JSON.parse(await user.run('vitest run libraries --reporter=json --test-timeout=180000'));
+    const report = await user.runVitest('libraries');
     expect(report).toMatchObject({ success: true, numPassedTests: 5 });
   });
 

@@ -223,10 +223,13 @@ describe('the example', () => {
 
   test('passes with vitest, from the packed package', async () => {
     // servers.test.ts runs the tests that need a PostgreSQL server.
-    const args = ['test', '--silent', '--', 'scenarios', '--reporter=json', '--test-timeout=60000'];
+    const flags = ['--reporter=json', '--outputFile=report.json', '--test-timeout=60000'];
+    const args = ['test', '--silent', '--', 'scenarios', ...flags];
     const { code, out, err } = await run('npm', args, project);
     expect(code, out + err).toBe(0);
-    const { numPassedTests, numTotalTests, snapshot } = JSON.parse(out) as Report;
+    const { numPassedTests, numTotalTests, snapshot } = JSON.parse(
+      readFileSync(join(project, 'report.json'), 'utf8'),
+    ) as Report;
     const { matched, unchecked, total } = snapshot;
     expect({ numPassedTests, numTotalTests, snapshots: { matched, unchecked, total } }).toEqual({
       numPassedTests: 3,
