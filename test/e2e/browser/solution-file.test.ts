@@ -54,6 +54,8 @@ it('loads moves, undoes one, and saves a file that wins in the terminal', async 
   await load(student, `moves: [${winning}, ${early}]`);
   expect(await student.end()).toBe('missed');
   await student.press(student.action('undo'));
+  // The old result stays until the remaining move has run.
+  await student.page.locator('[data-result=missed]').waitFor({ state: 'detached', timeout: 120_000 });
   expect([await student.end(), await student.storedWins()]).toEqual(['won', [id]]);
   const path = await save(student);
   expect(readFileSync(path, 'utf8')).toBe(`# inbox-sim challenge: ${id}\nmoves:\n  - ${winning}\n`);
