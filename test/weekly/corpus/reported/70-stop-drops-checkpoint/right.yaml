@@ -14,3 +14,6 @@ input:
       topic: transfers
       key: w2
       value: { event_id: e2, wallet: w2, amount: 50, memo: books }
+# After UNKNOWN_SERVER_ERROR, confluent-kafka 2.16.2 lets the send look delivered, and raises a TypeError in unrelated code.
+known:
+  - { is: lost, in: wallet-activity, after: error }
