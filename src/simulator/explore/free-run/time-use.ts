@@ -7,6 +7,7 @@ import { hasBuiltInClock, mayReadClock } from '../../scenario/clock-use.js';
 import { usesAutoCommit } from '../../scenario/consumer-defaults.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { ActorSpec, ProcessSpec } from '../../scenario/setup.js';
+import { withoutUnreadTimestamps } from './unread-timestamps.js';
 
 export interface TimeDependence {
   /** Whether anything reads the clock. If not, an `advance` step gives the same result wherever it is scheduled. */
@@ -32,13 +33,15 @@ const timestampKeyPattern = /\btimestamp["']?\s*:/;
 /** Analyzes how a scenario depends on time. `text` is the scenario's YAML with its schemas inline. */
 export function analyzeTimeDependence(
   scenario: Scenario,
-  { groups }: BranchSpec,
+  branch: BranchSpec,
   advances: readonly { readonly milliseconds: number }[],
   text: string,
 ): TimeDependence {
   const hasAdvances = advances.length > 0;
   const totalMilliseconds = advances.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
-  const groupsResetByTime = groups.filter(({ reset }) => reset.startsWith('by_duration')).map(({ name }) => name);
+  const groupsResetByTime = branch.groups
+    .filter(({ reset }) => reset.startsWith('by_duration'))
+    .map(({ name }) => name);
   const hasTimers = (spec: ActorSpec | ProcessSpec) => {
     const { consumer, producer } = spec;
     if (producer['partitioner.class'] === 'crc32') return true;
@@ -49,7 +52,8 @@ export function analyzeTimeDependence(
   const timedClients = hasAdvances
     ? [...scenario.actors, ...scenario.processes].filter(hasTimers).map(({ name }) => name)
     : [];
-  const inSql = mayReadClock(text) || scenario.processes.some(hasBuiltInClock);
+  const inSql =
+    mayReadClock(withoutUnreadTimestamps(text, scenario, branch)) || scenario.processes.some(hasBuiltInClock);
   const offsetRetentionMinutes = configure(brokerSettings, scenario.broker)['offsets.retention.minutes'];
   const offsetsExpire = totalMilliseconds >= offsetRetentionMinutes * 60_000;
   // A record with an explicit timestamp may already be old when the run starts.
