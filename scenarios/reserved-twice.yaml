@@ -329,3 +329,6 @@ branches:
         without-key: { orders.v1: { 0: 0 } }
       log: { orders.v1: { 0: [event-order-42] } }
       violates: []
+
+# Six programs run at once here, which is too many for the searches of the conditions.
+survives: []

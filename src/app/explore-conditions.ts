@@ -1,8 +1,8 @@
-// Tests the conditions of `survives` together with the ordinary search. Only a search that needs them loads this file.
+// Tests the conditions together with the ordinary search. Only a search that needs them loads this file.
 
 import { findInstanceSpec } from '../common/model/instance-name.js';
 import { listUncaughtErrors, ModuleFailed, setSetupChecks } from '../common/model/program-module.js';
-import { type Condition, listConditions } from '../common/model/survives.js';
+import type { Condition } from '../common/model/survives.js';
 import type { Language, LocalText } from '../common/model/text.js';
 import type { CheckedCondition, CheckedExploration } from '../output/report/explore/checked.js';
 import { type Exclusion, exclusionTexts } from '../output/report/explore/checklist.js';
@@ -26,6 +26,7 @@ import { encodeReplayToken } from '../simulator/explore/replay.js';
 import { reviewUntestedLines } from '../simulator/explore/untested-lines.js';
 import { hasOnlyClientTimers } from '../simulator/scenario/clock-use.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
+import { type ChoiceOptions, type ConditionChoice, chooseConditions } from './condition-choice.js';
 import { createSubtestSearch, type SubtestSearchOptions } from './subtest-search.js';
 
 /** `number` counts from 1 to `count` within the condition. */
@@ -35,8 +36,7 @@ export interface SubtestProgress {
   readonly count: number;
 }
 
-export interface ConditionOptions extends SubtestSearchOptions, Pick<ExploreOptions, 'maxDepth'> {
-  readonly thorough?: boolean | undefined;
+export interface ConditionOptions extends SubtestSearchOptions, ChoiceOptions, Pick<ExploreOptions, 'maxDepth'> {
   readonly delegate?: SubtestDelegate | undefined;
   /** Whether `search` goes in order of depth. */
   readonly isOrdered: boolean;
@@ -44,6 +44,8 @@ export interface ConditionOptions extends SubtestSearchOptions, Pick<ExploreOpti
   readonly onSubtest: (subtest: SubtestProgress | undefined) => void;
   /** Called with the results of depth 1, if the search may go deeper. */
   readonly onFirstDepth?: ((soFar: CheckedExploration) => void) | undefined;
+  /** Called when the first condition fails, unless the ordinary search has. A deeper search may still excuse the failure. */
+  readonly onFirstFailure?: ((soFar: CheckedExploration) => void) | undefined;
 }
 
 const noProgress: Progress = { executedSchedules: 0, states: 0, foundViolation: false };
@@ -72,7 +74,9 @@ export async function exploreWithConditions(
   const { maxDepth = unlimited, isOrdered, delegate } = options;
   const chooseFirstDepths = () => (isOrdered ? firstDepths : unorderedDepths);
   let ordinary = await searchOrdinary(chooseFirstDepths().search, (base) =>
-    delegate?.preview(() => previewSubtests(base, listRequested(base, options), chooseFirstDepths(), delegate)),
+    delegate?.preview(() =>
+      previewSubtests(base, chooseConditions(base.scenario, options).conditions, chooseFirstDepths(), delegate),
+    ),
   );
   const checklist = new ChecklistRun(ordinary, server, options);
   let results = await checklist.check(ordinary, chooseFirstDepths);
@@ -106,10 +110,6 @@ export async function exploreWithConditions(
   return checklist.describe(ordinary, results.map(explain));
 }
 
-function listRequested({ scenario }: BaseScenario, { thorough }: ConditionOptions): readonly Condition[] {
-  return listConditions(thorough ? ['all'] : (scenario.survives ?? []));
-}
-
 /** Lets workers start on the conditions during the ordinary search. */
 function previewSubtests(
   base: BaseScenario,
@@ -124,7 +124,7 @@ function previewSubtests(
 }
 
 class ChecklistRun {
-  readonly #requested: readonly Condition[];
+  readonly #choice: ConditionChoice;
   readonly #testable: readonly Condition[];
   readonly #checker: ConditionChecker;
   /** The errors that crashed a module before any condition was tested. */
@@ -132,6 +132,7 @@ class ChecklistRun {
   /** What the conditions have reached. */
   readonly #work: WorkLog;
   #current: Condition | undefined;
+  #hasReportedFailure = false;
 
   constructor(
     ordinary: Exploration,
@@ -140,8 +141,8 @@ class ChecklistRun {
   ) {
     const { signal, programs, shouldStop, onSubtest, delegate } = options;
     const { processes } = ordinary.base.scenario;
-    this.#requested = listRequested(ordinary.base, options);
-    this.#testable = this.#requested.filter(
+    this.#choice = chooseConditions(ordinary.base.scenario, options);
+    this.#testable = this.#choice.conditions.filter(
       (condition) => programs.size === 0 || externalConditions.includes(condition),
     );
     setSetupChecks(processes, 'off');
@@ -160,6 +161,7 @@ class ChecklistRun {
         return exploration;
       },
       onWork,
+      acceptsFinishedDepth: this.#choice.source === 'default',
       shouldContinue: async () => !(await shouldStop(noProgress)),
       onSubtest: (condition, number, count) => {
         this.#current = condition;
@@ -178,28 +180,36 @@ class ChecklistRun {
 
   async check(ordinary: Exploration, chooseDepths: DepthChooser): Promise<ConditionResult[]> {
     try {
-      return await this.#checker.check(ordinary, chooseDepths);
+      return await this.#checker.check(ordinary, chooseDepths, (result) => this.#reportFailure(ordinary, result));
     } catch (error) {
       if (!this.#current || !(error instanceof ModuleFailed)) throw error;
-      const others = this.#requested.filter((name) => name !== this.#current);
+      const others = this.#choice.conditions.filter((name) => name !== this.#current);
       const kept = others.filter((name) => this.#testable.includes(name) && !this.#checker.isUntestable(name));
       const dropped = others.filter((name) => !kept.includes(name));
       throw withCondition(error, {
         condition: this.#current,
         kept,
         dropped,
-        isThorough: this.options.thorough === true,
+        source: this.#choice.source,
       });
     }
   }
 
+  async #reportFailure(ordinary: Exploration, result: ConditionResult): Promise<void> {
+    const { onFirstFailure } = this.options;
+    if (!onFirstFailure || this.#hasReportedFailure || listViolated(ordinary).length > 0) return;
+    this.#hasReportedFailure = true;
+    onFirstFailure(await this.describe(ordinary, [result]));
+  }
+
   async describe(ordinary: Exploration, results: readonly ConditionResult[]): Promise<CheckedExploration> {
-    const { thorough = false, signal, maxDepth } = this.options;
+    const { signal, maxDepth } = this.options;
+    const { source } = this.#choice;
     const { survives = [] } = ordinary.base.scenario;
     const conditions: CheckedCondition[] = [];
     for (const result of results)
       conditions.push({ ...(await this.#addDetails(result, ordinary)), isListed: survives.includes(result.condition) });
-    for (const condition of this.#requested.filter((name) => !this.#testable.includes(name)))
+    for (const condition of this.#choice.conditions.filter((name) => !this.#testable.includes(name)))
       conditions.push({
         condition,
         isListed: survives.includes(condition),
@@ -214,7 +224,7 @@ class ChecklistRun {
     return {
       ...ordinary,
       coverage: { ...coverage, untestedLines },
-      checklist: { conditions, isThorough: thorough, wasStopped: signal.aborted, ordinaryErrors, maxDepth },
+      checklist: { conditions, source, wasStopped: signal.aborted, ordinaryErrors, maxDepth },
     };
   }
 

@@ -25,6 +25,7 @@ import {
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
 import { withBranchCode } from '../simulator/scenario/scenario.js';
 import { cliMessages, currentLanguage } from './cli-messages.js';
+import { chooseConditions } from './condition-choice.js';
 import { SetupAborted, UsageError } from './errors.js';
 import type { ConditionOptions } from './explore-conditions.js';
 import type { LoadedScenario } from './load.js';
@@ -72,7 +73,7 @@ export interface ScenarioSearch {
 }
 
 /**
- * Runs the written steps, the search, and the conditions that the scenario's `survives` or the `thorough` option asks for.
+ * Runs the written steps, the search, and the conditions.
  * The written steps are the counterexample if only they violate an invariant.
  * @throws SetupAborted if the records lack the event ids that an invariant needs.
  */
@@ -93,7 +94,7 @@ export async function searchScenario(
     return { ...exploration, counterexample: await toWrittenExample(base, server, writtenOptions.programs) };
   };
   const search = async () => {
-    if (!conditions.thorough && !base.scenario.survives?.length) return searchOrdinary(conditions.maxDepth);
+    if (chooseConditions(base.scenario, conditions).conditions.length === 0) return searchOrdinary(conditions.maxDepth);
     const { exploreWithConditions } = await import('./explore-conditions.js');
     return exploreWithConditions(searchOrdinary, server, conditions);
   };

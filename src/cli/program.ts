@@ -269,6 +269,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .summary(help.explore.about)
     .description(`${help.explore.about}\n\n${help.explore.details}`)
     .argument('<scenario>', help.shared.scenario)
+    .addOption(new Option('--quick', help.explore.quick).conflicts('thorough'))
     .option('--thorough', help.explore.thorough)
     .addOption(
       new Option('--depth <n>', help.explore.depth)

@@ -32,7 +32,7 @@ test.each([
 });
 
 test.each([
-  { name: 'pass', target: 'entries/payments.yaml', exitCode: 0 },
+  { name: 'pass', target: 'entries/payments.yaml --quick', exitCode: 0 },
   { name: 'checklist', target: 'entries/outage.yaml', exitCode: 1 },
 ])('the search of $target to depth 1 keeps its keys, its depth and its verdicts', async (search) => {
   const options = `${search.target} --entry billing=entries/gives-up.cjs --faults error --depth 1`;

@@ -95,7 +95,8 @@ async function exploreOrNull(
   try {
     const base = baseToExplore(loaded, { branch: name ?? undefined, processes: 1 });
     const { signal } = new AbortController();
-    return (await searchSchedules(base, server, { budget: { schedules }, signal })).exploration;
+    return (await searchSchedules(base, server, { budget: { schedules }, signal, quick: !base.scenario.survives }))
+      .exploration;
   } catch (error) {
     if (error instanceof UsageError) return null;
     throw error;

@@ -1,13 +1,34 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import type { ExploreOptions } from '../../src/index.js';
 import type { ExplorationDocument } from '../../src/output/report/explore/json.js';
 import { cli, inFolder } from './cli.js';
 
+/** Turns off the default conditions, for a test of the ordinary search or of the conditions that it asks for. */
+export function withListedConditions(yaml: string, options: ExploreOptions): ExploreOptions {
+  return { quick: !options.thorough && !yaml.includes('survives:'), ...options };
+}
+
+function addQuickFlag(source: string, flags: readonly string[]): readonly string[] {
+  const { quick } = withListedConditions(source, { thorough: flags.includes('--thorough') });
+  return quick ? ['--quick', ...flags] : flags;
+}
+
+/** Like {@link exploreJsonWith}, without the default conditions. */
+export function exploreJson(source: string, ...flags: string[]) {
+  return exploreJsonWith(source, addQuickFlag(source, flags));
+}
+
+/** Like {@link exploreTextWith}, without the default conditions. */
+export function exploreText(source: string, ...flags: string[]): Promise<string> {
+  return exploreTextWith(source, addQuickFlag(source, flags));
+}
+
 /** Explores a scenario, and checks that its counterexample replays. */
-export function exploreJson(
+export function exploreJsonWith(
   source: string,
-  ...flags: string[]
+  flags: readonly string[],
 ): Promise<ExplorationDocument & { code: number | null }> {
   return inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'a.yaml'), source);
@@ -23,7 +44,7 @@ export function exploreJson(
 }
 
 /** The text report, without the token. */
-export function exploreText(source: string, ...flags: string[]): Promise<string> {
+export function exploreTextWith(source: string, flags: readonly string[]): Promise<string> {
   return inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'a.yaml'), source);
     const { out } = await cli(['explore', 'a.yaml', ...flags], { cwd });

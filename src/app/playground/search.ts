@@ -2,14 +2,10 @@ import { platform } from '#platform';
 import { defaultSearchFaults, type SearchFault } from '../../common/model/fault.js';
 import type { Language } from '../../common/model/text.js';
 import { type CheckedExploration, listFailures, listOpenConditions } from '../../output/report/explore/checked.js';
+import type { CounterexampleView } from '../../output/report/explore/first-example.js';
 import { hasCoverageGaps } from '../../output/report/explore/summary.js';
 import { isConclusive, violatedInvariants } from '../../output/report/explore/verdict.js';
-import {
-  type CounterexampleView,
-  type ExplorationView,
-  explorationView,
-  firstCounterexampleView,
-} from '../../output/report/explore/view.js';
+import { type ExplorationView, explorationView, firstCounterexampleView } from '../../output/report/explore/view.js';
 import type { Exploration, Progress } from '../../simulator/explore/exploration.js';
 import { explore } from '../../simulator/explore/explore.js';
 import { programOf } from '../../simulator/programs/registry.js';
@@ -29,6 +25,7 @@ export interface SearchOptions {
   readonly faults: readonly SearchFault[];
   readonly maxFaults: number;
   readonly processes: number;
+  readonly quick?: boolean;
   readonly thorough?: boolean;
   /** The maximum number of schedules to run in each search. */
   readonly budget: number;
@@ -68,7 +65,7 @@ const variantFailingWithoutFaults = 'no-inbox';
  * @throws UsageError or SetupAborted if the scenario cannot be explored.
  */
 export async function search(
-  { source, variant, branch, processes, budget, faults, maxFaults, thorough }: SearchTarget & SearchOptions,
+  { source, variant, branch, processes, budget, faults, maxFaults, quick, thorough }: SearchTarget & SearchOptions,
   context: PlaygroundContext<SearchProgress>,
 ): Promise<SearchResult> {
   const { signal } = context;
@@ -88,7 +85,7 @@ export async function search(
     return signal.aborted || progress.executedSchedules >= budget;
   };
   const onShorten = () => context.onProgress({ ...latestProgress, foundViolation: true, isShortening: true });
-  const onFirstCounterexample = (soFar: Exploration) => {
+  const onFirstCounterexample = (soFar: CheckedExploration) => {
     const firstCounterexample = { en: firstCounterexampleView(soFar, 'en'), ru: firstCounterexampleView(soFar, 'ru') };
     latestProgress = { ...latestProgress, foundViolation: true, firstCounterexample };
     context.onProgress(latestProgress);
@@ -107,7 +104,17 @@ export async function search(
     searchScenario(base, server, {
       ordinary: { ...options, programs },
       written: { chosen, programs, signal },
-      conditions: { search: explore, isOrdered: true, programs, thorough, signal, shouldStop, onSubtest },
+      conditions: {
+        search: explore,
+        isOrdered: true,
+        programs,
+        quick,
+        thorough,
+        signal,
+        shouldStop,
+        onSubtest,
+        onFirstFailure: onFirstCounterexample,
+      },
     }),
     loaded,
   );

@@ -36,6 +36,7 @@ import { listEntries, withPrograms } from './with-programs.js';
 
 const checks: OptionChecks<ExploreOptions> = {
   variant: scenarioChecks.variant,
+  quick: checkBoolean,
   thorough: checkBoolean,
   depth: integerCheck(...exploreBounds.depth),
   branch: stringCheck('the name of a branch'),
@@ -61,6 +62,7 @@ export async function checkAndExplore(source: ScenarioSource, options: ExploreOp
   const { crashes = 0, maxFaults = crashes } = options;
   if (crashes > maxFaults)
     throw new RangeError(`crashes must be at most maxFaults (${maxFaults}), because a crash counts as a fault`);
+  if (options.quick && options.thorough) throw new TypeError('quick cannot be used with thorough');
   if (options.depth !== undefined && options.postgres !== undefined)
     throw new TypeError('depth cannot be used with postgres, because that search has no order of depth');
   if ((options.workers ?? 1) > 1 && options.programs)
@@ -108,7 +110,7 @@ async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<
     ...result,
     replay: toReplay(result),
     failureReplays: listFailures(result.exploration).map(toReplay),
-    thoroughCommand: 'exploreScenario(scenario, { ...options, thorough: true })',
+    thoroughCommand: `exploreScenario(scenario, { ...options, ${options.quick ? 'quick: false, ' : ''}thorough: true })`,
   };
 }
 

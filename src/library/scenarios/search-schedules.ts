@@ -1,3 +1,4 @@
+import type { ChoiceOptions } from '../../app/condition-choice.js';
 import { exploredName, resolveBound, searchScenario } from '../../app/explore.js';
 import type { ConditionOptions, SubtestProgress } from '../../app/explore-conditions.js';
 import { type Budget, defaultBudget, defaultStatelessBudget } from '../../app/explore-defaults.js';
@@ -22,11 +23,10 @@ import type { BugPatternKind } from '../../simulator/grade/bug-patterns.js';
 import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
 import type { SearchWorkers, WorkerSettings } from '../workers/search-workers.js';
 
-export interface SearchSettings extends ChosenBound {
+export interface SearchSettings extends ChosenBound, Omit<ChoiceOptions, 'isSampled'> {
   /** Set if the search runs on a real server, which cannot restore a saved state. */
   readonly postgres?: string | undefined;
   readonly programs?: ExternalHandlers;
-  readonly thorough?: boolean | undefined;
   /** Leaves out the deeper schedules. It needs the systematic search on the embedded PostgreSQL. */
   readonly depth?: number | undefined;
   /** A number of schedules applies to each search, and a duration to all of them together. */
@@ -41,6 +41,7 @@ export interface SearchSettings extends ChosenBound {
   readonly onProgress?: (progress: Progress, milliseconds: number, budget: Budget, subtest?: SubtestProgress) => void;
   readonly onShorten?: () => void;
   readonly onFirstDepth?: ConditionOptions['onFirstDepth'];
+  readonly onFirstFailure?: ConditionOptions['onFirstFailure'];
   readonly onFirstCounterexample?: ExploreOptions['onFirstCounterexample'];
 }
 
@@ -110,7 +111,7 @@ export async function searchSchedules(
     onFirstCounterexample,
     onShorten,
   };
-  const { faults, maxFaults, crashes, thorough, depth: maxDepth, onFirstDepth } = settings;
+  const { faults, maxFaults, crashes, thorough, quick, depth: maxDepth, onFirstDepth, onFirstFailure } = settings;
   const searching = searchScenario(base, server, {
     ordinary: options,
     written: { chosen: { faults, maxFaults, crashes }, programs, signal, isOverdue },
@@ -119,6 +120,8 @@ export async function searchSchedules(
       search: isStateless ? exploreStateless : explore,
       isOrdered: !isStateless && !chooser,
       thorough,
+      quick,
+      isSampled: chooser !== undefined,
       maxDepth,
       // Only the ordinary search is sampled.
       shouldStop: stopAt(settings.budget ?? fallbackBudget),
@@ -126,6 +129,7 @@ export async function searchSchedules(
         subtest = next;
       },
       onFirstDepth,
+      onFirstFailure,
       delegate: workers?.scheduler,
     },
   });

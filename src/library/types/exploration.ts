@@ -8,7 +8,9 @@ export interface ExploreOptions
     ScenarioOptions,
     'variant' | 'programs' | 'entries' | 'statementTimeout' | 'memoryLimit' | 'postgres' | 'signal'
   > {
-  /** Tests every condition, as `survives: all` does. Default: only those that the scenario lists. */
+  /** Tests no condition, as `survives: []` does. Not available with `thorough`. */
+  readonly quick?: boolean | undefined;
+  /** Tests every condition, as `survives: all` does. Default: those in `survives`, or without that key, all that apply. */
   readonly thorough?: boolean | undefined;
   /**
    * Tries only the schedules with at most this many faults and deviations from the usual order. 1 gives a quick first
@@ -93,7 +95,7 @@ export interface ExplorationResult {
       readonly count: number;
     }[];
   } | null;
-  /** Present with `survives` or `thorough`. The counts above describe only the ordinary search. So does `complete`, unless the `depth` option has limited a condition. */
+  /** Absent if no condition was tested. The counts above describe only the ordinary search. So does `complete`, unless the `depth` option or the budget has limited a condition. */
   readonly conditions?: readonly {
     readonly condition: Condition;
     readonly status: 'held' | 'failed' | 'not-applicable' | 'untested' | 'incomplete';

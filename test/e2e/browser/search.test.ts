@@ -146,10 +146,14 @@ it('shows the first counterexample while the search goes on', { tags: 'slow' }, 
   expect(await axeFindings(page)).toEqual([]);
 });
 
-it('finds a race in a thorough search, and shows it in the diagram', { tags: 'slow' }, async () => {
+it('finds a race in the default search, and shows it in the diagram', { tags: 'slow' }, async () => {
   const page = await searchText(readFileSync('test/support/conditions/textbook/lost-update.wrong.yaml', 'utf8'));
+  await see(page, 'The code does not survive: races.');
+  await page.getByLabel('Quick search').check();
+  await press(page, 'Search again');
   await see(page, 'Not tested: duplicates, races');
   await page.getByLabel('Thorough search').check();
+  expect(await page.getByLabel('Quick search').isChecked()).toBe(false);
   await press(page, 'Search again');
   await see(page, 'The code does not survive: races.');
   expect(await page.locator('.search-checklist [data-status=failed]').allTextContents()).toEqual([

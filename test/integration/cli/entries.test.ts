@@ -45,7 +45,9 @@ function withFiles<T>(use: (run: (command: string) => Promise<CliResult>, cwd: s
 
 test('the commands that explore prints repeat the failure of an entry', () =>
   withFiles(async (run) => {
-    const search = await run('explore reports.yaml --entry reporter=main.cjs --faults crash-after --save saved.yaml');
+    const search = await run(
+      'explore reports.yaml --quick --entry reporter=main.cjs --faults crash-after --save saved.yaml',
+    );
     const commands = (search.out + search.err).match(/run \w+\.yaml .*main\.cjs/g) ?? [];
     expect([search.code, commands.length], search.out + search.err).toEqual([1, 2]);
     for (const command of commands)
@@ -54,7 +56,7 @@ test('the commands that explore prints repeat the failure of an entry', () =>
 
 test('a pass names its assumptions, and the thorough search', () =>
   withFiles(async (run) => {
-    const { code, out } = await run('explore reports.yaml --entry reporter=main.cjs --faults none');
+    const { code, out } = await run('explore reports.yaml --quick --entry reporter=main.cjs --faults none');
     expect(code).toBe(0);
     expect(out).toContain('a service gets no HTTP requests');
     expect(out).toContain('--thorough --faults none --entry reporter=main.cjs');
@@ -63,7 +65,7 @@ test('a pass names its assumptions, and the thorough search', () =>
 test('a crash after a fault is a warning', () =>
   withFiles(async (run, cwd) => {
     const warning = expect.stringContaining('Warning: after a fault, reporter (main.cjs:2) crashes');
-    const search = 'explore reports.yaml --entry reporter=main.cjs --faults lost-request';
+    const search = 'explore reports.yaml --quick --entry reporter=main.cjs --faults lost-request';
     expect(await run(search)).toMatchObject({ code: 0, out: warning, err: '' });
     expect(JSON.parse((await run(`${search} --format json`)).out).crashWarnings).toMatchObject([
       { process: 'reporter', location: 'main.cjs:2' },
@@ -75,7 +77,7 @@ test('a crash after a fault is a warning', () =>
 
 test('a service that writes nothing gets a hint about its routes', () =>
   withFiles(async (run) => {
-    const { code, out } = await run('explore reports.yaml --entry reporter=idle.cjs --faults none');
+    const { code, out } = await run('explore reports.yaml --quick --entry reporter=idle.cjs --faults none');
     expect([code, out.replaceAll('\n', ' ')]).toEqual([3, expect.stringContaining('An entry gets no HTTP requests')]);
   }));
 
@@ -92,7 +94,7 @@ test.each([
   ['run reports.yaml --entry reporter=.', '--entry: . is a folder'],
   ['run reports.yaml --entry reportr=main.cjs', 'no handler or poller "reportr"; did you mean "reporter"?'],
   ['validate reports.yaml --entry reportr=main.cjs --lang ru', 'может быть, "reporter"?'],
-  ['explore reports.yaml --entry reporter=broken.cjs', './missing.cjs'],
+  ['explore reports.yaml --quick --entry reporter=broken.cjs', './missing.cjs'],
   ['run api.yaml --entry api=main.cjs', '"api" is an endpoint'],
   ['run duplicate-900 --entry history=main.cjs', '"history" runs the built-in program history'],
   ['run reports.yaml --entry reporter=main.cjs --entry reporter=main.cjs', '"reporter" is given twice'],
@@ -109,7 +111,7 @@ test('the library searches and replays an entry', () =>
     const entries = { reporter: pathToFileURL(join(cwd, 'main.cjs')) };
     const { violated, counterexample, text } = await exploreScenario(
       { yaml: reports },
-      { entries, faults: ['crash-after'] },
+      { entries, faults: ['crash-after'], quick: true },
     );
     expect(violated).toEqual(['one-report']);
     expect(text).toContain('runScenario(scenario, { entries, replay:');

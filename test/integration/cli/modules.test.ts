@@ -34,7 +34,7 @@ function withFiles<T>(use: (run: (command: string) => Promise<CliResult>, cwd: s
 
 test('explore prints a command that replays the counterexample', () =>
   withFiles(async (run) => {
-    const search = await run('explore charges.yaml --module bad.mjs --faults lost-reply');
+    const search = await run('explore charges.yaml --quick --module bad.mjs --faults lost-reply');
     const replay = /^Replay: .*? (run .*)$/m.exec(search.out)?.[1] ?? '';
     const replayed = await run(replay);
     expect([search.code, replayed.code]).toEqual([1, 0]);
@@ -44,7 +44,7 @@ test('explore prints a command that replays the counterexample', () =>
 
 test('a pass names its assumptions', () =>
   withFiles(async (run) => {
-    const { code, out } = await run('explore charges.yaml --module good.mjs --faults none --format json');
+    const { code, out } = await run('explore charges.yaml --quick --module good.mjs --faults none --format json');
     expect([code, JSON.parse(out).assumptions]).toEqual([
       0,
       [
@@ -79,7 +79,7 @@ test('a module that cannot be used is a usage error', () =>
     };
     expect([
       await readError('run charges.yaml --module none.mjs'),
-      await readError('explore charges.yaml --module other.mjs'),
+      await readError('explore charges.yaml --quick --module other.mjs'),
       await readError('run mend-the-relay --module good.mjs'),
       await readError('run save-boris --module good.mjs --solution .'),
     ]).toEqual([

@@ -28,7 +28,7 @@ test.each([
   ['no-inbox', 'TypeError: options must be an object, but it is a string'],
   [
     { brunch: 2 },
-    'TypeError: there is no option "brunch" (did you mean branch?); the options are variant, thorough, depth, branch, faults, maxFaults, crashes, processes, budget, workers, statementTimeout, memoryLimit, postgres, signal, programs, entries',
+    'TypeError: there is no option "brunch" (did you mean branch?); the options are variant, quick, thorough, depth, branch, faults, maxFaults, crashes, processes, budget, workers, statementTimeout, memoryLimit, postgres, signal, programs, entries',
   ],
   [{ faults: ['crash'] }, `RangeError: faults[0] must be one of ${SEARCH_FAULTS.join(', ')}, but it is "crash"`],
   [{ processes: 0 }, 'RangeError: processes must be a whole number from 1 to 8, but it is 0'],

@@ -32,21 +32,26 @@ describe('an inline scenario', () => {
 
   test('may be indented, and has a counterexample that runs', async () => {
     const yaml = bundledText(lesson).replaceAll(/^/gm, '    ');
-    const { counterexample, text } = await exploreScenario({ yaml }, { variant: 'no-inbox', faults: [] });
+    const { counterexample, text } = await exploreScenario({ yaml }, { variant: 'no-inbox', faults: [], quick: true });
     expect(text).not.toContain('--replay');
     expect((await runScenario({ yaml: counterexample!.scenario })).problems).toEqual([]);
   });
 
   test('has a name and a line in errors', async () => {
-    const error = await exploreScenario(withStep('SELECT 1', 'CREATE TABLE t(id itn)')).catch((error) => error);
+    const error = await exploreScenario(withStep('SELECT 1', 'CREATE TABLE t(id itn)'), { quick: true }).catch(
+      (error) => error,
+    );
     expect([error instanceof ScenarioError, error.message]).toEqual([true, expect.stringContaining('<inline>:5')]);
   });
 });
 
 describe('exploreScenario', () => {
   test('returns what the command prints', { tags: 'slow' }, async () => {
-    const { verdict, violated, text, notes, ...rest } = await exploreScenario(lesson, { variant: 'no-inbox' });
-    const args = ['explore', lesson, '--variant', 'no-inbox'];
+    const { verdict, violated, text, notes, ...rest } = await exploreScenario(lesson, {
+      variant: 'no-inbox',
+      quick: true,
+    });
+    const args = ['explore', lesson, '--quick', '--variant', 'no-inbox'];
     expect(JSON.parse((await cli([...args, '--format', 'json'])).out)).toMatchObject(rest);
     const withoutLauncher = (report: string) => report.replace(/^.*(?=inbox-sim run)/gm, '');
     expect(withoutLauncher(text)).toBe(withoutLauncher((await cli(args)).out));
@@ -59,9 +64,9 @@ describe('exploreScenario', () => {
 
   test('says "held" only after a complete search with an invariant', async () => {
     const results = await Promise.all([
-      exploreScenario(lesson),
-      exploreScenario(lesson, { budget: { schedules: 1 } }),
-      exploreScenario(withStep('SELECT 1')),
+      exploreScenario(lesson, { quick: true }),
+      exploreScenario(lesson, { budget: { schedules: 1 }, quick: true }),
+      exploreScenario(withStep('SELECT 1'), { quick: true }),
     ]);
     expect(results.map(({ verdict, complete }) => [verdict, complete])).toEqual([
       ['held', true],
@@ -107,7 +112,9 @@ test('on a real server, results are the same, and an abort leaves nothing behind
     ask("SELECT pid FROM pg_stat_activity WHERE query LIKE '%LOOP END LOOP%' AND pid <> pg_backend_pid()");
   expect(await runScenario(lesson, { postgres })).toEqual(await runScenario(lesson));
   const before = await listObjects();
-  expect((await exploreScenario(lesson, { postgres, variant: 'no-inbox', faults: [] })).verdict).toBe('violated');
+  expect((await exploreScenario(lesson, { postgres, variant: 'no-inbox', faults: [], quick: true })).verdict).toBe(
+    'violated',
+  );
   const stop = new AbortController();
   const running = runScenario(endless, { ...noLimits, postgres, signal: stop.signal });
   await expect.poll(listLoops, { timeout: 60_000 }).toHaveLength(1);
@@ -126,8 +133,8 @@ test('the scenario functions leave the calling process alone', { tags: ['slow', 
       const results = [(await sim.validateScenario(own)).valid, (await sim.runScenario(own)).verdict];
       results.push((await sim.runScenario(own, { postgres: 'local' })).verdict);
       const huge = { signal, processes: 8, maxFaults: 9, budget: { schedules: 999_999_999 } };
-      const calls = Array.from({ length: 12 }, () => sim.exploreScenario('${lesson}', huge));
-      calls.push(sim.exploreScenario('${lesson}', { ...huge, postgres: 'local' }));
+      const calls = Array.from({ length: 12 }, () => sim.exploreScenario('${lesson}', { ...huge, quick: true }));
+      calls.push(sim.exploreScenario('${lesson}', { ...huge, postgres: 'local', quick: true }));
       await until(() => fs.readdirSync('tmp').length > 0);
       stop.abort('stop');
       return [...results, ...new Set((await Promise.allSettled(calls)).map(({ reason }) => reason))];`;

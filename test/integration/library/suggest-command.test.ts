@@ -69,7 +69,10 @@ test.each([
   ['validate bad.yaml', 'examples: npx inbox-sim explain unknown-key'],
   ['validate bad.yaml', '2 | stpes: inbox-sim run it'],
   ['compare sql.yaml a b', ': npx inbox-sim run sql.yaml\n'],
-  ['explore duplicate-900 --variant no-inbox --max-faults 0 --statement-timeout 9s', ' --statement-timeout 9s\n'],
+  [
+    'explore duplicate-900 --quick --variant no-inbox --max-faults 0 --statement-timeout 9s',
+    ' --statement-timeout 9s\n',
+  ],
 ])('under npx, "%s" prints %j', (line, text) =>
   inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'bad.yaml'), 'id: bad\nstpes: inbox-sim run it\n');

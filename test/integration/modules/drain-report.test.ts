@@ -23,7 +23,7 @@ const sink: Handler = ({ effect }) => {
 };
 
 test('work before the final restart is shown before it', async () => {
-  const { text } = await exploreScenario({ yaml }, { programs: { sink }, faults: ['lost-request'] });
+  const { text } = await exploreScenario({ yaml }, { programs: { sink }, faults: ['lost-request'], quick: true });
   expect(text.match(/Then .*|sink: fetch e1|✗ sink.*/g)).toEqual([
     'Then the running processes continue.',
     'sink: fetch e1',

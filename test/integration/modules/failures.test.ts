@@ -19,7 +19,9 @@ function createHandler(act: (context: ProgramContext) => unknown): Handler {
 }
 
 async function readFailure(billing: Handler): Promise<string> {
-  const error = await exploreScenario({ yaml: charges }, { programs: { billing } }).catch((thrown: unknown) => thrown);
+  const error = await exploreScenario({ yaml: charges }, { programs: { billing }, quick: true }).catch(
+    (thrown: unknown) => thrown,
+  );
   expect(error).toBeInstanceOf(ScenarioError);
   return (error as ScenarioError).message.replace(/failures\.test\.ts:\d+/, 'LINE');
 }
@@ -106,7 +108,7 @@ test('a record that a timer may still commit is not a violation', async () => {
 test('a module that writes nothing is not a pass', async () => {
   const yaml = charges.replace(/ {2}- counter.*\n/, '');
   const programs = { billing: createHandler(() => {}) };
-  expect((await exploreScenario({ yaml }, { programs, faults: [] })).verdict).toBe('inconclusive');
+  expect((await exploreScenario({ yaml }, { programs, faults: [], quick: true })).verdict).toBe('inconclusive');
 });
 
 test('wrong programs are rejected', async () => {

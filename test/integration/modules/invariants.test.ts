@@ -126,7 +126,7 @@ describe('a handler', { tags: 'slow' }, () => {
     const programs = { sink: oneByOne(later(count), commit) };
     const { verdict, text } = await exploreScenario(
       { yaml: createScenario('contiguous-checkpoint, drained') },
-      { programs, ...noFaults },
+      { programs, ...noFaults, quick: true },
     );
     const { problems } = await runScenario({ yaml: checkpoint }, { programs });
     expect([verdict, text, problems]).toEqual([
@@ -137,7 +137,10 @@ describe('a handler', { tags: 'slow' }, () => {
   });
 
   test('that never commits is told so', async () => {
-    const { text } = await exploreScenario({ yaml: checkpoint }, { programs: { sink: oneByOne(store) }, ...noFaults });
+    const { text } = await exploreScenario(
+      { yaml: checkpoint },
+      { programs: { sink: oneByOne(store) }, ...noFaults, quick: true },
+    );
     expect(text.replace(/\s+/g, ' ')).toContain('sink receives it, but never commits its offset');
   });
 
@@ -181,7 +184,9 @@ steps: [{ run: relay }]
     [`${window}: 2`, [0, 0, 0], 4],
   ])('with { %s } to the partitions %j have %i orders', async (producer, partitions, orders) => {
     const programs = { relay: sendTo(partitions) };
-    expect((await exploreScenario({ yaml: createRelay(producer) }, { programs, ...noFaults })).schedules).toBe(orders);
+    expect(
+      (await exploreScenario({ yaml: createRelay(producer) }, { programs, ...noFaults, quick: true })).schedules,
+    ).toBe(orders);
   });
 
   test('wait for a delayed one', async () => {

@@ -17,7 +17,7 @@ describe('a limit ends a search with a partial report', () => {
       if (++starts === start) act(context);
       return () => outbox[take]().then(outbox.publish);
     };
-    return exploreScenario({ yaml }, { programs: { relay }, ...options });
+    return exploreScenario({ yaml }, { programs: { relay }, ...options, quick: true });
   }
 
   const fillMemory = () => void vi.spyOn(nodeHost, 'residentBytes').mockReturnValue(1537 * 2 ** 20);
@@ -39,7 +39,10 @@ describe('a limit ends a search with a partial report', () => {
       const { read, publish } = openOutbox(context);
       return () => read().then(publish, () => context.pool.query('SELECT generate_series(0, 10000)'));
     };
-    const { verdict, text } = await exploreScenario({ yaml }, { programs: { relay }, faults: ['error'], postgres });
+    const { verdict, text } = await exploreScenario(
+      { yaml },
+      { programs: { relay }, faults: ['error'], postgres, quick: true },
+    );
     expect(verdict).toBe('inconclusive');
     expect(text.replace(/\s+/g, ' ')).toMatch(/The search is incomplete: .*10000 rows/);
   });
@@ -63,7 +66,7 @@ describe('a limit ends a search with a partial report', () => {
     // A query without `when` needs one more run before the search.
     const query = '{ name: empty, message: has rows, sql: SELECT * FROM outbox }';
     const withoutRows = yaml.replace(/ {2}- W1.*\n/, '').replace('drained', query);
-    const { verdict, complete } = await exploreScenario({ yaml: withoutRows }, options);
+    const { verdict, complete } = await exploreScenario({ yaml: withoutRows }, { ...options, quick: true });
     expect({ verdict, complete, slowQueries }).toEqual({ verdict: 'inconclusive', complete: false, slowQueries: 7 });
   });
 
@@ -77,9 +80,9 @@ describe('a limit ends a search with a partial report', () => {
         controller.abort();
       }
     };
-    await expect(exploreScenario({ yaml }, { programs: { relay }, signal: controller.signal })).rejects.toThrow(
-      'abort',
-    );
+    await expect(
+      exploreScenario({ yaml }, { programs: { relay }, signal: controller.signal, quick: true }),
+    ).rejects.toThrow('abort');
     expect(queries).toBeLessThan(10);
   });
 

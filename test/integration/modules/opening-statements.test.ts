@@ -45,7 +45,10 @@ describe('the statements that open a session', { tags: 'slow' }, () => {
     { processes: 2, faults: [] },
   ] as const)('do not multiply schedules: %o', async (bound) => {
     const count = async (billing: Handler) => {
-      const { verdict, complete, schedules } = await exploreScenario({ yaml }, { programs: { billing }, ...bound });
+      const { verdict, complete, schedules } = await exploreScenario(
+        { yaml },
+        { programs: { billing }, ...bound, quick: true },
+      );
       return { verdict, complete, schedules };
     };
     const opening = ["SET client_min_messages TO warning; SET TIME ZONE 'UTC'", 'SELECT version()'];

@@ -14,7 +14,7 @@ const kafka = "new (require('kafkajs').Kafka)({ brokers: ['kafka.invalid:9092'],
 function explore(code: string, yaml: string, ...options: string[]) {
   return withService(code, {}, ({ worker = '' }) => {
     writeFileSync(join(dirname(worker), 'scenario.yaml'), yaml);
-    const args = ['explore', 'scenario.yaml', '--entry', 'worker=main.cjs', '--faults', 'none', ...options];
+    const args = ['explore', 'scenario.yaml', '--quick', '--entry', 'worker=main.cjs', '--faults', 'none', ...options];
     return cli(args, { cwd: dirname(worker) });
   });
 }
@@ -54,7 +54,7 @@ describe('the log of a service', () => {
 test('a crash warning keeps the lines of its error', { tags: 'slow' }, async () => {
   const code = String.raw`await note(1).catch(() => { throw new Error('one\ntwo'); });`;
   const { text } = await withService(code, {}, (entries) =>
-    exploreScenario({ yaml: notes }, { entries, faults: ['error'] }),
+    exploreScenario({ yaml: notes }, { entries, faults: ['error'], quick: true }),
   );
   expect(text).toMatch(/"Error: one\n {3}two"/);
 });
@@ -112,7 +112,7 @@ describe('records without an event id', () => {
       "}] }).catch(() => producer.send({ topic: 'orders', messages: [{ value: id }] }));",
     );
     const { verdict, violated } = await withService(code, {}, (entries) =>
-      exploreScenario({ yaml }, { entries, faults: ['error'] }),
+      exploreScenario({ yaml }, { entries, faults: ['error'], quick: true }),
     );
     expect({ verdict, violated }).toEqual({ verdict: 'violated', violated: ['no-lost-event'] });
   });

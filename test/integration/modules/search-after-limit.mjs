@@ -17,4 +17,4 @@ ${['A', 'B', 'C'].map(toStep).join('').repeat(rounds)}`;
 
 const small = createScenario(1, 1);
 for (const yaml of [small, createScenario(3, 100_000), small, small])
-  console.log((await exploreScenario({ yaml }, { memoryLimit: 512 })).verdict);
+  console.log((await exploreScenario({ yaml }, { memoryLimit: 512, quick: true })).verdict);

@@ -56,7 +56,7 @@ describe('node-postgres', () => {
 
   test('the report names the lines of the source, and the results of their statements', async () => {
     const options = { programs: { billing: createHandler(true) }, faults: ['lost-request'] } as const;
-    const { text } = await exploreScenario({ yaml: charges }, options);
+    const { text } = await exploreScenario({ yaml: charges }, { ...options, quick: true });
     expect(text.replace(/\s+/g, ' ')).toContain(
       'INSERT INTO inbox (search.test.ts:35) → 1 row, UPDATE accounts (search.test.ts:36) → 1 row',
     );

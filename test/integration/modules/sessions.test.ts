@@ -40,7 +40,7 @@ test("a program's own pool keeps its name, its Buffers and its caller's line und
       await record.commitOffset();
     };
   };
-  const { verdict, text } = await exploreScenario({ yaml: charges }, { programs: { billing } });
+  const { verdict, text } = await exploreScenario({ yaml: charges }, { programs: { billing }, quick: true });
   expect({ verdict, text }).toEqual({ verdict: 'held', text: expect.stringMatching(/sessions\.test\.ts:\d+ WITH/) });
 });
 

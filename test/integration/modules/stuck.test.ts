@@ -15,7 +15,10 @@ test('a handler that only a restart would repair is stuck, and the report has it
       await commitOffset();
     };
   };
-  const { counterexample, text } = await exploreScenario({ yaml: twoRecords }, { programs: { billing }, maxFaults: 0 });
+  const { counterexample, text } = await exploreScenario(
+    { yaml: twoRecords },
+    { programs: { billing }, maxFaults: 0, quick: true },
+  );
   expect(counterexample).toMatchObject({ faults: 0, violated: ['drained'] });
   expect(text.replace(/\s+/g, ' ')).toMatch(/Not restarted: billing\..* each delivery fails \(unknown partition/);
 });
@@ -31,7 +34,10 @@ test('a handler that a fault has broken is still restarted', async () => {
     };
   };
   const options = { programs: { billing }, faults: ['error'] } as const;
-  expect(await exploreScenario({ yaml: twoRecords }, options)).toMatchObject({ violated: [], complete: true });
+  expect(await exploreScenario({ yaml: twoRecords }, { ...options, quick: true })).toMatchObject({
+    violated: [],
+    complete: true,
+  });
 });
 
 test('a search ends if a handler fails on two partitions in turn', async () => {
@@ -42,10 +48,13 @@ test('a search ends if a handler fails on two partitions in turn', async () => {
 test('so does a search of inline code', async () => {
   const code = 'code: "UPDATE accounts SET balance = :amount\\ncommit offset"';
   const yaml = twoPoisonRecords.replace('group: billing }', `group: billing, ${code} }`);
-  expect(await exploreScenario({ yaml }, { maxFaults: 0 })).toMatchObject({ violated: ['drained'], complete: true });
+  expect(await exploreScenario({ yaml }, { maxFaults: 0, quick: true })).toMatchObject({
+    violated: ['drained'],
+    complete: true,
+  });
 });
 
 test('so does a search of an entry', { tags: 'slow' }, async () => {
-  const result = await exploreScenario({ yaml: twoPoisonRecords }, { entries: consumer(), maxFaults: 0 });
+  const result = await exploreScenario({ yaml: twoPoisonRecords }, { entries: consumer(), maxFaults: 0, quick: true });
   expect(result).toMatchObject({ violated: ['drained'], complete: true });
 });

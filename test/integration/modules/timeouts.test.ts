@@ -110,7 +110,7 @@ test('a search names the options of a connection that it ignores', async () => {
   const options =
     "{ host: 'db.invalid', keepAlive: true, lock_timeout: 9, options: '-c TimeZone=Asia/Omsk -c idle_session_timeout=1h' }";
   const { text } = await withService(`await note(1, new pg.Pool(${options}));`, {}, (entries) =>
-    exploreScenario({ yaml: notes }, { entries, faults: [] }),
+    exploreScenario({ yaml: notes }, { entries, faults: [], quick: true }),
   );
   const named = [...text.matchAll(/with the option\s+(\w+),/g)].map(([, name]) => name);
   expect(named).toEqual(['timezone', 'idle_session_timeout', 'keepAlive']);

@@ -46,7 +46,7 @@ const withoutListeners: Handler = ({ connectionString }) => {
 describe('an uncaught error after a fault', () => {
   test('is reported once, with its fix', async () => {
     const text = await readRejection(
-      exploreScenario({ yaml }, { programs: { billing: withoutListeners }, faults: ['lost-reply'] }),
+      exploreScenario({ yaml }, { programs: { billing: withoutListeners }, faults: ['lost-reply'], quick: true }),
     );
     expect(text.match(/Uncaught error ✗ billing \(LINE\)|listener to each client|Violated|Complete/g)).toEqual([
       'Uncaught error ✗ billing (LINE)',
@@ -57,7 +57,11 @@ describe('an uncaught error after a fault', () => {
 
   test('counts if only the written steps cause it', async () => {
     const source = { yaml: `${yaml}  - kill-session: billing\n` };
-    const search = exploreScenario(source, { programs: { billing: withoutListeners }, faults: ['crash-after'] });
+    const search = exploreScenario(source, {
+      programs: { billing: withoutListeners },
+      faults: ['crash-after'],
+      quick: true,
+    });
     expect(await readRejection(search)).toContain("Add an 'error' listener to the pool");
   });
 
@@ -67,7 +71,7 @@ describe('an uncaught error after a fault', () => {
       (record) =>
         record.commitOffset().then(() => void pool.query(insert));
     const programs = { billing };
-    const text = await readRejection(exploreScenario({ yaml }, { programs, faults: ['lost-request'] }));
+    const text = await readRejection(exploreScenario({ yaml }, { programs, faults: ['lost-request'], quick: true }));
     expect(text).toMatch(/Violated: once-per-fact.* Uncaught error .* Await the promise/);
     const replays: string[] = [];
     for (const [, replay] of text.matchAll(/replay: '(.*?)'/g))
@@ -80,7 +84,7 @@ describe('an uncaught error after a fault', () => {
       ({ pool }) =>
       (record) =>
         void pool.query("INSERT INTO charges VALUES ('e1')").then(record.commitOffset);
-    const search = exploreScenario({ yaml }, { programs: { billing }, faults: ['crash-after'] });
+    const search = exploreScenario({ yaml }, { programs: { billing }, faults: ['crash-after'], quick: true });
     expect(await readRejection(search)).toContain('duplicate key');
   });
 
@@ -100,14 +104,21 @@ describe('an uncaught error after a fault', () => {
         'pays-once.mjs': createModule(`'${mark} INSERT INTO payments SELECT $1, $2, $3 FROM mark', ${values}`),
       });
       const run = (command: string) => cli(command.split(' '), { cwd });
-      for (const command of ['run', 'run --format json', 'test', 'explore --faults lost-reply --format markdown']) {
+      for (const command of [
+        'run',
+        'run --format json',
+        'test',
+        'explore --quick --faults lost-reply --format markdown',
+      ]) {
         const { code, out } = await run(`${command} charges.yaml --module billing.mjs`);
         expect([code, out.replace(/\s+/g, ' ')], command).toEqual([
           1,
           expect.stringContaining(`(billing.mjs:2) ${problem}`),
         ]);
       }
-      const { code, out } = await run('explore charges.yaml --module billing.mjs --faults lost-reply --format json');
+      const { code, out } = await run(
+        'explore charges.yaml --quick --module billing.mjs --faults lost-reply --format json',
+      );
       expect([code, JSON.parse(out).uncaughtErrors]).toEqual([
         1,
         [
@@ -132,9 +143,12 @@ test('the Markdown report warns about the crash of an entry', () => {
   return withWorker(code, async ({ worker = '' }) => {
     const cwd = dirname(worker);
     writeFiles(cwd, { 'jobs.yaml': jobs });
-    const { out } = await cli('explore jobs.yaml --entry worker=main.cjs --depth 1 --format markdown'.split(' '), {
-      cwd,
-    });
+    const { out } = await cli(
+      'explore jobs.yaml --quick --entry worker=main.cjs --depth 1 --format markdown'.split(' '),
+      {
+        cwd,
+      },
+    );
     expect(out).toContain('\n- Warning: after a fault, worker (main.cjs:1) crashes with an uncaught error');
   });
 });

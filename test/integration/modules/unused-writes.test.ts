@@ -30,7 +30,7 @@ const billing: Handler<{ event_id: string; amount: number }> = ({ pool, effect }
 };
 
 async function listUnused(faults: 'lost-reply'[]) {
-  const { verdict, text } = await exploreScenario({ yaml: charges }, { programs: { billing }, faults });
+  const { verdict, text } = await exploreScenario({ yaml: charges }, { programs: { billing }, faults, quick: true });
   const sentence = /Warning: (.*) never ran\./.exec(text.replace(/\s+/g, ' '))?.[1];
   return [verdict, sentence?.replaceAll('unused-writes.test.ts:', '')];
 }

@@ -65,6 +65,7 @@ export function obstaclesIn(checkout) {
     solution: help('run').includes('--solution') ? null : 'the other checkout has no run --solution',
     culprit: existsSync(join(checkout, 'out/app/challenge/culprit')) ? null : 'the other checkout finds no faulty line',
     thorough: help('explore').includes('--thorough') ? null : 'the other checkout has no explore --thorough',
+    conditions: help('explore').includes('--quick') ? null : 'the other checkout tests no condition by default',
     workers: help('explore').includes('--workers') ? null : 'the other checkout has no explore --workers',
     depth: help('explore').includes('--depth') ? null : 'the other checkout has no explore --depth',
     programs: help('explore').includes('--module') ? null : 'the other checkout has no explore --module',

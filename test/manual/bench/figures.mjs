@@ -100,6 +100,13 @@ export const measurements = [
     seconds: 60,
     figures: [time('thorough', 4), time('thorough-worst', 4)],
   },
+  {
+    file: 'verdicts.mjs',
+    run: 'exploreDefault',
+    needs: 'conditions',
+    seconds: 60,
+    figures: [time('default-inbox', 4), time('default-race', 2), time('default-outbox', 8)],
+  },
   { file: 'verdicts.mjs', run: 'exploreInline', seconds: 20, figures: [time('explore-inline')] },
   {
     file: 'verdicts.mjs',
@@ -173,6 +180,7 @@ export const notInShort = [
   'exploreLease',
   'exploreInline',
   'exploreThorough',
+  'exploreDefault',
   'firstFindings',
   'challenges',
   'goProgram',

@@ -1,5 +1,6 @@
 /** A handler with an inbox, and two events of one customer. */
 export const inboxScenario = `id: bench
+survives: []
 databases:
   shop:
     schema: |

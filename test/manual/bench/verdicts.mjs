@@ -109,12 +109,26 @@ export function exploreThorough({ repeat }) {
     const pairs = [];
     for (const name of files) {
       const thorough = await measureCommand(['explore', join(folder, name), '--thorough']);
-      const plain = await measureCommand(['explore', join(folder, name)]);
+      const withoutConditions = writeInput(`${readFileSync(join(folder, name), 'utf8')}survives: []\n`);
+      const plain = await measureCommand(['explore', withoutConditions]);
       pairs.push([thorough.milliseconds, plain.milliseconds]);
     }
     const total = [0, 1].map((side) => pairs.reduce((sum, pair) => sum + pair[side], 0));
     const [worst] = pairs.toSorted((one, other) => other[0] / other[1] - one[0] / one[1]);
     return { thorough: total, 'thorough-worst': worst };
+  });
+}
+
+/** `explore` without a flag. A pass exits with 0, or else the measurement fails. */
+export function exploreDefault({ repeat }) {
+  const timeSearch = async (target) => (await measureCommand(['explore', target])).milliseconds;
+  return repeat(async () => {
+    const lesson = await measureLesson();
+    return {
+      'default-inbox': [await timeSearch(pathOf('designs/inbox.yaml')), lesson],
+      'default-race': [await measureFirstFinding(['explore', pathOf('designs/check-then-insert.yaml')]), lesson],
+      'default-outbox': [await timeSearch('transactional-outbox'), lesson],
+    };
   });
 }
 

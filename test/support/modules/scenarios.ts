@@ -1,4 +1,5 @@
 import { type ExploreOptions, exploreScenario, type Programs, runScenario } from '../../../src/index.js';
+import { withListedConditions } from '../explore-file.js';
 
 /** Two payments for one account, in different partitions. */
 export const charges = `
@@ -68,7 +69,10 @@ steps:
  * Returns the result of a search. A counterexample must also repeat its violation when its token is replayed.
  */
 export async function search(yaml: string, programs: Programs, options: ExploreOptions = {}) {
-  const { verdict, violated, counterexample } = await exploreScenario({ yaml }, { programs, ...options });
+  const { verdict, violated, counterexample } = await exploreScenario(
+    { yaml },
+    withListedConditions(yaml, { programs, ...options }),
+  );
   if (!counterexample) return { verdict, violated };
   const { trace } = await runScenario({ yaml }, { programs, entries: options.entries, replay: counterexample.token });
   const invariants = trace.invariants;

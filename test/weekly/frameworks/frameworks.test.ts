@@ -37,7 +37,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 async function explore(args: readonly string[], variables: NodeJS.ProcessEnv = {}) {
-  const command = ['explore', ...args, '--faults', 'crash-before', '--format', 'json'];
+  const command = ['explore', ...args, '--quick', '--faults', 'crash-before', '--format', 'json'];
   const { code, out, err } = await program(command, { cwd: folder, env: { ...userEnv, ...variables } });
   expect(code, out + err).toBeLessThan(2);
   const { complete, ends } = JSON.parse(out);

@@ -9,6 +9,7 @@ import { parseInteger } from '../../flag-parsers.js';
 
 export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'>, ProgramFlags {
   readonly postgres?: string;
+  readonly quick?: boolean;
   readonly thorough?: boolean;
   readonly depth?: number;
   readonly workers?: number;

@@ -18,7 +18,6 @@ import { type ExplorationVerdict, evaluateExploration } from '../../../output/re
 import { wordings } from '../../../output/wording/wordings.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
-import type { Exploration } from '../../../simulator/explore/exploration.js';
 import type { ExternalHandlers } from '../../../simulator/explore/stateless/program-setup.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
@@ -112,7 +111,7 @@ async function exploreVariant(
   const describeStderr = () => ({ ...detectDisplay(process.stderr, process.env, false), lang });
   let counterexampleLines: readonly string[] = [];
   let checklistLines: readonly string[] = [];
-  const pinCounterexample = (soFar: Exploration) => {
+  const pinCounterexample = (soFar: CheckedExploration) => {
     counterexampleLines = firstCounterexampleLines(soFar, describeStderr());
     status.pin([...checklistLines, ...counterexampleLines]);
   };
@@ -132,6 +131,7 @@ async function exploreVariant(
         subtest ? subtestProgressText(subtest, progress, lang) : progressText(progress, milliseconds, budget, lang),
       ),
     onFirstCounterexample: hasStatusLine() ? pinCounterexample : undefined,
+    onFirstFailure: hasStatusLine() ? pinCounterexample : undefined,
     onFirstDepth: hasStatusLine() ? pinChecklist : undefined,
     onShorten: () => status.show(wordings[lang].exploration.stateless.shortening),
   })

@@ -23,10 +23,12 @@ export interface CheckedCondition extends ConditionResult {
   readonly failure?: ConditionFailure;
 }
 
+/** What chose the conditions: `--thorough` or `--quick`, `survives`, or neither. */
+export type ChoiceSource = 'option' | 'scenario' | 'default';
+
 interface Checklist {
   readonly conditions: readonly CheckedCondition[];
-  /** Whether an option asked for all conditions, whatever `survives` says. */
-  readonly isThorough: boolean;
+  readonly source: ChoiceSource;
   readonly wasStopped: boolean;
   /** The ids of the errors that crashed a module in the ordinary search. The module also remembers those of conditions. */
   readonly ordinaryErrors: readonly string[];
@@ -54,7 +56,7 @@ export function listOpenConditions({ checklist }: CheckedExploration): CheckedCo
   );
 }
 
-/** The conditions that nobody asked for. Scripted actors alone have no code to test. */
+/** The conditions that the search left out. Scripted actors alone have no code to test. */
 export function listUnrequested({ checklist, scenario }: CheckedExploration): Condition[] {
   if (scenario.processes.length === 0) return [];
   return CONDITIONS.filter((name) => !checklist?.conditions.some(({ condition }) => condition === name));

@@ -10,7 +10,13 @@ import { eventsOf } from '../../../simulator/trace/steps.js';
 import { stopText } from '../../stored/problems/stop.js';
 import type { Wording } from '../../wording/wordings.js';
 import { assumptionTexts } from './assumptions.js';
-import { type CheckedCondition, type CheckedExploration, type ConditionFailure, listFailures } from './checked.js';
+import {
+  type CheckedCondition,
+  type CheckedExploration,
+  type ChoiceSource,
+  type ConditionFailure,
+  listFailures,
+} from './checked.js';
 import { causeTexts, type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
 import { drainTexts } from './drain.js';
 import { foldSteps } from './fold-steps.js';
@@ -47,6 +53,9 @@ export interface FailureSummary {
 
 const marks: Record<Status, string> = { held: '✓', failed: '✗', 'not-applicable': '·', untested: '?', incomplete: '?' };
 
+/** What remains of 80 columns after the mark and the longest name. */
+const shortLineLength = 65;
+
 /** The first row is the ordinary search. */
 export function buildChecklist(exploration: CheckedExploration, wording: Wording): ChecklistRow[] {
   if (!exploration.checklist) return [];
@@ -60,11 +69,16 @@ export function buildChecklist(exploration: CheckedExploration, wording: Wording
     const text = sentences.length > 0 ? `${result}. ${sentences.join(' ')}` : result;
     return { name, status, mark: marks[status], text: escapeControlChars(text) };
   };
-  const rows = exploration.checklist.conditions.map((result) => {
+  const { conditions, source } = exploration.checklist;
+  const rows = conditions.map((result) => {
     const { condition: name, status, depth, tested, failure } = result;
     if (failure) return toRow({ name, status, depth }, [failure.violated.join(', ') || texts.otherFailure]);
     const details = status === 'held' ? tested.map((phrase) => phrase[language]) : [];
-    return toRow({ name, status, depth }, details, listNotes(result, wording));
+    const row = toRow({ name, status, depth }, details, listNotes(result, wording));
+    const isSkipped = source === 'default' && (status === 'untested' || status === 'not-applicable');
+    return isSkipped && row.text.length > shortLineLength
+      ? { ...row, text: texts.shortRow(texts.status[status]) }
+      : row;
   });
   const [status, details] = summarizeSearch(exploration, wording);
   return [toRow({ name: 'faults', status, depth: exploration.depth }, details), ...rows];
@@ -168,7 +182,7 @@ function describeExclusion(
       yaml,
     ]),
     ...(racer ? [texts.singleInstance(racer)] : []),
-    ...exclusionTexts({ condition, kept, dropped, isThorough: checklist?.isThorough === true }, wording),
+    ...exclusionTexts({ condition, kept, dropped, source: checklist?.source ?? 'default' }, wording),
   ];
 }
 
@@ -178,14 +192,13 @@ export interface Exclusion {
   readonly kept: readonly Condition[];
   /** The other requested conditions, which would make the result inconclusive if `survives` listed them. */
   readonly dropped: readonly Condition[];
-  readonly isThorough: boolean;
+  readonly source: ChoiceSource;
 }
 
-export function exclusionTexts({ condition, kept, dropped, isThorough }: Exclusion, wording: Wording): string[] {
+export function exclusionTexts({ condition, kept, dropped, source }: Exclusion, wording: Wording): string[] {
   const texts = wording.exploration.conditions;
   const note = dropped.length > 0 ? [texts.alsoDropped(dropped.join(', '))] : [];
-  if (kept.length === 0) return [(isThorough ? texts.removeKeyAndFlag : texts.removeKey)(condition), ...note];
-  const exclude = isThorough ? texts.excludeWithoutFlag : texts.exclude;
+  const exclude = source === 'option' ? texts.excludeWithoutFlag : texts.exclude;
   return [exclude(condition), `survives: [${kept.join(', ')}]`, ...note];
 }
 

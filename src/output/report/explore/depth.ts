@@ -3,10 +3,12 @@
 import type { Wording } from '../../wording/wordings.js';
 import { type CheckedCondition, type CheckedExploration, listOpenConditions } from './checked.js';
 
-/** The depth that the user asked for, if it has left some schedules out. */
+/** The depth that the user asked for, or at which a condition ran out of budget, if it has left some schedules out. */
 export function findDepthLimit({ deepen, depth, checklist }: CheckedExploration): number | undefined {
-  if (deepen) return depth;
   const { conditions = [], maxDepth } = checklist ?? {};
+  const budgetDepths = conditions.flatMap((result) => (result.isOutOfBudget ? (result.depth ?? []) : []));
+  if (budgetDepths.length > 0) return Math.min(...budgetDepths);
+  if (deepen) return depth;
   const isLimited = conditions.some((result) => result.status !== 'incomplete' && result.depth === maxDepth);
   return isLimited ? maxDepth : undefined;
 }
@@ -15,7 +17,7 @@ export function findDepthLimit({ deepen, depth, checklist }: CheckedExploration)
 function findStoppedDepth(exploration: CheckedExploration): number | undefined {
   const stopped = [...(exploration.deepen ? [] : [exploration]), ...listOpenConditions(exploration)];
   const depths = stopped.flatMap(({ depth }) => depth ?? []);
-  return depths.length > 0 ? Math.min(...depths) : undefined;
+  return depths.length > 0 ? Math.min(...depths, findDepthLimit(exploration) ?? Number.POSITIVE_INFINITY) : undefined;
 }
 
 /** The sentences that follow the result.  */
@@ -31,5 +33,7 @@ export function depthTexts(
   const isShallow = ({ status, depth }: CheckedCondition) => status === 'held' && depth === 1;
   if (hasFailed && maxDepth !== 1 && conditions.some(isShallow)) return [texts.afterFailure];
   const limit = findDepthLimit(exploration);
+  const outOfBudget = conditions.filter(({ isOutOfBudget }) => isOutOfBudget).map(({ condition }) => condition);
+  if (limit !== undefined && outOfBudget.length > 0) return [texts.outOfBudget(outOfBudget.join(', '), limit)];
   return limit === undefined ? [] : [texts.limited(limit)];
 }

@@ -92,7 +92,7 @@ interface VariantDocument {
   } | null;
   /** Explains the counterexample of the ordinary search; absent if its cause is unknown. The wording may change. */
   readonly cause?: string;
-  /** Present with `survives` or `--thorough`. Except for `counterexample`, the other keys describe the ordinary search. */
+  /** Absent if no condition was tested. Except for `counterexample`, the other keys describe the ordinary search. */
   readonly conditions?: readonly ConditionDocument[];
   readonly coverage: SearchCoverage;
   /** What a pass relies on; present only with a module. */

@@ -150,7 +150,9 @@ export function hasCoverageGaps(exploration: Exploration): boolean {
   return hasUncoveredPart || stateless?.onlyOneEvent === true || exploration.written?.failsOtherwise === true;
 }
 
+/** If nobody asked for a condition, its line in the checklist is enough. */
 function listUntestedConditions({ checklist }: CheckedExploration): string[] {
+  if (checklist?.source === 'default') return [];
   return checklist?.conditions.flatMap(({ condition, status }) => (status === 'untested' ? condition : [])) ?? [];
 }
 

@@ -1,4 +1,3 @@
-import { assertDefined } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
 import { wrapHanging, wrapParagraph } from '../../../common/text/layout.js';
@@ -10,8 +9,9 @@ import { type Wording, wordings } from '../../wording/wordings.js';
 import { describeBugPattern } from './bug-patterns.js';
 import { type CheckedExploration, needsMatrix } from './checked.js';
 import { buildChecklist } from './checklist.js';
-import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
+import type { StepSummary } from './counterexample.js';
 import { passCoverageTexts, suggestsThorough } from './coverage.js';
+import { summarizeFirstExample } from './first-example.js';
 import { buildFootnotes, buildMatrix, fitMatrix, type Matrix } from './matrix.js';
 import { listMarker } from './module-assumptions.js';
 import { type Block, listFailureBlocks, listResultWarnings, type NamedExploration } from './sections.js';
@@ -189,14 +189,14 @@ function drainLines(phases: readonly (readonly string[])[], { paint, columns }: 
 }
 
 /** The counterexample of a search that is still running. */
-export function firstCounterexampleLines(soFar: Exploration, options: ExplorationTextOptions): string[] {
+export function firstCounterexampleLines(soFar: CheckedExploration, options: ExplorationTextOptions): string[] {
   const context = createContext(options);
-  const { wording, paint, columns, lang } = context;
-  const counterexample = assertDefined(soFar.counterexample, 'counterexample');
+  const { wording, paint, columns } = context;
+  const { title, steps, findings } = summarizeFirstExample(soFar, wording);
   return [
-    ...wrapParagraph(wording.exploration.firstCounterexample, 0, columns).map(paint.heading),
-    ...stepLines(summarizeSteps(counterexample, soFar, wording, lang), context),
-    ...violationTexts(counterexample, soFar, wording).flatMap((text) => wrapHanging(text, 3, columns).map(paint.bad)),
+    ...wrapParagraph(title, 0, columns).map(paint.heading),
+    ...stepLines(steps, context),
+    ...findings.flatMap((text) => wrapHanging(text, 3, columns).map(paint.bad)),
   ];
 }
 

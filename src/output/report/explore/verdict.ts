@@ -18,7 +18,9 @@ export function evaluateExploration(exploration: CheckedExploration): Exploratio
     return isDeliberate ? 'as-expected' : 'not-as-expected';
   }
   const isSettled = exploration.expected === 'breaks' ? verdict === 'as-expected' : verdict === 'not-as-expected';
-  const isOpen = !isFinished(exploration) || listOpenConditions(exploration).length > 0;
+  // Unless somebody asked for the conditions, the ordinary search may pass at the depth that it has finished.
+  const mustFinish = exploration.checklist.source !== 'default';
+  const isOpen = (mustFinish && !isFinished(exploration)) || listOpenConditions(exploration).length > 0;
   return isOpen && !isSettled ? 'inconclusive' : verdict;
 }
 

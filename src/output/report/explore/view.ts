@@ -1,22 +1,15 @@
-import { assertDefined } from '../../../common/base/assert.js';
 import type { Language } from '../../../common/model/text.js';
-import type { Exploration } from '../../../simulator/explore/exploration.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
 import { assumptionTexts } from './assumptions.js';
 import { type CheckedExploration, listFailures, needsMatrix } from './checked.js';
 import { buildChecklist, type ChecklistRow, type FailureSummary, summarizeFailure } from './checklist.js';
-import { causeTexts, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { causeTexts, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
 import { passCoverageTexts, untestedTexts } from './coverage.js';
 import { drainTexts } from './drain.js';
 import { type ErrorSummary, summarizeErrors } from './errors.js';
+import { type CounterexampleView, summarizeFirstExample } from './first-example.js';
 import { buildFootnotes, buildMatrix, type Matrix } from './matrix.js';
 import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
-
-export interface CounterexampleView {
-  readonly title: string;
-  readonly steps: readonly StepSummary[];
-  readonly findings: readonly string[];
-}
 
 /** The report of `explore` as plain data, for a page to lay out. */
 export interface ExplorationView {
@@ -85,14 +78,8 @@ export function explorationView(name: string, exploration: CheckedExploration, l
 }
 
 /** The counterexample of a search that is still running. */
-export function firstCounterexampleView(soFar: Exploration, lang: Language): CounterexampleView {
-  const wording = withoutFlags(wordings[lang]);
-  const counterexample = assertDefined(soFar.counterexample, 'counterexample');
-  return {
-    title: wording.exploration.firstCounterexample,
-    steps: summarizeSteps(counterexample, soFar, wording, lang),
-    findings: violationTexts(counterexample, soFar, wording),
-  };
+export function firstCounterexampleView(soFar: CheckedExploration, lang: Language): CounterexampleView {
+  return summarizeFirstExample(soFar, withoutFlags(wordings[lang]));
 }
 
 /** Replaces the messages that suggest command-line flags, which a page does not have. */

@@ -9,6 +9,7 @@ export const conditions = {
     untested: 'could not be tested',
     incomplete: 'did not finish',
   },
+  shortRow: (status: string) => `${status}; --thorough says why`,
   bound: (faults: number): string =>
     faults === 0 ? 'every order of operations, without faults' : `up to ${pluralize(faults, 'fault')} at any point`,
   otherFailure: 'the program crashes',
@@ -19,6 +20,7 @@ export const conditions = {
   stopped: 'The search was interrupted.',
   partlyTested: (names: string) => `Could not be tested: ${names}.`,
   failureTitle: (condition: string) => `Counterexample for ${condition}`,
+  firstFailure: (condition: string) => `A first counterexample, for ${condition}. The search goes on.`,
   andSoOn: (step: number) => `and so on, up to step ${step}`,
   during: (condition: string) => `This happened while testing ${condition}.`,
   why: 'Why:',
@@ -26,8 +28,6 @@ export const conditions = {
   pinReader: (topic: string, process: string) => `If ${topic} always has one partition, add this to ${process}:`,
   singleInstance: (name: string) => `If ${name} never runs twice at once, give it "instances: 1".`,
   exclude: (condition: string) => `To exclude ${condition}, write this in the scenario:`,
-  removeKey: (condition: string) => `To exclude ${condition}, remove "survives".`,
-  removeKeyAndFlag: (condition: string) => `To exclude ${condition}, use neither "survives" nor a thorough search.`,
   alsoDropped: (names: string) =>
     `This also leaves out ${names}, which could not be fully tested and would make the result inconclusive.`,
   excludeWithoutFlag: (condition: string) =>

@@ -202,6 +202,7 @@ export const exploration = {
   /** Browser replacements for the messages that mention a command-line flag. */
   inPage: {
     conditions: {
+      shortRow: (status: string) => `${status}; "Thorough search" says why`,
       excludeWithoutFlag: (condition: string) =>
         `To exclude ${condition}, clear "Thorough search" and write this in the scenario:`,
       unrequested: (names: string) => `Not tested: ${names}. To test them, select "Thorough search".`,

@@ -74,9 +74,10 @@ export const help = {
   explore: {
     about: 'search for the shortest failing sequence of operations and faults',
     details:
-      'explore runs the written steps once. Then it tries every interleaving of the operations, and injects faults at every point. One interleaving with its faults is called a schedule. The simulated clock moves in "advance" steps, and when work is missing that starts later.',
+      'explore runs the written steps once. Then it tries every interleaving of the operations, and injects faults at every point. One interleaving with its faults is called a schedule. It also tests these conditions, or those that "survives" lists: duplicates, races, pauses, outages, replay and backlog. The simulated clock moves in "advance" steps, and when work is missing that starts later.',
     variant: 'explore another variant of the built-in program',
-    thorough: 'also test duplicates, races, pauses, outages, replay and backlog, as "survives: all" does',
+    quick: 'inject only faults; test none of the conditions',
+    thorough: 'test every condition, even if "survives" lists fewer',
     against: 'explore this variant too and compare the two',
     branch: 'the branch to explore, by number or name (default: the first)',
     faults: (defaults: string) => `faults to inject: all, none or a comma-separated list (default: ${defaults})`,

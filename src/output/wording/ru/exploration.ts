@@ -190,6 +190,7 @@ export const exploration = {
   },
   inPage: {
     conditions: {
+      shortRow: (status) => `${status}; причину покажет «Тщательный поиск»`,
       excludeWithoutFlag: (condition) =>
         `Чтобы исключить ${condition}, выключите «Тщательный поиск» и напишите в сценарии:`,
       unrequested: (names) => `Не проверялись: ${names}. Чтобы проверить их, включите «Тщательный поиск».`,

@@ -57,16 +57,20 @@ export function SearchPanel({ playground }: { readonly playground: Playground })
           {labels.options}
         </button>
       </div>
-      <label class="search-thorough">
-        <input
-          type="checkbox"
-          checked={options.thorough === true}
-          onChange={(event) => setOptions({ ...options, thorough: event.currentTarget.checked })}
-        />
-        <span>
-          {labels.thorough} <span class="playground-hint">({labels.thoroughHint})</span>
-        </span>
-      </label>
+      {(['quick', 'thorough'] as const).map((scope) => (
+        <label key={scope} class="search-scope">
+          <input
+            type="checkbox"
+            checked={options[scope] === true}
+            onChange={({ currentTarget }) =>
+              setOptions({ ...options, quick: false, thorough: false, [scope]: currentTarget.checked })
+            }
+          />
+          <span>
+            {labels[scope]} <span class="playground-hint">({labels[`${scope}Hint`]})</span>
+          </span>
+        </label>
+      ))}
       {areOptionsOpen && <OptionFields options={options} lang={lang} onChange={setOptions} />}
       {target.edits.length > 0 && <p class="playground-hint">{labels.ignoresEdits}</p>}
       <SearchStatus search={search} isCurrent={isCurrent} lang={lang} />

@@ -3,6 +3,7 @@
 import { CONDITIONS, type Condition, listConditions, type SurvivesItem } from '../../../common/model/survives.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
+import { hasUndecided } from '../coverage.js';
 import type { Exploration } from '../exploration.js';
 import type { DelegatedPlan, SubtestDelegate, SubtestDepths, SubtestRequest } from './delegation.js';
 import { planConditions } from './plan.js';
@@ -24,6 +25,8 @@ export interface ConditionResult {
   readonly isBlocked?: true;
   /** The depth that all its searches have finished, if they are not complete. It is 0 if they have not finished 1. */
   readonly depth?: number;
+  /** Set if the budget ended a search after `depth`, and the caller accepts that. */
+  readonly isOutOfBudget?: true;
   /** The first subtest that did not finish. */
   readonly unfinished?: SubtestOutcome & { readonly kind: 'incomplete' };
 }
@@ -32,6 +35,8 @@ export interface ChecklistContext extends DeepeningContext {
   /** Called before each subtest. */
   onSubtest?(condition: Condition, number: number, count: number): void;
   readonly delegate?: SubtestDelegate | undefined;
+  /** Whether a subtest that runs out of budget holds to the depth that it has finished, if that is at least 1. */
+  readonly acceptsFinishedDepth?: boolean;
 }
 
 /** `hasFailure` says whether the ordinary search or an earlier condition has failed. */
@@ -74,7 +79,11 @@ export class ConditionChecker {
   }
 
   /** `ordinary` is the search of the scenario as it is written. */
-  async check(ordinary: Exploration, chooseDepths: DepthChooser): Promise<ConditionResult[]> {
+  async check(
+    ordinary: Exploration,
+    chooseDepths: DepthChooser,
+    onFailure?: (result: ConditionResult) => Promise<void>,
+  ): Promise<ConditionResult[]> {
     const failed = new Set<Prerequisite>(listViolated(ordinary).length > 0 ? ['faults'] : []);
     const failsAnyway = failed.size > 0 && ordinary.counterexample?.faults === 0;
     const results: ConditionResult[] = [];
@@ -84,7 +93,9 @@ export class ConditionChecker {
       const summary = await this.#checkCondition(condition, usablePlan, failed, chooseDepths);
       if (summary.status === 'failed') failed.add(condition);
       if (summary.status === 'untested' && !summary.isBlocked) this.#untestable.add(condition);
-      results.push({ condition, isListed: this.survives.includes(condition), ...summary });
+      const result = { condition, isListed: this.survives.includes(condition), ...summary };
+      if (result.status === 'failed') await onFailure?.(result);
+      results.push(result);
     }
     return results.toSorted((one, other) => CONDITIONS.indexOf(one.condition) - CONDITIONS.indexOf(other.condition));
   }
@@ -104,6 +115,7 @@ export class ConditionChecker {
     const reachedDepths: number[] = [];
     let unfinished: Summary['unfinished'];
     let hasHeld = false;
+    let isOutOfBudget = false;
     for (const [index, subtest] of plan.subtests.entries()) {
       if (isBlocked(subtest, failed)) {
         gaps.push(fixOthersFirst);
@@ -115,7 +127,9 @@ export class ConditionChecker {
         const request = { condition, id: subtest.id, depths };
         return this.#delegated?.claim(request, this.#listRequests(subtest, failed, chooseDepths));
       };
-      const { outcome, depth } = await this.#log.perform(subtest, depths, start);
+      const { outcome: lastOutcome, finished, depth } = await this.#log.perform(subtest, depths, start);
+      const outcome = finished && this.#mayFallBack(lastOutcome) ? finished : lastOutcome;
+      isOutOfBudget ||= outcome !== lastOutcome;
       if (outcome.kind === 'failed') return { status: 'failed', tested: [], notes: [], failure: outcome.failure };
       if (depth !== undefined) reachedDepths.push(depth);
       if (outcome.kind === 'held') {
@@ -130,10 +144,16 @@ export class ConditionChecker {
       tested: withoutRepeats(tested),
       notes: withoutRepeats([...gaps, ...notes]),
       ...(reachedDepths.length > 0 && { depth: Math.min(...reachedDepths) }),
+      ...(isOutOfBudget && { isOutOfBudget: true as const }),
     };
     if (unfinished) return { status: 'incomplete', ...details, unfinished };
     if (gaps.length > 0) return { status: 'untested', ...details, ...markBlocked(gaps) };
     return { status: hasHeld ? 'held' : 'not-applicable', ...details };
+  }
+
+  #mayFallBack(outcome: SubtestOutcome): boolean {
+    const { acceptsFinishedDepth = false, signal } = this.context;
+    return acceptsFinishedDepth && !signal.aborted && outcome.kind === 'incomplete' && onlyLacksBudget(outcome);
   }
 
   /** The subtests after `current` that a worker could perform. */
@@ -156,6 +176,18 @@ export class ConditionChecker {
 
 function isBlocked({ needs }: Subtest, failed: ReadonlySet<Prerequisite>): boolean {
   return needs.some((prerequisite) => failed.has(prerequisite));
+}
+
+/** Anything else that stops a search, such as a schedule that never ends, may be a bug. */
+function onlyLacksBudget({
+  exploration,
+  run,
+  hasViolation,
+}: SubtestOutcome & { readonly kind: 'incomplete' }): boolean {
+  if (run || hasViolation) return false;
+  if (!exploration) return true;
+  const { exceededLimit, endless, refused, coverage } = exploration;
+  return !exceededLimit && endless === 0 && refused.size === 0 && !hasUndecided(coverage);
 }
 
 function markBlocked(gaps: readonly LocalText[]): Pick<Summary, 'isBlocked'> {

@@ -88,7 +88,7 @@ async function searchWithControls(
     const violatedAnyway = listViolated(control);
     if (violatedAnyway.length === 0) {
       if (isFinished(control)) continue;
-      return { kind: 'incomplete', exploration: control };
+      return { kind: 'incomplete', exploration: control, hasViolation: true };
     }
     const why = explain ? explain(violatedAnyway) : texts.needsOtherSteps(violatedAnyway.join(', '));
     if (why) return { kind: 'tolerated', why, failure };

@@ -11,6 +11,8 @@ export interface SubtestResult {
   readonly outcome: SubtestOutcome;
   /** The depth that all its searches have finished, if the caller or a limit has left deeper schedules out. */
   readonly depth?: number;
+  /** If the outcome is incomplete: the outcome at `depth`, unless that is 0. */
+  readonly finished?: SubtestOutcome | undefined;
 }
 
 interface SearchContinuation {
@@ -68,11 +70,12 @@ export class SubtestLog {
     // A deeper control that could not finish does not refute the failure.
     const isUnfinished = !attempt || attempt.outcome.kind === 'incomplete';
     if (isUnfinished && earlier?.outcome.kind === 'failed') return earlier;
-    if (!attempt) return { outcome: { kind: 'incomplete' }, depth: earlier?.depth ?? 0 };
+    const finished = earlier?.outcome.kind === 'incomplete' ? earlier.finished : earlier?.outcome;
+    if (!attempt) return { outcome: { kind: 'incomplete' }, depth: earlier?.depth ?? 0, finished };
     const { outcome, limits } = attempt;
     // A subtest may have several searches, so only its earlier result says what all of them have finished.
     const depth = isUnfinished ? (earlier?.depth ?? 0) : limits.search;
-    const entry = { outcome, limits, ...(Number.isFinite(depth) && { depth }) };
+    const entry = { outcome, limits, finished, ...(Number.isFinite(depth) && { depth }) };
     this.#entries.set(subtest, entry);
     return entry;
   }

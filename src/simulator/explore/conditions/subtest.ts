@@ -78,7 +78,13 @@ export type SubtestOutcome =
   | { readonly kind: 'failed'; readonly failure: SubtestFailure }
   /** The code also fails without the condition, because of something that we invented. `why` says what to add. */
   | { readonly kind: 'tolerated'; readonly why: LocalText; readonly failure: SubtestFailure }
-  | { readonly kind: 'incomplete'; readonly exploration?: Exploration; readonly run?: Run }
+  /** `hasViolation` means that it is the control of a violation that did not finish. */
+  | {
+      readonly kind: 'incomplete';
+      readonly exploration?: Exploration;
+      readonly run?: Run;
+      readonly hasViolation?: true;
+    }
   | Gap;
 
 /** Why nothing was tested, as a sentence. */

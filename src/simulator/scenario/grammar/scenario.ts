@@ -250,7 +250,7 @@ export const scenario = mapping(
     invariants: optional(invariants),
     survives: optional(
       described(
-        'The conditions that "explore" and a fix challenge test in addition to faults: "all", or a list of duplicates (an input is sent twice), races (two instances), pauses (up to 25 hours), outages (a dependency fails for a long time), replay (old records return) and backlog (inputs pile up). "explore --thorough" tests all of them.',
+        'The conditions that "explore" and a fix challenge test in addition to faults: "all", or a list of duplicates (an input is sent twice), races (two instances), pauses (up to 25 hours), outages (a dependency fails for a long time), replay (old records return) and backlog (inputs pile up). Without this key, "explore" tests all of them, and a challenge none. [] means none.',
         oneOrMore(oneOf(enumValueCode, ['all', ...CONDITIONS])),
       ),
     ),

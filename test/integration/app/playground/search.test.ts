@@ -10,7 +10,15 @@ function searched(change: Partial<Parameters<typeof search>[0]>, stopsAt = (_: S
   const stop = new AbortController();
   const target = { source: { text: historyWorld([0]) }, variant: null, branch: null };
   return search(
-    { ...target, faults: defaultFaults, maxFaults: 1, processes: 1, budget: defaultBudget.schedules, ...change },
+    {
+      ...target,
+      faults: defaultFaults,
+      maxFaults: 1,
+      processes: 1,
+      budget: defaultBudget.schedules,
+      quick: true,
+      ...change,
+    },
     {
       lang: 'en',
       signal: stop.signal,
@@ -30,7 +38,7 @@ test('reports the same messages and counts as the CLI', async () => {
     [matrix.title, matrix.heading, matrix.rows.map(({ cells }) => cells), matrix.notes],
     [statistics.title, statistics.coverage, statistics.heading, statistics.rows],
   ];
-  const { out } = await cli(['explore', lesson, '--faults', 'lost-reply']);
+  const { out } = await cli(['explore', lesson, '--quick', '--faults', 'lost-reply']);
   expect(parts.flat(4).join(' ').match(/\S+/g)).toEqual(out.replace(/^Replay: .*/m, '').match(/\S+/g));
   expect(result).toMatchObject({ verdict: 'breaks', endedBy: null, buggyVariant: null });
 });

@@ -49,7 +49,7 @@ withSlowRows(test, { except: ['run'] }).each([
   ['check', `${history} swapped-statuses`, 'my lesson.yaml'],
   ['run', 'my lesson.yaml', '--program', `${history} swapped-statuses`],
   ['test', 'my lesson.yaml', '--program', `${history} swapped-statuses`],
-  ['explore', 'my lesson.yaml', '--max-faults', '0', '--program', `${history} swapped-statuses`],
+  ['explore', 'my lesson.yaml', '--quick', '--max-faults', '0', '--program', `${history} swapped-statuses`],
 ])('%s shows the incorrect row next to the expected row', async (...args) => {
   const both =
     args[0] === 'check'
@@ -64,7 +64,7 @@ withSlowRows(test, { except: ['check'] }).each([
   ['check', answering('unknown: todo'), 'my lesson.yaml'],
   ['run', 'my lesson.yaml', '--program', answering('unknown: todo')],
   ['test', 'my lesson.yaml', '--program', answering('unknown: todo')],
-  ['explore', 'my lesson.yaml', '--faults', 'error', '--program', answering('unknown: todo')],
+  ['explore', 'my lesson.yaml', '--quick', '--faults', 'error', '--program', answering('unknown: todo')],
 ])(
   '%s ignores no violations if the built-in variant cannot run, and reports this',
   { tags: 'posix' },

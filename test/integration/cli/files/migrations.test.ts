@@ -63,7 +63,7 @@ test('a saved counterexample runs without the migration files', () => {
     .replace('SELECT 1', "INSERT INTO t VALUES ('a')")
     .replace(/end:.*/, `invariants: [{ name: no-a, sql: "SELECT k FROM t WHERE k = 'a'", message: found }]`);
   return inProject({ ...migrations, 's.yaml': text }, async (cwd) => {
-    const explored = await cli(['explore', 's.yaml', '--save', 'saved.yaml'], { cwd });
+    const explored = await cli(['explore', 's.yaml', '--quick', '--save', 'saved.yaml'], { cwd });
     expect(explored.err).toContain('Saved as saved.yaml');
     rmSync(join(cwd, 'db'), { recursive: true });
     expect(readFileSync(join(cwd, 'saved.yaml'), 'utf8')).toContain('RENAME TO t');

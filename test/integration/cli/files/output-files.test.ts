@@ -140,7 +140,7 @@ test(
     inProject({}, async ({ cwd, run, read }) => {
       const save = async (text?: string) => {
         if (text !== undefined) writeFileSync(join(cwd, 'found.yaml'), text);
-        return (await run('explore duplicate-900 --variant no-inbox --max-faults 0 --save found.yaml')).code;
+        return (await run('explore duplicate-900 --quick --variant no-inbox --max-faults 0 --save found.yaml')).code;
       };
       await save();
       const saved = read('found.yaml');

@@ -60,7 +60,7 @@ test('the first run names all that the scenario lacks, and the second passes', a
 test('explore names the same', async () => {
   const entries = shop();
   const message = await readRejection(withPoison, entries);
-  await expect(exploreScenario({ yaml: withPoison }, { entries })).rejects.toThrow(message);
+  await expect(exploreScenario({ yaml: withPoison }, { entries, quick: true })).rejects.toThrow(message);
 });
 
 test.each<[string, string, Entries, string[]]>([

@@ -28,7 +28,7 @@ async function findVerdicts(yaml: string, options: ExploreOptions): Promise<{ ve
   try {
     const { verdict, violated } = await exploreScenario(
       { yaml },
-      { ...options, faults: ['crash-after', 'lost-request'] },
+      { ...options, faults: ['crash-after', 'lost-request'], quick: true },
     );
     return { verdict, violated: violated.toSorted() };
   } catch (error) {

@@ -110,7 +110,7 @@ test.each([
   const yaml = `${notes}invariants:
   - { name: one-note, database: app, when: eventually, message: wrong rows, sql: SELECT 1 FROM notes HAVING count(*) <> 1 }`;
   const result = await withService(`await (await notePool.connect()).query("${sql}")`, {}, (entries) =>
-    exploreScenario({ yaml }, { entries, faults: ['lost-reply'] }),
+    exploreScenario({ yaml }, { entries, faults: ['lost-reply'], quick: true }),
   );
   expect(result.verdict).toBe(verdict);
 });
@@ -121,6 +121,6 @@ test.each([
 ])('the advice for %s, whose error the service catches', async (sql, advice) => {
   const code = `await notePool.query('${sql}').catch(() => {});`;
   const yaml = `${notes}invariants: [drained]\n`;
-  const search = withService(code, {}, (entries) => exploreScenario({ yaml }, { entries }));
+  const search = withService(code, {}, (entries) => exploreScenario({ yaml }, { entries, quick: true }));
   expect(await search.catch(({ message }: Error) => message.replace(/\s+/g, ' '))).toContain(advice);
 });

@@ -109,7 +109,7 @@ test.each([
     ${statements}
     await finish(pool);`;
   const { verdict, text } = await withWorker(code, (entries) =>
-    exploreScenario({ yaml: jobs }, { entries, faults: [] }),
+    exploreScenario({ yaml: jobs }, { entries, faults: [], quick: true }),
   );
   const warned = [...text.matchAll(/Warning: worker \(main.cjs:(\d+)\) returns a client/g)];
   expect([verdict, warned.map(([, line]) => Number(line))]).toEqual(['held', lines]);
@@ -174,7 +174,7 @@ describe('a leak while the service starts', () => {
       while (await query(pool, 'SELECT version()').then(() => false, () => true)) await sleep();
       for (;; await sleep()) await ${laterWork}.catch(() => {});`;
     return withService(code, library, (entries) =>
-      exploreScenario({ yaml: jobs }, { entries, faults: ['error'] }),
+      exploreScenario({ yaml: jobs }, { entries, faults: ['error'], quick: true }),
     ).then(
       ({ verdict, text }) => [verdict, text.includes('can leak a client')],
       ({ message }: Error) => message.includes('leaked a client') || message,

@@ -232,7 +232,7 @@ test.each([
     ${statement}
     await finish(pool);`;
   const yaml = `${jobs}topics: { orders: { partitions: 1 } }\n`;
-  const { text } = await withWorker(code, (entries) => exploreScenario({ yaml }, { entries, faults: [] }));
+  const { text } = await withWorker(code, (entries) => exploreScenario({ yaml }, { entries, faults: [], quick: true }));
   const untested = [...text.replace(/\s+/g, ' ').matchAll(/is not tested[^"-]*"([^"]+)"/g)].map(([, name]) => name);
   expect(untested).toEqual([subject]);
 });

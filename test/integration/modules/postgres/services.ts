@@ -1,4 +1,5 @@
 import { type ExploreOptions, exploreScenario, runScenario } from '../../../../src/index.js';
+import { withListedConditions } from '../../../support/explore-file.js';
 import { sweepingPool } from '../../../support/modules/sweeping-pool.js';
 import { withService } from '../network/service.js';
 
@@ -73,7 +74,7 @@ export function judge(code: string, yaml: string, options: ExploreOptions = {}):
       const replayed = await replay(token);
       return replayed === found ? found : `${found}, but the replay gives ${replayed}`;
     };
-    return exploreScenario({ yaml }, { entries, depth: 1, ...options }).then(
+    return exploreScenario({ yaml }, withListedConditions(yaml, { entries, depth: 1, ...options })).then(
       ({ verdict, violated, counterexample }) =>
         verdict === 'violated' ? compare(violated.join(), counterexample?.token) : verdict,
       (error: Error) => compare(toSentence(error), /\b\d\.\w{12}\.[\w-]+/.exec(error.message)?.[0]),

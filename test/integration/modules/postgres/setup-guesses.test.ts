@@ -78,7 +78,10 @@ test.each([
 ])('%s after a fault stops the search with a token', (_, reaction, expected) =>
   withWorker(`const pool = openPool(); await finish(pool).catch(() => ${reaction});`, async (entries) => {
     const toMessage = ({ message }: Error) => message;
-    const message = await exploreScenario({ yaml: jobs }, { entries, faults: ['error'] }).then(String, toMessage);
+    const message = await exploreScenario({ yaml: jobs }, { entries, faults: ['error'], quick: true }).then(
+      String,
+      toMessage,
+    );
     const [, replay = ''] = /Faults before that: error \(worker: sql\)\.\n.*replay: '(.+)'/.exec(message) ?? [];
     const replayed = await runScenario({ yaml: jobs }, { entries, replay }).then(({ text }) => text, toMessage);
     expect(replayed).toContain(expected);

@@ -42,7 +42,7 @@ withSlowRows(test, { except: ['a ROLLBACK that times out in the queue'] }).each(
 
 test('the statements after one that was dropped keep their lines', async () => {
   const { text, counterexample } = await withWorker(transaction(''), (entries) =>
-    exploreScenario({ yaml: payments }, { entries, depth: 1, ...errorsOnly }),
+    exploreScenario({ yaml: payments }, { entries, depth: 1, ...errorsOnly, quick: true }),
   );
   expect(counterexample?.faults).toBe(1);
   expect(text.replace(/\s+/g, ' ')).toContain(

@@ -23,7 +23,7 @@ test('a picture shows a process as stopped until its start', async () => {
 });
 
 test('explore names the steps that it has not searched', async () => {
-  const out = (await cli(['explore', 'rewind.yaml', '--max-faults', '0'], { cwd })).out.replace(/\s+/g, ' ');
+  const out = (await cli(['explore', 'rewind.yaml', '--quick', '--max-faults', '0'], { cwd })).out.replace(/\s+/g, ' ');
   expect(out).toContain('The search skipped these unsupported steps: reset-offsets mailer to earliest.');
   expect(out).toContain('it ignores these steps: start mailer; stop mailer.');
 });

@@ -37,9 +37,12 @@ describe('another instance does not hide an offset that is committed too early',
   });
 
   test('with declared instances', async () => {
-    const { text } = await exploreScenario({
-      yaml: createScenario(`${code}, subscribe: true, instances: 2`, 'sink-1'),
-    });
+    const { text } = await exploreScenario(
+      {
+        yaml: createScenario(`${code}, subscribe: true, instances: 2`, 'sink-1'),
+      },
+      { quick: true },
+    );
     expect(text).toContain('\n2  sink-2 reads nothing, and later takes over at the committed offset\n');
   });
 
@@ -66,7 +69,7 @@ const additions: readonly ExploreOptions[] = [{ processes: 2 }, { maxFaults: 2, 
 
 async function findVerdict(yaml: string, options: ExploreOptions): Promise<string> {
   try {
-    return (await exploreScenario({ yaml }, options)).verdict;
+    return (await exploreScenario({ yaml }, { ...options, quick: true })).verdict;
   } catch (error) {
     if (error instanceof ScenarioError) return 'cannot run';
     throw error;
@@ -104,7 +107,7 @@ async function searchTo(yaml: string, depth: number | undefined) {
     complete,
     schedules,
     ends,
-  } = await exploreScenario({ yaml }, { ...depthBound, depth });
+  } = await exploreScenario({ yaml }, { ...depthBound, depth, quick: true });
   const counts = ends.map((end) => `${end.violated} ${end.count}`).sort();
   return { verdict, violated: names.toSorted(), complete, schedules, counts };
 }

@@ -11,7 +11,17 @@ withSlowRows(test, { except: ['correct'] }).each([
   // Without the horizon. Its bookmark differs in every run, so the counterexample cannot expect it.
   { branch: 'number', code: 1, violated: ['no-lost-event'] },
 ])('a relay with a cursor on transaction ids gets a verdict: $branch', async ({ branch, ...expected }) => {
-  const { code, out } = await cli(['explore', relay, '--branch', branch, '--faults', 'none', '--format', 'json']);
+  const { code, out } = await cli([
+    'explore',
+    relay,
+    '--quick',
+    '--branch',
+    branch,
+    '--faults',
+    'none',
+    '--format',
+    'json',
+  ]);
   const { complete, counterexample } = JSON.parse(out);
   expect({ code, complete, violated: counterexample?.violated }).toEqual({ ...expected, complete: true });
 });

@@ -89,7 +89,7 @@ async function observeInNode(probes: readonly Probe[], schema: string): Promise<
 async function observeInModule(probes: readonly Probe[], yaml: string, target: Target): Promise<string[] | undefined> {
   const runs: string[][] = [];
   const programs = { prober: (context: ProbeContext) => async () => void runs.push(await observe(probes, context)) };
-  if (target === 'search') await exploreScenario({ yaml }, { programs, faults: [] });
+  if (target === 'search') await exploreScenario({ yaml }, { programs, faults: [], quick: true });
   else await runScenario({ yaml }, { programs, ...(target === 'server' && { postgres: (await sharedServer()).url }) });
   return runs[0];
 }

@@ -27,13 +27,13 @@ steps:
 
 describe('a violation that needs two statements with the same time', { tags: 'slow' }, () => {
   test('says so', async () => {
-    const { verdict, text } = await exploreScenario({ yaml }, { maxFaults: 0 });
+    const { verdict, text } = await exploreScenario({ yaml }, { maxFaults: 0, quick: true });
     expect(verdict).toBe('violated');
     expect(text.replace(/\s+/g, ' ')).toContain('the same now()');
   });
 
   test('gives way to a longer one without a tie', async () => {
-    const { counterexample, text } = await exploreScenario({ yaml }, { maxFaults: 0, processes: 2 });
+    const { counterexample, text } = await exploreScenario({ yaml }, { maxFaults: 0, processes: 2, quick: true });
     expect(text.replace(/\s+/g, ' ')).not.toContain('the same now()');
     expect(counterexample?.scenario).toMatch(/until: implicit.commit/);
     const { trace } = await runScenario({ yaml }, { replay: counterexample?.token });

@@ -60,7 +60,7 @@ describe('a line that only a condition reaches', () => {
       };
     const warn = async (source: string) =>
       (await exploreScenario({ yaml: source }, { programs: { billing }, maxFaults: 0 })).text.includes('never ran');
-    expect(await warn(yaml.replace('survives: [outages]', ''))).toBe(true);
+    expect(await warn(yaml.replace('[outages]', '[]'))).toBe(true);
     expect(await warn(yaml.replace('outages', 'duplicates'))).toBe(false);
   });
 });

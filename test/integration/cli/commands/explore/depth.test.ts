@@ -7,7 +7,14 @@ import { searchSchedules } from '../../../../../src/library/scenarios/search-sch
 import { evaluateExploration } from '../../../../../src/output/report/explore/verdict.js';
 import { cli, inFolder } from '../../../../support/cli.js';
 import { toBase } from '../../../../support/conditions/check.js';
-import { consumer, exploreJson, exploreText, idempotentInsert, jobQueue } from '../../../../support/explore-file.js';
+import {
+  consumer,
+  exploreJson,
+  exploreText,
+  idempotentInsert,
+  jobQueue,
+  withListedConditions,
+} from '../../../../support/explore-file.js';
 import { openServer } from '../../../../support/server.js';
 import { SimulatedTerminal } from '../../../../support/terminal.js';
 
@@ -23,7 +30,12 @@ ${[...'AABB'].map((name) => `  - ${name}: UPDATE t SET steps = steps || '${name}
 `;
 
 async function summarize(yaml: string, options: ExploreOptions) {
-  const { verdict, complete, depth, conditions = [] } = await exploreScenario({ yaml }, options);
+  const {
+    verdict,
+    complete,
+    depth,
+    conditions = [],
+  } = await exploreScenario({ yaml }, withListedConditions(yaml, options));
   const checklist = conditions.map((result) => [result.condition, [result.status, result.depth]]);
   return { verdict, complete, depth, ...Object.fromEntries(checklist) };
 }
@@ -66,21 +78,22 @@ end`;
     ['--postgres', 'local'],
     ['--sample', '5'],
   ])('is refused with %s', async (flag, value) => {
-    const { code, err } = await cli(['explore', 'duplicate-900', '--depth', '1', flag, value]);
+    const { code, err } = await cli(['explore', 'duplicate-900', '--quick', '--depth', '1', flag, value]);
     expect([code, err]).toEqual([2, expect.stringMatching(new RegExp(`--depth.*${flag}`, 's'))]);
   });
 
   test('is refused by the library where it cannot apply', async () => {
-    await expect(exploreScenario('duplicate-900', { depth: 1, postgres: 'local' })).rejects.toThrow(
+    await expect(exploreScenario('duplicate-900', { depth: 1, postgres: 'local', quick: true })).rejects.toThrow(
       /depth cannot be used/,
     );
-    await expect(exploreScenario('duplicate-900', { depth: 0 })).rejects.toThrow(/depth must be/);
+    await expect(exploreScenario('duplicate-900', { depth: 0, quick: true })).rejects.toThrow(/depth must be/);
   });
 });
 
 describe('a search without --depth', { tags: 'slow' }, () => {
   test('says which depth its budget has finished', async () => {
-    const search = (schedules: number) => exploreScenario({ yaml: correct() }, { processes: 2, budget: { schedules } });
+    const search = (schedules: number) =>
+      exploreScenario({ yaml: correct() }, { processes: 2, budget: { schedules }, quick: true });
     const [early, later] = [await search(3), await search(45)];
     expect([early, later]).toMatchObject([
       { verdict: 'inconclusive', text: expect.stringMatching(/Depth 1 is not\s+finished\./) },
@@ -97,7 +110,9 @@ describe('a search without --depth', { tags: 'slow' }, () => {
     });
     const evaluate = async (budget?: Budget) => {
       const { signal } = new AbortController();
-      return evaluateExploration((await searchSchedules(toBase(correct()), server, { budget, signal })).exploration);
+      return evaluateExploration(
+        (await searchSchedules(toBase(correct()), server, { budget, signal, quick: true })).exploration,
+      );
     };
     expect([await evaluate(), await evaluate({ schedules: 3 })]).toEqual(['inconclusive', 'as-expected']);
   });

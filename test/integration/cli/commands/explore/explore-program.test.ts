@@ -18,7 +18,7 @@ test('finds a bug in an external handler, and the token and the saved scenario f
     writeFileSync(join(cwd, 'small.yaml'), historyWorld([0]));
     const wrong = ['--program', `${correct} applied-after-failed-commit`];
     const flags = ['--faults', 'error', '--format', 'json', '--save', 'broken.yaml'];
-    const { code, out } = await cli(['explore', 'small.yaml', ...wrong, ...flags], { cwd });
+    const { code, out } = await cli(['explore', 'small.yaml', '--quick', ...wrong, ...flags], { cwd });
     const { complete, counterexample } = JSON.parse(out);
     expect([code, complete, counterexample.steps.length]).toEqual([1, true, 2]);
     expect(counterexample.mistakes).toEqual([{ kind: 'applied-after-failed-commit', process: 'p', step: 2 }]);
@@ -36,7 +36,7 @@ test('warns of SELECT, then INSERT in the first schedule, although the primary k
   tags: 'slow',
 }, async () => {
   const flags = ['--program', `history=${correct} select-then-insert`, '--processes', '2', '--budget', '1'];
-  const { code, out } = await cli(['explore', 'duplicate-900', ...flags]);
+  const { code, out } = await cli(['explore', 'duplicate-900', '--quick', ...flags]);
   expect(code).toBe(0);
   expect(out).toContain('violates no invariant of this scenario: SELECT, then INSERT');
 });
@@ -45,6 +45,7 @@ test('passes a correct handler even if a buggy relay in the scenario violates an
   const { code, out } = await cli([
     'explore',
     'fresh-id-per-publish',
+    '--quick',
     '--program',
     correct,
     '--budget',
@@ -57,7 +58,7 @@ test('passes a correct handler even if a buggy relay in the scenario violates an
 });
 
 test('--postgres gives a built-in variant the same table as the embedded PostgreSQL', { tags: 'slow' }, async () => {
-  const args = ['explore', 'split-transaction-bug', '--faults', 'lost-reply', '--format', 'json'];
+  const args = ['explore', 'split-transaction-bug', '--quick', '--faults', 'lost-reply', '--format', 'json'];
   const resultOf = async (...more: string[]) => {
     const { code, out } = await cli([...args, ...more]);
     const { complete, callSites, counterexample } = JSON.parse(out);
@@ -72,7 +73,7 @@ test.each([
 ])('a saved autocommit race between %s also fails on a real server', { tags: 'slow' }, (_, source) =>
   inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'race.yaml'), source);
-    await cli(['explore', 'race.yaml', '--faults', 'none', '--save', 'saved.yaml'], { cwd });
+    await cli(['explore', 'race.yaml', '--quick', '--faults', 'none', '--save', 'saved.yaml'], { cwd });
     const { code, out } = await cli(['run', 'saved.yaml', '--postgres', (await sharedServer()).url], { cwd });
     expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('e1 has 2 rows') });
   }),

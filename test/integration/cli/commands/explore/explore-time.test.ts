@@ -22,7 +22,7 @@ function firstLines(out = ''): string {
 const crash = ['--faults', 'crash-after'];
 
 test('finds the duplicate after a cleanup, and saves it with its timing', { tags: 'slow' }, async () => {
-  const explore = ['explore', 'a.yaml', ...crash, '--save', 'b.yaml'];
+  const explore = ['explore', 'a.yaml', '--quick', ...crash, '--save', 'b.yaml'];
   const [found, played] = await inFile(inbox(['advance: 3h', clean]), explore, ['run', 'b.yaml']);
   expect(firstLines(found?.out)).toBe(
     "Violation found when a fault is injected into an actor's step. Violated: one-row-per-event. The exit code is still 0, because a scenario with only actors has no program to check.",
@@ -32,7 +32,7 @@ test('finds the duplicate after a cleanup, and saves it with its timing', { tags
 });
 
 test('reports data loss caused by retention as unavoidable, and exits with 0', async () => {
-  const explore = ['explore', 'a.yaml', '--faults', 'none'];
+  const explore = ['explore', 'a.yaml', '--quick', '--faults', 'none'];
   const [text, json] = await inFile(retention('inbox', '3d'), explore, [...explore, '--format', 'json']);
   expect([text?.code, firstLines(text?.out)]).toEqual([
     0,
@@ -68,7 +68,7 @@ withSlowRows(test, { except: ['a skipped step'] }).each([
     'No schedule within the limits below violates an invariant. Branches not explored: two.',
   ],
 ])('the first lines name %s', async (_, source, expected) => {
-  const explore = ['explore', 'a.yaml', ...crash];
+  const explore = ['explore', 'a.yaml', '--quick', ...crash];
   const [text, markdown] = await inFile(source, explore, [...explore, '--format', 'markdown']);
   expect([text?.code, firstLines(text?.out), markdown?.out.split('\n')[2]]).toEqual([0, expected, expected]);
 });
@@ -76,7 +76,7 @@ withSlowRows(test, { except: ['a skipped step'] }).each([
 test('the no-inbox counterexample has two rows, and is not followed by a table of masked cells', {
   tags: 'slow',
 }, async () => {
-  const { code, out } = await cli(['explore', 'duplicate-900', '--variant', 'no-inbox']);
+  const { code, out } = await cli(['explore', 'duplicate-900', '--quick', '--variant', 'no-inbox']);
   expect(code).toBe(0);
   expect(out).toMatch(/no fault, 2 steps\n(?:.*\n){6} +✗ event-ticket-900 has 2 rows in history.history_events/);
   expect(out).toContain('An invariant is violated even without an injected fault');

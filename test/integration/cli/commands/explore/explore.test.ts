@@ -39,7 +39,7 @@ steps:
 
 describe('explore', () => {
   test('finds a counterexample for a buggy variant, and prints a replay command', async () => {
-    const { code, out, err } = await cli(['explore', 'duplicate-900', '--variant', 'split-inbox-first']);
+    const { code, out, err } = await cli(['explore', 'duplicate-900', '--quick', '--variant', 'split-inbox-first']);
     expect([code, err]).toEqual([0, '']);
     const [, token = ''] = /--replay (\S+)/.exec(out) ?? [];
     const replayed = await cli(['run', 'duplicate-900', '--replay', token]);
@@ -51,7 +51,7 @@ describe('explore', () => {
   test('a replay prints no warning about the text that it generates', async () => {
     await inFolder(async (cwd) => {
       writeFileSync(join(cwd, 'charge.yaml'), untranslated);
-      const { out, err } = await cli(['explore', 'charge.yaml'], { cwd });
+      const { out, err } = await cli(['explore', 'charge.yaml', '--quick'], { cwd });
       const [, token = ''] = /--replay (\S+)/.exec(out) ?? [];
       const replayed = await cli(['run', 'charge.yaml', '--replay', token], { cwd });
       expect([err, replayed.code, replayed.err]).toEqual(['', 0, '']);
@@ -61,7 +61,7 @@ describe('explore', () => {
   test('saves a scenario that run and test accept', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const save = ['--save', 'broken.yaml', '--out', 'told.txt'];
-      expect(await cli(['explore', 'split-transaction-bug', ...save], { cwd })).toEqual({
+      expect(await cli(['explore', 'split-transaction-bug', '--quick', ...save], { cwd })).toEqual({
         code: 0,
         signal: null,
         out: '',
@@ -77,7 +77,7 @@ describe('explore', () => {
   test('saves the counterexample, whichever of two variants breaks', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const both = ['--variant', 'inbox', '--against', 'split-inbox-first', '--save', 'broken.yaml'];
-      expect((await cli(['explore', 'split-transaction-bug', ...both], { cwd })).code).toBe(0);
+      expect((await cli(['explore', 'split-transaction-bug', '--quick', ...both], { cwd })).code).toBe(0);
       expect(readFileSync(join(cwd, 'broken.yaml'), 'utf8')).toContain('variant: split-inbox-first');
     });
   });
@@ -85,21 +85,21 @@ describe('explore', () => {
   test('a correct variant may violate an invariant that no program can satisfy', async () => {
     await inFolder(async (cwd) => {
       writeFileSync(join(cwd, 'charge.yaml'), charge);
-      const { code, out } = await cli(['explore', 'charge.yaml', '--faults', 'lost-reply'], { cwd });
+      const { code, out } = await cli(['explore', 'charge.yaml', '--quick', '--faults', 'lost-reply'], { cwd });
       expect([code, out]).toEqual([0, expect.stringContaining('All invariants hold except effect-once')]);
     });
   });
 
   test('saves nothing if nothing breaks', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
-      const { code, err } = await cli(['explore', 'duplicate-900', '--save', 'none.yaml'], { cwd });
+      const { code, err } = await cli(['explore', 'duplicate-900', '--quick', '--save', 'none.yaml'], { cwd });
       expect([code, err]).toEqual([0, 'inbox-sim: nothing was saved: no failing schedule was found\n']);
       expect(existsSync(join(cwd, 'none.yaml'))).toBe(false);
     });
   });
 
   test('exits with 1 if a buggy variant passes, and with 3 if nothing was explored', async () => {
-    const noFaults = ['explore', 'split-transaction-bug', '--faults', 'none'];
+    const noFaults = ['explore', 'split-transaction-bug', '--quick', '--faults', 'none'];
     const held = await cli(noFaults);
     expect([held.code, held.out]).toEqual([1, expect.stringContaining('No violations within the limits')]);
     const nothing = await cli([...noFaults, '--sample', '0']);
@@ -108,7 +108,7 @@ describe('explore', () => {
 
   test('samples the same schedules for the same seed', { tags: 'slow' }, async () => {
     const sample = (seed: string) =>
-      cli(['explore', 'two-events-901', '--sample', '20', '--seed', seed, '--format', 'json']);
+      cli(['explore', 'two-events-901', '--quick', '--sample', '20', '--seed', seed, '--format', 'json']);
     const first = await sample('5');
     const again = await sample('5');
     const other = await sample('6');
@@ -123,7 +123,16 @@ describe('explore', () => {
     ['--max-faults 2', { maxFaults: 2, crashes: 2 }],
     ['--max-faults 2 --crashes 1', { maxFaults: 2, crashes: 1 }],
   ])('%s sets both limits', async (flags, limits) => {
-    const { out } = await cli(['explore', 'duplicate-900', ...flags.split(' '), '--budget', '1', '--format', 'json']);
+    const { out } = await cli([
+      'explore',
+      'duplicate-900',
+      '--quick',
+      ...flags.split(' '),
+      '--budget',
+      '1',
+      '--format',
+      'json',
+    ]);
     expect(JSON.parse(out).bound).toMatchObject(limits);
   });
 
@@ -142,7 +151,7 @@ describe('explore', () => {
     [['duplicate-900', '--sample', '5', '--budget', '7'], 'cannot be used with option'],
     [['duplicate-900', '--out', 'a.txt', '--save', './a.txt'], '--out and --save name the same file'],
   ])('rejects %j', async (args, message) => {
-    const { code, out, err } = await cli(['explore', ...args]);
+    const { code, out, err } = await cli(['explore', '--quick', ...args]);
     expect([code, out]).toEqual([2, '']);
     expect(err).toContain(message);
   });
@@ -155,7 +164,7 @@ describe('explore', () => {
 
   test('shows its progress, and the results so far on Ctrl-C', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
-      const terminal = new OnTerminal(['explore', 'processed-events', '--processes', '3'], { cwd });
+      const terminal = new OnTerminal(['explore', 'processed-events', '--quick', '--processes', '3'], { cwd });
       await terminal.shown(/\d schedules run, [\d,]+ states, [\d,]+ per second/);
       terminal.press('\u0003');
       await terminal.shown(/Incomplete\. Schedules so far: [\d,]+;/);

@@ -61,7 +61,7 @@ const quickCases = [
 withSlowRows(test, { except: quickCases }).each(cases)('%s', (_, source, flags, exitCode) =>
   inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'a.yaml'), source);
-    const { code, out } = await cli(['explore', 'a.yaml', ...flags], { cwd });
+    const { code, out } = await cli(['explore', 'a.yaml', '--quick', ...flags], { cwd });
     expect(code).toBe(exitCode);
     expect(out.replace(/Replay: .*/g, 'Replay: COMMAND').split('\nStatistics')[0]).toMatchSnapshot();
     for (const [, token = ''] of out.matchAll(/--replay (\S+)/g)) {

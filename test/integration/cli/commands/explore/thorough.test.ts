@@ -46,7 +46,7 @@ describe('explore with conditions', () => {
   });
 
   test('exits with 3 after an unfinished search, but only with conditions', async () => {
-    expect(await summarize(correct(), '--budget', '3')).toEqual({ code: 0 });
+    expect(await summarize(correct(), '--quick', '--budget', '3')).toEqual({ code: 0 });
     expect(await summarize(correct('survives: races'), '--faults', 'none', '--budget', '3')).toEqual({
       code: 3,
       races: 'incomplete',
@@ -79,7 +79,7 @@ describe('explore with conditions', () => {
     const scenario = { yaml: correct('survives: duplicates') };
     const programs = { starter };
     const message = await exploreScenario(scenario, { programs, faults: [] }).then(() => '', String);
-    expect(message).toMatch(/seen before.*while testing duplicates.*remove "survives"/s);
+    expect(message).toMatch(/seen before.*while testing duplicates.*survives: \[\]/s);
     const [, replay] = message.match(/replay: '(.*?)'/) ?? [];
     await expect(runScenario(scenario, { programs, replay })).rejects.toThrow('seen before');
   });

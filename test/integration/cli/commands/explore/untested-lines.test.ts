@@ -86,6 +86,6 @@ test.for(['en', 'ru'])('the report and the fault table name them in %s', async (
 });
 
 test('the library has no verdict if no write ran', async () => {
-  const { verdict } = await exploreScenario({ yaml: jobQueue(job, neverRuns, noBadState) });
+  const { verdict } = await exploreScenario({ yaml: jobQueue(job, neverRuns, noBadState) }, { quick: true });
   expect(verdict).toBe('inconclusive');
 });

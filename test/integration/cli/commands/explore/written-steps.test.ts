@@ -45,8 +45,9 @@ test('a declared violation is no pass either', async () => {
 test('the library never says that such an invariant held', async () => {
   const unavoidable = consumer(correct, { steps: deletion }).replace('invariants: [', 'invariants: [no-lost-event, ');
   const results = [];
-  for (const yaml of [rare, declared, unavoidable]) results.push((await exploreScenario({ yaml })).verdict);
-  results.push((await exploreScenario({ yaml: rare }, { faults: [] })).verdict);
+  for (const yaml of [rare, declared, unavoidable])
+    results.push((await exploreScenario({ yaml }, { quick: true })).verdict);
+  results.push((await exploreScenario({ yaml: rare }, { faults: [], quick: true })).verdict);
   expect(results).toEqual(['violated', 'violated', 'violated', 'held']);
 });
 

@@ -28,7 +28,7 @@ test('a typo in code fails `test` and `explore` at its line, but only warns if t
       out: expect.stringMatching(/typo\.yaml:10\b.*"acounts" does not exist/s),
     });
     expect(existsSync(join(folder, '__snapshots__'))).toBe(false);
-    expect(await cli(['explore', path])).toMatchObject({
+    expect(await cli(['explore', path, '--quick'])).toMatchObject({
       code: 2,
       err: expect.stringContaining('typo.yaml:10: api:'),
     });

@@ -8,6 +8,7 @@ const scenario = (schema: string, code: string) => `id: refused
 databases: { d: { schema: "CREATE TABLE t (n int); ${schema}" } }
 processes: { api: { program: endpoint, database: d, code: "${code}" } }
 invariants: [once-per-fact: { table: d.t, fact: n }]
+survives: []
 steps: [{ run: api, request: { n: 1 } }]`;
 
 const asNumber = 'CREATE TABLE ids (tx bigint DEFAULT pg_current_xact_id()::text::bigint)';
