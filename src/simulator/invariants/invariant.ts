@@ -67,7 +67,8 @@ export interface Invariant<State, Code extends string> {
   fingerprint?(state: State): unknown;
   /**
    * Lets `explore` skip the invariant for events that cannot change its fingerprint. It may read only the parts of
-   * `state` that the first event has set. Default: `everything`.
+   * `state` that the first event has set. It must not depend on the name of the event's process, because the search
+   * reuses the answer for a process with the same code. Default: `everything`.
    */
   interest?(event: CheckedEvent, state: State): Interest;
 }

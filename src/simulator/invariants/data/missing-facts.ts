@@ -45,7 +45,7 @@ export function affectsFacts(event: CheckedEvent): boolean {
 const firstNonSuccessStatus = 300;
 
 /** Returns the fact of the request, as JSON, if this event tells its client that it succeeded. */
-export function acknowledgedFact({ requests }: FactSpec, event: CheckedEvent): string | null {
+function acknowledgedFact({ requests }: FactSpec, event: CheckedEvent): string | null {
   if (event.kind !== 'operation' || !requests || !isInstanceOf(event.actor, requests.endpoint)) return null;
   const response = receivedResponse(event);
   if (!response || response.status >= firstNonSuccessStatus) return null;

@@ -1,4 +1,5 @@
 import type { LocalText } from '../../../common/model/text.js';
+import { receivedResponse } from '../../trace/step-facts.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
 import type { DataInvariantTexts, EvidenceArgs, Invariant, Verdict } from '../invariant.js';
@@ -9,7 +10,6 @@ import { type NamedRow, parseFields, readNamedRows, valuesText } from './fields.
 import { findInTransit, type InTransit } from './in-transit.js';
 import {
   abortedFacts,
-  acknowledgedFact,
   affectsFacts,
   collectFacts,
   countedRepeat,
@@ -149,7 +149,8 @@ export function oncePerFact(spec: FactSpec): Invariant<FactHistory, Code> {
     interest: (event) => {
       const hasHistory = spec.source || spec.requests || 'output' in spec.target;
       if (hasHistory && affectsFacts(event)) return 'event';
-      return (acknowledgedFact(spec, event) ?? countedRepeat(spec, event)) === null ? 'nothing' : 'event';
+      if (spec.requests && event.kind === 'operation' && receivedResponse(event)) return 'event';
+      return countedRepeat(spec, event) === null ? 'nothing' : 'event';
     },
     verdict: (state, world) => checkFacts(spec, state, world),
   };
