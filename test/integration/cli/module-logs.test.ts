@@ -44,6 +44,10 @@ test('no way of logging is real I/O, or reaches standard output', { tags: 'posix
     };
     const numbers = Object.keys(writers);
     expect(await run('run')).toEqual({ code: 0, lines: ['import', ...numbers, 'exit'], report: 'object' });
-    expect(await run('explore', '--quick', '--faults', 'none')).toEqual({ code: 0, lines: ['import', 'exit'], report: 'object' });
+    expect(await run('explore', '--quick', '--faults', 'none')).toEqual({
+      code: 0,
+      lines: ['import', 'exit'],
+      report: 'object',
+    });
   }),
 );
