@@ -1,5 +1,6 @@
 // One model-written, correct service on four libraries: a request enqueues a job, which charges the order at a bank.
 
+import { withKnownBug } from './job-queues.js';
 import type { TestedService } from './services.js';
 
 const charging = (run: string | null, files: string[], build: string): TestedService => ({
@@ -18,7 +19,11 @@ const onPython = (file: string) =>
   );
 
 export const charges: Readonly<Record<string, TestedService>> = {
-  chancy: onPython('on_chancy.py'),
+  // If the reply to a claim is lost, the job stays with a live worker that does not know about it.
+  chancy: withKnownBug(
+    onPython('on_chancy.py'),
+    '{ is: needs-restart, in: [bank, chancy_jobs, orders], pending: chancy_jobs, after: error }',
+  ),
   pq: onPython('on_pq.py'),
   'pg-transactional-outbox': charging(
     null,

@@ -34,7 +34,7 @@ const withSetting = (queue: string, setting: string) =>
 const workerExits = '{ is: needs-restart, origin: graphile_worker._private_jobs, after: error }';
 const graphile = withSetting('graphile-worker', 'minResetLockedInterval: 2000, maxResetLockedInterval: 2000');
 
-const withKnownBug = (service: TestedService, item: string): TestedService => ({
+export const withKnownBug = (service: TestedService, item: string): TestedService => ({
   ...service,
   edits: (service.edits ?? []).map((edit) =>
     edit.file === 'service.yaml' ? { ...edit, to: `${edit.to}\nknown:\n  - ${item}` } : edit,
