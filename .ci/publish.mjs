@@ -24,6 +24,9 @@ if (problems.length > 0) {
   process.exit(1);
 }
 
+// npm publishes a prerelease only with a tag, which keeps it from becoming `latest`.
+if (/^[\d.]+-/.test(version)) flags.push('--tag next');
+
 // npm creates provenance for a new package only with explicit public access.
 const command = ['npm publish', tarball, '--provenance --access public', ...flags].join(' ');
 process.exitCode = spawnSync(command, { shell: true, stdio: 'inherit', timeout: 10 * 60_000 }).status ?? 1;

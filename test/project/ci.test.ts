@@ -108,6 +108,19 @@ test('a complete release is published with provenance', { tags: 'posix' }, async
   expect(await publish(files, 'v1.2.0', '--dryrun')).toMatchObject({ code: 2, out: '' });
 });
 
+test.each([
+  ['1.2.0-rc.1', ' --tag next'],
+  ['1.2.0+build-5', ''],
+])('only a prerelease gets a tag of its own: %s', { tags: 'posix' }, async (version, tag) => {
+  const files = {
+    'package.json': `{ "version": "${version}", "repository": "https://example.com/a.git" }`,
+    'CHANGELOG.md': `## ${version} (2027-03-04)\n`,
+    [`inbox-sim-${version}.tgz`]: '',
+  };
+  const out = `publish ./inbox-sim-${version}.tgz --provenance --access public${tag}\n`;
+  expect(await publish(files, `v${version}`)).toMatchObject({ code: 0, out, err: '' });
+});
+
 test('an incomplete release gets all its problems, and is not published', async () => {
   const files = { 'package.json': '{ "version": "1.2.0" }', 'CHANGELOG.md': '## Unreleased\n## 1.2.0 (2027-03-04)\n' };
   const { code, out, err } = await publish(files, 'v1.3.0');
