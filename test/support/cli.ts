@@ -1,6 +1,7 @@
 import { type SpawnOptions, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { Readable, Writable } from 'node:stream';
@@ -79,6 +80,7 @@ async function runNow(
   const own = Object.getOwnPropertyDescriptors(process);
   process.chdir(cwd instanceof URL ? fileURLToPath(cwd) : cwd);
   process.env = Object.fromEntries(Object.entries(env).filter(([, value]) => value !== undefined));
+  detectCiAgain();
   for (const [name, value] of Object.entries(streams)) {
     Object.defineProperty(process, name, { value, configurable: true });
   }
@@ -90,6 +92,17 @@ async function runNow(
     process.chdir(folder);
     setLanguage('en');
   }
+}
+
+/** `ci-info` reads the environment when it loads, and the commands of this process share one copy of it. */
+function detectCiAgain(): void {
+  const require = createRequire(import.meta.url);
+  const shared = require('ci-info');
+  const path = require.resolve('ci-info');
+  const module = require.cache[path];
+  delete require.cache[path];
+  shared.isCI = require(path).isCI;
+  require.cache[path] = module;
 }
 
 /** A stream that collects its input. */

@@ -6,7 +6,10 @@ import { root } from './pages.js';
 /** The environment of a user's shell, without what npm, vitest and CI add. */
 export const userEnv: NodeJS.ProcessEnv = Object.fromEntries(
   Object.entries(process.env).filter(
-    ([name]) => !/^(?:VITEST.*|TEST|NODE_ENV|NODE_PATH|CI|INIT_CWD|npm_config_(?:local_prefix|user_agent))$/.test(name),
+    ([name]) =>
+      !/^(?:VITEST.*|TEST|NODE_ENV|NODE_PATH|CI|GITHUB_ACTIONS|INIT_CWD|npm_config_(?:local_prefix|user_agent))$/.test(
+        name,
+      ),
   ),
 );
 

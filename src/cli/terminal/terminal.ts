@@ -1,4 +1,5 @@
 import type { ColorSupportLevel } from 'chalk';
+import ciInfo from 'ci-info';
 import { UsageError } from '../../app/errors.js';
 import { limits } from '../../common/base/limits.js';
 import { LANGUAGES, type Language } from '../../common/model/text.js';
@@ -44,8 +45,9 @@ function colorLevel(stream: NodeJS.WriteStream, environment: Environment): Color
   return depth >= 4 ? 1 : 0;
 }
 
+/** The library turns its detection off only for `CI=false`, in lowercase. */
 export function isInCi({ CI = '' }: Environment): boolean {
-  return !['', '0', 'false'].includes(CI.toLowerCase());
+  return ciInfo.isCI && !['0', 'false'].includes(CI.toLowerCase());
 }
 
 /** In order of priority: the user's choice, the locale (terminals only), English. */

@@ -236,6 +236,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   'fastest-levenshtein': ['common/yaml', 'cli'],
   commander: ['cli'],
   chokidar: ['cli'],
+  'ci-info': ['cli'],
   tinyglobby: ['cli'],
   '@inquirer/core': ['cli'],
   '@inquirer/prompts': ['cli'],

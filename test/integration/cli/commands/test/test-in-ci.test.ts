@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { bundledText } from '../../../../support/bundled.js';
-import { cli, inFolder } from '../../../../support/cli.js';
+import { cli, inFolder, plain, program } from '../../../../support/cli.js';
 import { toForwardSlashes } from '../../../../support/paths.js';
 
 const head = `id: a
@@ -129,3 +129,22 @@ test.each([
     expect([code, toForwardSlashes(out)]).toEqual([2, expect.stringContaining(`    ${message}\n`)]);
   });
 });
+
+test.each([
+  [{ TF_BUILD: 'True' }, 1],
+  [{ JENKINS_URL: 'http://jenkins', BUILD_ID: '7' }, 1],
+  [{ TEAMCITY_VERSION: '2026.1' }, 1],
+  [{ TF_BUILD: 'True', CI: 'false' }, 0],
+])('with %j, a missing snapshot gives the exit code %i', (env, code) =>
+  project({ 'a.yaml': tiny }, async (cwd) => {
+    const result = await cli(['test', 'a.yaml'], { cwd, env });
+    expect([result.code, readdirSync(cwd)]).toEqual([code, code === 0 ? ['__snapshots__', 'a.yaml'] : ['a.yaml']]);
+  }),
+);
+
+test('a new process recognizes Azure Pipelines too', { tags: 'slow' }, () =>
+  project({ 'a.yaml': tiny }, async (cwd) => {
+    const { code } = await program(['test', 'a.yaml'], { cwd, env: { ...plain, TF_BUILD: 'True' } });
+    expect([code, readdirSync(cwd)]).toEqual([1, ['a.yaml']]);
+  }),
+);
