@@ -72,6 +72,7 @@ export class PgliteServer implements DatabaseServer {
   #started: Promise<WorkerStarted>;
   /** The calls that go with the next request. */
   readonly #preparations: WorkerCall[] = [];
+  #savedByThread = new WeakSet<SavedState>();
   #lastRequestId = 0;
   #lastSessionId = 0;
   /** Why the thread ended; null while it runs. */
@@ -183,12 +184,15 @@ export class PgliteServer implements DatabaseServer {
     return this.#request('readSequences');
   }
 
-  save(): Promise<SavedState> {
-    return this.#request('save');
+  async save(): Promise<SavedState> {
+    const state = await this.#request('save');
+    this.#savedByThread.add(state);
+    return state;
   }
 
   restore(state: SavedState): Promise<void> {
-    return this.#request('restore', state);
+    // A new thread counts its versions from 1 again.
+    return this.#request('restore', this.#savedByThread.has(state) ? state : { ...state, versions: {} });
   }
 
   async reset(): Promise<void> {
@@ -207,6 +211,7 @@ export class PgliteServer implements DatabaseServer {
     if (this.#isClosed) return;
     this.#endReason = null;
     this.#mayBeTooLarge = false;
+    this.#savedByThread = new WeakSet();
     this.#worker = this.#startWorker();
     this.#started = this.#waitForStart();
   }

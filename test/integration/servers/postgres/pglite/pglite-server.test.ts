@@ -283,3 +283,18 @@ describe('a statement that could poison the backend', () => {
     expect(await within(3000, server.reset())).toEqual(undefined);
   });
 });
+
+it('restores a state that an earlier thread has saved', async () => {
+  const server = open();
+  const saveRow = async (id: number) => {
+    const database = await server.createDatabase('d', schema);
+    await database.session('S').execute(`INSERT INTO t VALUES (${id})`);
+    return server.save();
+  };
+  const earlier = await saveRow(1);
+  server.abort(new Bug('the thread has ended'));
+  await server.reset();
+  await saveRow(2);
+  await server.restore(earlier);
+  expect((await server.save()).tables).toEqual(earlier.tables);
+});
