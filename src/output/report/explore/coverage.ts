@@ -41,7 +41,7 @@ export function untestedTexts(
   });
 }
 
-export function passCoverageTexts(exploration: CheckedExploration, wording: Wording, language: Language): string[] {
+export function passCoverageTexts(exploration: CheckedExploration, wording: Wording): string[] {
   const texts = wording.exploration.coverage;
   const { coverage, complete } = exploration;
   if (!isPass(exploration)) return [];
@@ -56,13 +56,16 @@ export function passCoverageTexts(exploration: CheckedExploration, wording: Word
     ...untestedTexts(exploration, 'note', wording),
     ...(instances.length > 0 && !hasHeld(exploration, 'races') ? [texts.instances(instances.join(', '))] : []),
     ...describeChecks(exploration, texts),
-    ...moduleAssumptionTexts(exploration, language),
     ...(gaps.length > 0 ? [gaps.join(' ')] : []),
     ...(suggestion ? [texts.toTestMore(suggestion)] : []),
     ...(suggestsThorough(exploration)
       ? [wording.exploration.conditions.unrequested(listUnrequested(exploration).join(', '))]
       : []),
   ];
+}
+
+export function passAssumptionTexts(exploration: CheckedExploration, language: Language): string[] {
+  return isPass(exploration) ? moduleAssumptionTexts(exploration, language) : [];
 }
 
 /** Whether this is a pass that left out some conditions. */

@@ -5,7 +5,7 @@ import { describeBugPattern } from './bug-patterns.js';
 import { needsMatrix } from './checked.js';
 import { buildChecklist } from './checklist.js';
 import type { StepSummary } from './counterexample.js';
-import { passCoverageTexts, suggestsThorough } from './coverage.js';
+import { passAssumptionTexts, passCoverageTexts, suggestsThorough } from './coverage.js';
 import { buildFootnotes, buildMatrix } from './matrix.js';
 import { listMarker } from './module-assumptions.js';
 import type { NamedExploration } from './sections.js';
@@ -32,7 +32,11 @@ function resultParts(named: NamedExploration, lang: Language): string[] {
     buildChecklist(exploration, wording)
       .map((row) => `- ${row.mark} **${row.name}** ${escapeMarkdown(row.text)}`)
       .join('\n'),
-    [...listResultWarnings(named, lang), ...passCoverageTexts(exploration, wording, lang)]
+    [
+      ...listResultWarnings(named, lang),
+      ...passCoverageTexts(exploration, wording),
+      ...passAssumptionTexts(exploration, lang),
+    ]
       .map((text) => (text.startsWith(listMarker) ? '  ' : listMarker) + escapeMarkdown(text))
       .join('\n'),
     suggestsThorough(exploration) ? renderCommand(thoroughCommand) : '',

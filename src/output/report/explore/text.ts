@@ -10,7 +10,7 @@ import { describeBugPattern } from './bug-patterns.js';
 import { type CheckedExploration, needsMatrix } from './checked.js';
 import { buildChecklist } from './checklist.js';
 import type { StepSummary } from './counterexample.js';
-import { passCoverageTexts, suggestsThorough } from './coverage.js';
+import { passAssumptionTexts, passCoverageTexts, suggestsThorough } from './coverage.js';
 import { summarizeFirstExample } from './first-example.js';
 import { buildFootnotes, buildMatrix, fitMatrix, type Matrix } from './matrix.js';
 import { listMarker } from './module-assumptions.js';
@@ -42,6 +42,7 @@ export function renderExploration(explorations: readonly NamedExploration[], opt
     ]),
     ...listFailureBlocks(explorations, context.lang).flatMap((block) => blockLines(block, hasSeveralVariants, context)),
     ...(explorations.some(({ exploration }) => needsMatrix(exploration)) ? matrixLines(explorations, context) : []),
+    ...explorations.flatMap((exploration) => assumptionLines(exploration, hasSeveralVariants, context)),
     ...explorations.flatMap((exploration) => statisticsLines(exploration, hasSeveralVariants, context)),
   ];
   return `${lines.join('\n')}\n`;
@@ -55,9 +56,7 @@ function resultLines(named: NamedExploration, context: Context): string[] {
     ...wrapParagraph(verdictText(exploration, wording), 0, columns).map(verdictPaint(exploration, paint)),
     ...checklistLines(exploration, context),
     ...listResultWarnings(named, lang).flatMap((text) => wrapParagraph(text, 3, columns).map(paint.warning)),
-    ...passCoverageTexts(exploration, wording, lang).flatMap((text) =>
-      text.startsWith(listMarker) ? wrapHanging(text, 3, columns) : wrapParagraph(text, 3, columns),
-    ),
+    ...passCoverageTexts(exploration, wording).flatMap((text) => wrapParagraph(text, 3, columns)),
     ...(thoroughCommand && suggestsThorough(exploration)
       ? [`${wording.exploration.conditions.testThem} ${thoroughCommand}`]
       : []),
@@ -91,6 +90,19 @@ function verdictPaint(exploration: Exploration, paint: Palette): Palette['good']
   if (exploration.expected === 'breaks') return paint.good;
   const declaresInvariant = exploration.coverage.invariants.some(({ isDeclared }) => isDeclared);
   return declaresInvariant && violatedInvariants(exploration).length === 0 ? paint.good : paint.warning;
+}
+
+/** They follow the fault table, so that the result of a module fits one screen too. */
+function assumptionLines(
+  { name, exploration }: NamedExploration,
+  hasSeveralVariants: boolean,
+  { paint, columns, lang }: Context,
+): string[] {
+  const lines = passAssumptionTexts(exploration, lang).flatMap((text) =>
+    text.startsWith(listMarker) ? wrapHanging(text, 3, columns) : wrapParagraph(text, 0, columns),
+  );
+  const heading = hasSeveralVariants ? wrapParagraph(name, 0, columns).map(paint.heading) : [];
+  return lines.length === 0 ? [] : ['', ...heading, ...lines];
 }
 
 function statisticsLines(

@@ -4,7 +4,7 @@ import { assumptionTexts } from './assumptions.js';
 import { type CheckedExploration, listFailures, needsMatrix } from './checked.js';
 import { buildChecklist, type ChecklistRow, type FailureSummary, summarizeFailure } from './checklist.js';
 import { causeTexts, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
-import { passCoverageTexts, untestedTexts } from './coverage.js';
+import { passAssumptionTexts, passCoverageTexts, untestedTexts } from './coverage.js';
 import { drainTexts } from './drain.js';
 import { type ErrorSummary, summarizeErrors } from './errors.js';
 import { type CounterexampleView, summarizeFirstExample } from './first-example.js';
@@ -50,7 +50,7 @@ export function explorationView(name: string, exploration: CheckedExploration, l
       scenario: failure.counterexample?.text ?? null,
     })),
     warnings: untestedTexts(exploration, 'warning', wording),
-    covered: passCoverageTexts(exploration, wording, lang),
+    covered: [...passCoverageTexts(exploration, wording), ...passAssumptionTexts(exploration, lang)],
     errors: summarizeErrors(exploration, wording, lang),
     shortest: counterexample && {
       title: shortestTitle(counterexample, wording),
