@@ -16,7 +16,7 @@ import {
 import type { SubtestDelegate, SubtestDepths } from '../simulator/explore/conditions/delegation.js';
 import { readWorkload } from '../simulator/explore/conditions/inputs.js';
 import { listPartitionPins } from '../simulator/explore/conditions/partition-split.js';
-import { planConditions } from '../simulator/explore/conditions/plan.js';
+import { inSearchOrder, planConditions } from '../simulator/explore/conditions/plan.js';
 import { listViolated } from '../simulator/explore/conditions/search-subtest.js';
 import { checkTies } from '../simulator/explore/counterexample/clock-ties.js';
 import { listUncaughtExamples } from '../simulator/explore/counterexample/failed-module.js';
@@ -117,7 +117,7 @@ function previewSubtests(
   depths: SubtestDepths,
   delegate: SubtestDelegate,
 ): void {
-  const requests = [...planConditions(base, conditions)].flatMap(([condition, plan]) =>
+  const requests = [...inSearchOrder(planConditions(base, conditions))].flatMap(([condition, plan]) =>
     plan.kind === 'subtests' ? plan.subtests.map(({ id }) => ({ condition, id, depths })) : [],
   );
   delegate.openPlan(base, conditions).expect(requests);

@@ -14,6 +14,7 @@ import { checkTies } from '../simulator/explore/counterexample/clock-ties.js';
 import type { Exploration, ExploreOptions } from '../simulator/explore/exploration.js';
 import { AddedPartitionUsed, selectedBranch } from '../simulator/explore/free-run/setup.js';
 import { findMissingEventIds, mayLackEventIds } from '../simulator/explore/missing-event-ids.js';
+import { SharedReplies } from '../simulator/explore/reply-cache/shared-replies.js';
 import type { FaultBound } from '../simulator/explore/search/bound.js';
 import type { StatelessOptions } from '../simulator/explore/stateless/explore-stateless.js';
 import {
@@ -84,9 +85,11 @@ export async function searchScenario(
 ): Promise<CheckedExploration> {
   setSetupChecks(base.scenario.processes, 'once');
   const written = await runWrittenSteps(base, server, writtenOptions);
+  const hasConditions = chooseConditions(base.scenario, conditions).conditions.length > 0;
+  const sharedReplies = hasConditions ? new SharedReplies() : undefined;
   let earlier: Exploration | undefined;
   const searchOrdinary = async (maxDepth: number | undefined, onStart?: ExploreOptions['onStart']) => {
-    const options = { ...searchOptions, maxDepth, onStart, avoidsTies: true };
+    const options = { ...searchOptions, maxDepth, onStart, sharedReplies, avoidsTies: true };
     earlier = await (earlier?.deepen?.(options) ?? conditions.search(base, server, options));
     const exploration = { ...earlier, written };
     const needsExample = violatedInvariants(exploration).length > 0 && violatedInSchedules(exploration).length === 0;
@@ -94,9 +97,9 @@ export async function searchScenario(
     return { ...exploration, counterexample: await toWrittenExample(base, server, writtenOptions.programs) };
   };
   const search = async () => {
-    if (chooseConditions(base.scenario, conditions).conditions.length === 0) return searchOrdinary(conditions.maxDepth);
+    if (!hasConditions) return searchOrdinary(conditions.maxDepth);
     const { exploreWithConditions } = await import('./explore-conditions.js');
-    return exploreWithConditions(searchOrdinary, server, conditions);
+    return exploreWithConditions(searchOrdinary, server, { ...conditions, sharedReplies });
   };
   return explainCounterexample(await withOriginalLineNumbers(search(), base, server), server);
 }

@@ -8,7 +8,7 @@ import type { ExternalHandlers } from '../simulator/explore/stateless/program-se
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
 
 export interface SubtestSearchOptions
-  extends Pick<StatelessOptions, 'programs' | 'shouldStop' | 'isOverdue' | 'endsAtLimit'> {
+  extends Pick<StatelessOptions, 'programs' | 'shouldStop' | 'isOverdue' | 'endsAtLimit' | 'sharedReplies'> {
   readonly signal: AbortSignal;
   readonly search: (base: BaseScenario, server: DatabaseServer, options: StatelessOptions) => Promise<Exploration>;
 }
@@ -20,7 +20,7 @@ export interface SubtestSearchOptions
 export function createSubtestSearch(
   ordinary: Pick<Exploration, 'base' | 'bound'>,
   server: DatabaseServer,
-  { search, signal, programs, shouldStop, isOverdue, endsAtLimit = false }: SubtestSearchOptions,
+  { search, signal, programs, shouldStop, isOverdue, endsAtLimit = false, sharedReplies }: SubtestSearchOptions,
 ): DeepeningContext['search'] {
   const { faults, crashes } = ordinary.bound;
   return (base, { maxDepth, isControl, ...subtestBound }, { earlier, isObsolete }) => {
@@ -33,7 +33,9 @@ export function createSubtestSearch(
       signal,
       isOverdue,
       endsAtLimit,
+      sharedReplies,
       ignoresErrors: true,
+      ignoresNotGuaranteed: true,
       avoidsTies: !isControl,
       shouldStop: async (progress) => {
         const { foundViolation, executedSchedules } = progress;

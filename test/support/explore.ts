@@ -5,7 +5,7 @@ import type { BaseScenario } from '../../src/simulator/scenario/generate/scenari
 import { loadValidScenario } from './play.js';
 
 export interface Wanted
-  extends Pick<ExploreOptions, 'bound' | 'chooser' | 'signal'>,
+  extends Pick<ExploreOptions, 'bound' | 'chooser' | 'signal' | 'sharedReplies' | 'maxDepth'>,
     Partial<Omit<BaseScenario, 'source'>> {
   /** The maximum number of schedules to run. */
   readonly schedules?: number;
@@ -13,7 +13,7 @@ export interface Wanted
 
 /** Explores a scenario given as text; by default its first branch. */
 export function explored(server: DatabaseServer, source: string, wanted: Wanted): Promise<Exploration> {
-  const { schedules = Number.POSITIVE_INFINITY, bound, chooser, signal, ...rest } = wanted;
+  const { schedules = Number.POSITIVE_INFINITY, bound, chooser, signal, sharedReplies, maxDepth, ...rest } = wanted;
   const scenario = loadValidScenario(source);
   const branch = scenario.branches[0]?.name ?? null;
   const world = { source, scenario, branch, variant: null, processes: 1, ...rest };
@@ -21,6 +21,8 @@ export function explored(server: DatabaseServer, source: string, wanted: Wanted)
     bound,
     chooser,
     signal,
+    sharedReplies,
+    maxDepth,
     shouldStop: ({ executedSchedules }) => executedSchedules >= schedules,
   });
 }

@@ -123,6 +123,8 @@ export const limits = {
     statesPerSearch: 20_000,
     /** Queries collected into one batch: queries from nearby states are cheaper together. */
     queriesPerBatch: 32,
+    /** The size of the replies that the searches of one scenario share, as JSON. Beyond it, they start again with none. */
+    sharedReplyCharacters: 24_000_000,
     /** Schedules tried as a counterexample, shortest first. */
     counterexampleCandidates: 200,
     /** Random schedules tried in place of a counterexample that needs equal timestamps: without faults, and again with. */

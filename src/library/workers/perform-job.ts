@@ -17,6 +17,7 @@ import type { SubtestOutcome } from '../../simulator/explore/conditions/subtest.
 import { type DeepeningContext, SubtestLog } from '../../simulator/explore/conditions/subtest-log.js';
 import { explore } from '../../simulator/explore/explore.js';
 import type { FinishedWork } from '../../simulator/explore/free-run/work-log.js';
+import { SharedReplies } from '../../simulator/explore/reply-cache/shared-replies.js';
 import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
 import { digestScenario, type JobResult, type SubtestJob, type WorkerSetup } from './messages.js';
 
@@ -71,6 +72,7 @@ function createContext(
     signal,
     programs: new Map(),
     endsAtLimit: true,
+    sharedReplies: new SharedReplies(),
     isOverdue: () => signal.aborted,
     shouldStop: async ({ foundViolation, executedSchedules }) => {
       if (foundViolation) stop.abort();

@@ -11,7 +11,9 @@ import type { Counterexample } from './counterexample/counterexample.js';
 import type { ErrorExample } from './counterexample/find-errors.js';
 import type { SearchCoverage } from './coverage.js';
 import type { ExploredActor } from './explored-actors.js';
+import type { SetupOptions } from './free-run/setup.js';
 import type { WorkLog } from './free-run/work-log.js';
+import type { SharedReplies } from './reply-cache/shared-replies.js';
 import type { FaultBound } from './search/bound.js';
 import type { Chooser } from './search/chooser.js';
 import type { LimitOptions, SearchLimiter } from './search/search-limits.js';
@@ -30,7 +32,7 @@ export interface Progress {
   readonly queued?: number | null;
 }
 
-export interface ExploreOptions extends LimitOptions {
+export interface ExploreOptions extends LimitOptions, SetupOptions {
   readonly bound: FaultBound;
   /** Leaves out the deeper schedules; see `search/usual-order.ts`. */
   readonly maxDepth?: number | undefined;
@@ -55,8 +57,8 @@ export interface ExploreOptions extends LimitOptions {
   readonly avoidsTies?: boolean;
   /** Whether to look for {@link Exploration.stall} if no invariant is violated. */
   readonly findsStall?: boolean;
-  /** Leaves {@link Exploration.errors} empty, which lets more states merge. */
-  readonly ignoresErrors?: boolean;
+  /** Spares PostgreSQL the queries of earlier searches. The result does not depend on it. */
+  readonly sharedReplies?: SharedReplies | undefined;
 }
 
 /** The result of a complete or partial search. */

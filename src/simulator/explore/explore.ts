@@ -12,7 +12,7 @@ import { findErrors } from './counterexample/find-errors.js';
 import { findStall } from './counterexample/find-stall.js';
 import { recordSteps } from './counterexample/schedule-recorder.js';
 import type { Exploration, ExploreOptions } from './exploration.js';
-import { prepareSetup } from './free-run/setup.js';
+import { prepareSetup, withOptions } from './free-run/setup.js';
 import { summarizeGraph } from './graph-summary.js';
 import { planRecovery } from './plan-recovery.js';
 import { CachingServer } from './reply-cache/caching-server.js';
@@ -56,13 +56,9 @@ class Search {
 
   static async open(base: BaseScenario, server: DatabaseServer, options: ExploreOptions): Promise<Search> {
     const limiter = new SearchLimiter(server, options);
-    const setup = {
-      ...prepareSetup(await planRecovery(base, server, options)),
-      tracksErrors: !options.ignoresErrors,
-      checkTime: limiter.checkTime,
-    };
+    const setup = withOptions(prepareSetup(await planRecovery(base, server, options)), options, limiter.checkTime);
     options.onStart?.(setup.base);
-    const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario));
+    const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario), options.sharedReplies);
     const hasNewTraits = watchSqlTraits(setup.scenario);
     const explorer = await Explorer.open(setup, cachingServer, options.bound).catch(async (error: unknown) => {
       throw await withFailedSchedule(error, setup, [], server);

@@ -43,14 +43,18 @@ function listSql(scenario: Scenario, branch: BranchSpec): string[] {
 
 /** Whether waiting can finish work, for example because a lease expires or a timer fires. */
 export function mayProgressWithTime(scenario: Scenario, branch: BranchSpec): boolean {
+  return hasTimers(scenario, branch) || sqlMayReadClock(scenario, branch);
+}
+
+/** Whether anything but the author's SQL may depend on time. */
+export function hasTimers(scenario: Scenario, branch: BranchSpec): boolean {
   const { databases = scenario.databases, processes = scenario.processes, actors = scenario.actors } = branch;
   const hasKafkaTimer = (spec: ActorSpec | ProcessSpec) =>
     spec.consumer?.partitions === null || usesAutoCommit(scenario, spec) || 'transactional.id' in spec.producer;
   return (
     scenario.processes.some((spec) => hasBuiltInClock(spec) || spec.externalHandler) ||
     [...processes, ...actors].some(hasKafkaTimer) ||
-    databases.some(({ replica }) => replica !== null) ||
-    sqlMayReadClock(scenario, branch)
+    databases.some(({ replica }) => replica !== null)
   );
 }
 

@@ -6,7 +6,7 @@ import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import { hasUndecided } from '../coverage.js';
 import type { Exploration } from '../exploration.js';
 import type { DelegatedPlan, SubtestDelegate, SubtestDepths, SubtestRequest } from './delegation.js';
-import { planConditions } from './plan.js';
+import { inSearchOrder, planConditions } from './plan.js';
 import { listViolated } from './search-subtest.js';
 import type { ConditionPlan, Prerequisite, Subtest, SubtestFailure, SubtestOutcome } from './subtest.js';
 import { type DeepeningContext, SubtestLog } from './subtest-log.js';
@@ -62,7 +62,7 @@ export class ConditionChecker {
     readonly survives: readonly SurvivesItem[],
     readonly context: ChecklistContext,
   ) {
-    this.#plans = planConditions(base, listConditions(survives));
+    this.#plans = inSearchOrder(planConditions(base, listConditions(survives)));
     this.#delegated = context.delegate?.openPlan(base, listConditions(survives));
     this.#log = new SubtestLog(base, context);
     for (const [condition, { kind }] of this.#plans) if (kind === 'untested') this.#untestable.add(condition);

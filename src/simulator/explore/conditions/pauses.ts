@@ -2,8 +2,9 @@
 
 import { limits } from '../../../common/base/limits.js';
 import type { LocalText } from '../../../common/model/text.js';
-import { findSqlIntervals, mayProgressWithTime } from '../../scenario/clock-use.js';
+import { findSqlIntervals, hasTimers, sqlMayReadClock } from '../../scenario/clock-use.js';
 import type { Derivation } from '../../scenario/generate/derivation.js';
+import { prepareSetup } from '../free-run/setup.js';
 import { describeRepeat } from './duplicates.js';
 import { findCopyGap } from './gaps.js';
 import { identify } from './identity.js';
@@ -71,7 +72,7 @@ function planPairs(plan: PlanContext): Subtest[] {
         isExtra: true,
         isOptional: true,
         perform: async (context) =>
-          needsPauses(workload, context) ? performSearch(plan, spec, context) : { kind: 'held' },
+          needsPauses(plan, context) ? performSearch(plan, spec, context) : { kind: 'held' },
       };
     });
 }
@@ -124,13 +125,15 @@ function listNeeds({ maxFaults, repeated, racer }: PausedWork): Prerequisite[] {
   return needs;
 }
 
-function needsPauses({ scenario, branch }: Workload, { assumesClock }: SubtestContext): boolean {
-  return assumesClock || mayProgressWithTime(scenario, branch);
+function needsPauses({ base, workload: { scenario, branch } }: PlanContext, { assumesClock }: SubtestContext): boolean {
+  if (assumesClock || hasTimers(scenario, branch)) return true;
+  // A search stops the clock of SQL if it only fills columns that nothing reads.
+  return sqlMayReadClock(scenario, branch) && prepareSetup(base).time.inSql;
 }
 
 async function searchWithPauses(plan: PlanContext, work: PausedWork, context: SubtestContext): Promise<SubtestOutcome> {
   const { workload } = plan;
-  if (!needsPauses(workload, context)) return { kind: 'held', tested: texts.noClock };
+  if (!needsPauses(plan, context)) return { kind: 'held', tested: texts.noClock };
   for (const milliseconds of listDurations(workload, work)) {
     const spec = toSpec(workload, work, milliseconds);
     const isSample = work.inputs.length < workload.inputs.length;

@@ -11,7 +11,7 @@ import { planOutages } from './runs/outages.js';
 import { planReplay } from './runs/replay.js';
 import type { ConditionPlan, Gap, PlanContext, PlanOverrides } from './subtest.js';
 
-/** In the order in which they run: cheap ones first, and each after its prerequisites. */
+/** In the order in which the grader runs them: each after its prerequisites. */
 const planners: readonly (readonly [Condition, (context: PlanContext) => ConditionPlan])[] = [
   ['duplicates', planDuplicates],
   ['outages', planOutages],
@@ -28,6 +28,23 @@ const noProcesses: Gap = {
     ru: 'В сценарии есть только заданные шаги. Опишите код как процесс.',
   },
 };
+
+/** These find the most common bugs, with small searches that take less time than the long runs of the others. */
+const firstConditions: readonly Condition[] = ['duplicates', 'races'];
+
+/** Reorders the plans so that `explore` finds a failure early. Each condition still comes after its prerequisites. */
+export function inSearchOrder(plans: ReadonlyMap<Condition, ConditionPlan>): Map<Condition, ConditionPlan> {
+  const ordered = new Map<Condition, ConditionPlan>();
+  const add = (condition: Condition) => {
+    const plan = plans.get(condition);
+    if (!plan || ordered.has(condition)) return;
+    const needs = plan.kind === 'subtests' ? plan.subtests.flatMap((subtest) => subtest.needs) : [];
+    for (const prerequisite of needs) if (prerequisite !== 'faults' && prerequisite !== condition) add(prerequisite);
+    ordered.set(condition, plan);
+  };
+  for (const condition of [...firstConditions, ...plans.keys()]) add(condition);
+  return ordered;
+}
 
 /** `base` must come from `planRecovery`, because the derived scenarios lack the steps that it looks at. */
 export function planConditions(

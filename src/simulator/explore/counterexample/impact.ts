@@ -1,5 +1,5 @@
 import { invariantTraits } from '../../invariants/registry.js';
-import { notGuaranteedBy, type RunSetup, runsBuggyVariant } from '../free-run/setup.js';
+import { listExempt, type RunSetup } from '../free-run/setup.js';
 
 /** A lower rank shows the impact of a bug more clearly. */
 const impactRanks = { 'incorrect-data': 0, 'stuck-work': 1, 'early-warning': 2, 'not-guaranteed': 3 };
@@ -11,7 +11,7 @@ export function rankByImpact(invariant: string): number {
 
 /** Groups violated invariants in the order in which an example should show them. */
 export function groupByImpact(setup: RunSetup, violated: Iterable<string>): string[][] {
-  const exempt: readonly string[] = runsBuggyVariant(setup) ? [] : notGuaranteedBy(setup);
+  const exempt: readonly string[] = listExempt(setup);
   const groups: string[][] = [];
   for (const name of new Set(violated)) {
     const rank = exempt.includes(name) ? impactRanks['not-guaranteed'] : rankByImpact(name);

@@ -52,6 +52,8 @@ export interface RunPlan {
   readonly redeliverableProcesses: readonly string[];
   /** Makes the errors that no fault caused part of the state. */
   readonly tracksErrors?: boolean;
+  /** A schedule that violates only these counts as correct. */
+  readonly ignoredInvariants?: readonly string[];
   /** Whether the `advance` step stands for the condition `pauses`. */
   readonly hasPause?: boolean;
 }
@@ -85,6 +87,7 @@ export interface ProcessStatus {
 export class FreeRun {
   readonly clock: ClockLoop;
   readonly errors: ErrorTracker | null;
+  readonly ignoredInvariants: readonly string[];
   /** Actors first, then processes, then the clock if it has moves. */
   readonly participants: readonly ParticipantSessions[];
   /** The moves taken so far. */
@@ -107,8 +110,9 @@ export class FreeRun {
     readonly world: World,
     expectations: ExpectationChecker,
     readonly losses: KafkaLosses,
-    { script, plans, time, lateTime, redeliverableProcesses, tracksErrors, hasPause }: RunPlan,
+    { script, plans, time, lateTime, redeliverableProcesses, tracksErrors, ignoredInvariants, hasPause }: RunPlan,
   ) {
+    this.ignoredInvariants = ignoredInvariants ?? [];
     this.errors = tracksErrors ? new ErrorTracker(world) : null;
     const pause = hasPause && world.modules ? new ModulePause(this.moduleLoops) : null;
     this.clock = new ClockLoop(world, time.isClockRead ? script.advances : [], time, lateTime, pause);

@@ -26,6 +26,14 @@ export interface RunSetup extends RunPlan {
   readonly checkTime?: () => void;
 }
 
+/** The options of a search that change its runs. */
+export interface SetupOptions {
+  /** Leaves `Exploration.errors` empty, which lets more states merge. */
+  readonly ignoresErrors?: boolean;
+  /** Counts a schedule as correct if it violates only what its variants do not guarantee, and none of them is buggy. */
+  readonly ignoresNotGuaranteed?: boolean;
+}
+
 /** A step names a partition that exists only after an `add-partitions` step, which a free run omits. */
 export class AddedPartitionUsed extends Error {
   override readonly name = 'AddedPartitionUsed';
@@ -48,6 +56,16 @@ export function runsBuggyVariant({ scenario }: RunSetup): boolean {
 /** Returns the invariants that the running variants cannot guarantee under every fault, even if they are correct. */
 export function notGuaranteedBy({ scenario }: RunSetup): readonly InvariantName[] {
   return [...new Set(scenario.processes.flatMap((spec) => processVariant(spec, undefined).variant.exemptFrom ?? []))];
+}
+
+/** Returns those of them that no failure can be blamed on. A buggy variant has no such excuse. */
+export function listExempt(setup: RunSetup): readonly InvariantName[] {
+  return runsBuggyVariant(setup) ? [] : notGuaranteedBy(setup);
+}
+
+export function withOptions<S extends RunSetup>(setup: S, options: SetupOptions, checkTime: () => void): S {
+  const ignoredInvariants = options.ignoresNotGuaranteed ? listExempt(setup) : [];
+  return { ...setup, tracksErrors: !options.ignoresErrors, ignoredInvariants, checkTime };
 }
 
 /** Reduces the branch to actors' steps and clients' requests, and loads the result as an ordinary scenario. */

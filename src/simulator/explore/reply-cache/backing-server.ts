@@ -58,6 +58,7 @@ export class BackingServer {
   /** If true, the databases must be recreated before the next query. */
   #isReleased = false;
   #current: ServerState | null = null;
+  #setup: { readonly hasCounters: boolean; readonly text: string } | null = null;
 
   constructor(
     readonly server: DatabaseServer,
@@ -122,14 +123,38 @@ export class BackingServer {
   /** Saves a baseline. No transaction may be open. */
   async save(): Promise<SavedState> {
     const saved = await this.server.save();
-    if (this.hiddenKeys.length > 0) return saved;
+    this.#detectCounters(saved);
+    return saved;
+  }
+
+  #detectCounters(saved: SavedState): void {
+    if (this.hiddenKeys.length > 0) return;
     // One sequence always exists: the one that generates UUIDs.
     this.hasCounters ||=
       saved.sequences.length > 1 ||
       this.traits.generatesValues ||
       this.traits.transactionIds !== undefined ||
       this.#definedDatabases.some(({ definition }) => counterPattern.test(definition));
-    return saved;
+  }
+
+  /**
+   * What its replies depend on, besides the rows and the statements. Null if that includes the server's own past: hidden
+   * keys depend on earlier rollbacks, and transaction ids and pids on all earlier work.
+   */
+  describeSetup(): string | null {
+    const { traits, hasCounters } = this;
+    if (this.hiddenKeys.length > 0 || traits.transactionIds || traits.observesSessions) return null;
+    if (this.#setup?.hasCounters !== hasCounters) {
+      const definitions = this.#definedDatabases.map(({ name, definition, isOnly }) => [name, definition, isOnly]);
+      this.#setup = { hasCounters, text: JSON.stringify([definitions, traits, hasCounters]) };
+    }
+    return this.#setup.text;
+  }
+
+  /** Call this in place of `run` and `save` if their results are known. The server stays where it is. */
+  skip(query: Query, saved: SavedState | undefined): void {
+    this.#scopes.set(query.session, query.scope);
+    if (saved) this.#detectCounters(saved);
   }
 
   /** Records that the server is now in `state`. */

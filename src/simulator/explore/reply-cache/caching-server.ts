@@ -25,6 +25,7 @@ import {
   type StateTracker,
 } from './server-state.js';
 import { sessionKey } from './session-key.js';
+import type { SharedReplies } from './shared-replies.js';
 import { collectInitialRows } from './state-changes.js';
 import { effectsOf, transactionCommandOf } from './statement-effects.js';
 import type { SurrogateKey } from './surrogate-keys.js';
@@ -51,9 +52,9 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   /** The queries not yet taken by the search. */
   #recentQueries: Query[] = [];
 
-  constructor(server: DatabaseServer, hiddenKeys: readonly SurrogateKey[] = []) {
+  constructor(server: DatabaseServer, hiddenKeys: readonly SurrogateKey[] = [], shared?: SharedReplies) {
     this.#backing = new BackingServer(server, hiddenKeys);
-    this.#cache = new ReplyCache(this.#backing);
+    this.#cache = new ReplyCache(this.#backing, shared);
   }
 
   /** The number of cache misses. */

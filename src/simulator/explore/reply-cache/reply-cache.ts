@@ -15,6 +15,7 @@ import {
   type QueryResult,
   type ServerState,
 } from './server-state.js';
+import type { SharedReplies } from './shared-replies.js';
 import { isAtRest, stateAfter, withBaseline } from './state-changes.js';
 import { describeTransaction, fingerprintReply, serverStateKey } from './state-key.js';
 
@@ -33,7 +34,10 @@ export class ReplyCache {
   readonly #rowChecks = new Map<string, RecordedReply>();
   #parts: DatabaseParts | null = null;
 
-  constructor(readonly backing: BackingServer) {}
+  constructor(
+    readonly backing: BackingServer,
+    readonly shared?: SharedReplies,
+  ) {}
 
   /** Caches each database's replies separately from now on. Call this before the first query. */
   separateDatabases(initial: ServerState): void {
@@ -82,21 +86,32 @@ export class ReplyCache {
     this.misses++;
     let cacheEntry: CacheEntry;
     try {
-      await this.backing.moveTo(state);
-      const result = await this.backing.run(query, state);
-      const recorded = { ...result, baseline: await this.#saveBaseline(state, query, result) };
-      const entry = this.#createEntry(state, query, recorded);
-      this.backing.markAt(entry.to);
-      this.#equivalent.add(state, query, recorded);
-      if (result.holdsNothing && this.backing.isRowCheck(query))
-        this.#rowChecks.set(rowCheckKey(state, query), recorded);
-      cacheEntry = entry;
+      cacheEntry = await this.#loadEntry(state, query);
     } catch (error) {
       this.backing.forgetState();
       if (!(error instanceof UnsupportedError)) throw error;
       cacheEntry = { unsupported: error };
     }
     return this.#store(state, query, cacheEntry);
+  }
+
+  async #loadEntry(state: ServerState, query: Query): Promise<CacheEntry> {
+    const { backing, shared } = this;
+    let hasRun = false;
+    const run = async () => {
+      hasRun = true;
+      await backing.moveTo(state);
+      const result = await backing.run(query, state);
+      return { ...result, baseline: await this.#saveBaseline(state, query, result) };
+    };
+    const setup = shared && backing.describeSetup();
+    const recorded = await (shared && setup ? shared.get({ setup, baseline: state.baseline, query }, run) : run());
+    if (!hasRun) backing.skip(query, recorded.baseline?.saved);
+    const entry = this.#createEntry(state, query, recorded);
+    if (hasRun) backing.markAt(entry.to);
+    this.#equivalent.add(state, query, recorded);
+    if (recorded.holdsNothing && backing.isRowCheck(query)) this.#rowChecks.set(rowCheckKey(state, query), recorded);
+    return entry;
   }
 
   /** Like `find`, but by state id and reduced to the data that the search needs. */

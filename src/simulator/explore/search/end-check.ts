@@ -50,7 +50,8 @@ export async function finishAndCheck(
   await world.queryInvariants('recovery');
   const isUnavoidable = (verdict: NamedVerdict) =>
     verdict.verdict === 'violated' && run.losses.explains(verdict, monitor.world);
-  const isTolerated = (verdict: NamedVerdict) => isUnavoidable(verdict) || needsMorePolls(run, verdict);
+  const isTolerated = (verdict: NamedVerdict) =>
+    run.ignoredInvariants.includes(verdict.name) || isUnavoidable(verdict) || needsMorePolls(run, verdict);
   let allVerdicts = monitor.verdicts();
   const failures = () => allVerdicts.filter((verdict) => verdict.verdict === 'violated' && !isTolerated(verdict));
   if (failures().length > 0) {

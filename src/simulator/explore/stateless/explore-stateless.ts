@@ -12,6 +12,7 @@ import { groupByImpact } from '../counterexample/impact.js';
 import { recordSteps } from '../counterexample/schedule-recorder.js';
 import type { Exploration, ExploreOptions, Progress } from '../exploration.js';
 import type { Move } from '../free-run/move.js';
+import { withOptions } from '../free-run/setup.js';
 import { summarizeGraph } from '../graph-summary.js';
 import { planRecovery } from '../plan-recovery.js';
 import { SearchLimiter } from '../search/search-limits.js';
@@ -30,14 +31,11 @@ export async function exploreStateless(
   server: DatabaseServer,
   options: StatelessOptions,
 ): Promise<Exploration> {
-  const { bound, shouldStop, chooser, ignoresErrors } = options;
+  const { bound, shouldStop, chooser } = options;
   const programs = adaptHandlers(base.scenario, options.programs);
   const limiter = new SearchLimiter(server, options);
-  const setup = {
-    ...setupWithPrograms(await planRecovery(base, server, options), programs),
-    tracksErrors: !ignoresErrors,
-    checkTime: limiter.checkTime,
-  };
+  const planned = await planRecovery(base, server, options);
+  const setup = withOptions(setupWithPrograms(planned, programs), options, limiter.checkTime);
   const search = new StatelessSearch(setup, server, options);
   const { tree, violations, divergences, refused, unavoidable } = search;
   // A program that cannot handle a record even without faults would fail in the same way in every schedule.

@@ -85,13 +85,24 @@ const noComments = { comment: null, commentBefore: null };
 
 const setupKeys = ['databases', 'topics', 'broker', 'events', 'groups', 'processes', 'actors', 'invariants'] as const;
 
+/** A search generates dozens of scenarios from one, and a copy of its nodes is much cheaper than parsing it again. */
+const parsedRoots = new WeakMap<Scenario, YAMLMap>();
+
+function readRoot({ source, scenario }: BaseScenario): YAMLMap {
+  const root =
+    scenario.sharedSetup?.root ??
+    parsedRoots.get(scenario) ??
+    assertDefined(parseYaml(normalizeSource(source)).document, 'document').contents;
+  parsedRoots.set(scenario, asMap(root));
+  return asMap(root);
+}
+
 /**
  * Generates the YAML of a scenario from an existing setup and new steps. Edits the author's YAML nodes instead of
  * serializing the `Scenario`, so that the setup keeps its style and comments.
  */
 export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript): string {
-  const { contents } = assertDefined(parseYaml(normalizeSource(base.source)).document, 'document');
-  const root = asMap(base.scenario.sharedSetup?.root.clone() ?? contents);
+  const root = asMap(readRoot(base).clone());
   const branch = asMap(asMap(root.get('branches')).get(base.branch ?? ''));
   for (const owner of [root, branch]) splitInstances(asMap(owner.get('processes')), base.scenario.processes);
   const document = new Document<Node>({}, { customTags: (tags) => [...keepNumberText(tags), requestLiteralTag] });

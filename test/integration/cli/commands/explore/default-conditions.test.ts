@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { exploreScenario } from '../../../../../src/index.js';
 import { cli } from '../../../../support/cli.js';
+import { serviceFile } from '../../../../support/entries/services.js';
 import { consumer, exploreJsonWith, exploreTextWith, idempotentInsert } from '../../../../support/explore-file.js';
 
 const lostUpdate = readFileSync('test/support/conditions/textbook/lost-update.wrong.yaml', 'utf8');
@@ -58,5 +59,39 @@ test('a condition that cannot be tested gets one line, and leaves the exit code 
     0,
     ['duplicates', 'backlog   '].map((name) => ` ? ${name}  could not be tested; --thorough says why\n`),
     false,
+  ]);
+});
+
+test('a timestamp that nothing reads needs no pauses, and one that is read does', async () => {
+  const findPausesRow = async (source: string) =>
+    (await exploreTextWith(`${source}survives: [pauses]\n`, ['--depth', '1'])).match(/ pauses +(.*)/)?.[1];
+  const withCleanUp = twoEvents.replace(
+    'BEGIN',
+    "DELETE FROM inbox WHERE seen_at < now() - interval '30 days'\n      BEGIN",
+  );
+  expect([await findPausesRow(twoEvents), await findPausesRow(withCleanUp)]).toEqual([
+    'held: nothing reads the clock',
+    'held to depth 1: up to 25 hours at any point',
+  ]);
+});
+
+test('an invariant that the design does not guarantee ends no search early', { tags: 'slow' }, async () => {
+  const { code, out } = await cli(['explore', 'transactional-outbox', '--workers', '1']);
+  expect([code, out.match(/ pauses +(.*)/)?.[1]]).toEqual([
+    0,
+    'held: up to 25 hours at any point; also with two instances',
+  ]);
+});
+
+test('the pass of an entry fits one screen too, and its assumptions follow the table', { tags: 'slow' }, async () => {
+  const cwd = serviceFile('message-inbox', '.');
+  const { code, out } = await cli(['explore', 'scenario.yaml', '--entry', 'service=index.cjs', '--depth', '1'], {
+    cwd,
+  });
+  const [start = '', ...rest] = out.split('\n\n');
+  expect([code, start.split('\n').length < 24, rest.map((part) => part.split('\n')[0]).slice(0, 3)]).toEqual([
+    0,
+    true,
+    ['Effect of a single fault at each operation', 'Assumed:', 'Statistics'],
   ]);
 });
