@@ -81,7 +81,7 @@ export type FileProblem =
   | 'not-available';
 
 /** Why a file in a migrations directory is skipped, although it may have been intended to run. */
-export type SkipReason = 'not-flyway' | 'callback' | 'looks-down' | 'not-sql';
+export type SkipReason = 'not-flyway' | 'not-read' | 'changelog' | 'looks-down' | 'not-sql';
 
 /** A prerequisite of a step that the actor does not have. */
 type ActorPrerequisite = 'database' | 'group' | 'subscribe' | 'record' | 'dead-letter' | 'transactional-id';
@@ -150,7 +150,7 @@ export interface ErrorArgs {
     readonly file?: string;
   };
   readonly 'several-statements': NoArgs;
-  readonly 'schema-file': { readonly file: string; readonly problem: FileProblem };
+  readonly 'schema-file': { readonly file: string; readonly problem: FileProblem | LocalText };
   readonly 'not-simulated': {
     readonly setting: string;
     /** The unsupported value; null if the whole setting is not simulated. */
@@ -207,7 +207,12 @@ export interface WarningArgs {
     readonly file?: string;
   };
   /** `advice` overrides the default advice, for a service file. */
-  readonly 'skipped-migration': { readonly file: string; readonly why: SkipReason; readonly advice?: LocalText };
+  readonly 'skipped-migration': {
+    readonly file: string;
+    readonly why: SkipReason;
+    readonly tool?: string;
+    readonly advice?: LocalText;
+  };
   /** Occurs only in a service file. */
   readonly 'array-as-record': { readonly file: string };
   /** A record's value is a mapping that looks like an attempt to specify raw bytes. */

@@ -6,8 +6,8 @@ import type { CommitFaults } from '../../servers/wire/postgres-proxy/commit-rule
 import { openPostgresProxy } from '../../servers/wire/postgres-proxy/proxy.js';
 import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Rewrite, Rewrites } from '../../servers/wire/postgres-proxy/rewrites.js';
-import type { SqlFile } from '../../verify/database/run-file.js';
 import { CannotVerify } from '../../verify/model/setup-error.js';
+import type { SetupFile } from '../../verify/service-file/service.js';
 import { localServer } from '../local-postgres/option.js';
 import { openServiceDatabases } from '../local-postgres/service-databases.js';
 import { IdleSessions } from './idle-sessions.js';
@@ -36,7 +36,7 @@ interface DatabaseOptions extends ListenOptions, TemporaryServerOptions {
   /** `local` or a URL. */
   readonly server: string;
   /** These files run before the port opens. */
-  readonly files: readonly SqlFile[];
+  readonly files: readonly SetupFile[];
   onEvent(event: ProxyEvent): void;
   readonly onRewrite?: Rewrites['onNew'];
 }

@@ -9,11 +9,12 @@ import { slotSql } from '../../servers/wire/postgres-proxy/replication/slot-sql.
 import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
 import type { TimeMove } from '../model/aging.js';
 import type { Table } from '../model/state.js';
+import type { SetupFile } from '../service-file/service.js';
 import { InternalSession } from './internal-session.js';
 import { type MoveResult, moveTimes } from './move-times.js';
 import { rollBackPrepared } from './roll-back-prepared.js';
 import { type RowSnapshot, restoreRows, snapshotRows } from './row-snapshot.js';
-import { runFile, type SqlFile } from './run-file.js';
+import { runSqlFiles } from './run-file.js';
 import { TableReader } from './table-reader.js';
 import { triggersReadBy } from './trigger-catalog.js';
 import { hasVisibleTriggers, watchTables } from './watch-tables.js';
@@ -43,7 +44,7 @@ export class Database {
   readonly upstream: Upstream;
   readonly #session: InternalSession;
   readonly #reader = new TableReader();
-  readonly #files: SqlFile[] = [];
+  readonly #files: SetupFile[] = [];
   #hadSlots = false;
   #isWatched: boolean;
   /** Set if a lock prevented us from installing the triggers on a table. */
@@ -73,7 +74,7 @@ export class Database {
    * The setup files, if they created replication slots, and otherwise null. Slots are not cloned, so each clone must
    * run these files again.
    */
-  get filesWithSlots(): readonly SqlFile[] | null {
+  get filesWithSlots(): readonly SetupFile[] | null {
     return this.#hadSlots ? this.#files : null;
   }
 
@@ -87,13 +88,10 @@ export class Database {
     if (failure) throw new ServerUnavailable('other', this.upstream.address.place, failure.message);
   }
 
-  /**
-   * Runs each file in a separate session, as psql would.
-   * @throws CannotVerify 'setup-failed'
-   */
-  async runFiles(files: readonly SqlFile[]): Promise<void> {
+  /** @throws CannotVerify 'setup-failed' */
+  async runFiles(files: readonly SetupFile[]): Promise<void> {
     this.#files.push(...files);
-    for (const file of files) await runFile(file, this.upstream);
+    await runSqlFiles(files, this.upstream);
     await this.upstream.tablesChanged();
   }
 

@@ -1,4 +1,5 @@
 import { headerBytes, messageType } from '../../servers/postgres/framing.js';
+import { needsBegin } from '../../servers/postgres/migrations/transactions.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import { MessageBody } from '../../servers/wire/postgres/message-body.js';
 import { encodeMessage } from '../../servers/wire/postgres-framing/messages.js';
@@ -8,12 +9,8 @@ import { ConnectionRejected } from '../../servers/wire/postgres-proxy/proxy-even
 import { proxyLimits } from '../../servers/wire/postgres-proxy/proxy-limits.js';
 import { logIn, type ServerSide, type Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
 import { CannotVerify } from '../model/setup-error.js';
+import type { SetupFile } from '../service-file/service.js';
 import { parsePsqlScript, type ScriptStatement } from './psql-script.js';
-
-export interface SqlFile {
-  readonly path: string;
-  readonly text: string;
-}
 
 interface Reply {
   /**
@@ -39,6 +36,8 @@ const parameters = new Map([
 /** PostgreSQL 17 dumps include this setting, which older servers do not recognize. */
 const unsupportedSettingPattern = /^SET\s+transaction_timeout\b/i;
 
+const commit: ScriptStatement = { text: 'COMMIT', start: 0, data: '', runsResult: false };
+
 const insufficientPrivilege = '42501';
 /**
  * Matches statements that may be skipped on a permission error. Scripts use function calls to create roles and
@@ -47,10 +46,19 @@ const insufficientPrivilege = '42501';
 const functionCallPattern = /^SELECT\b/i;
 
 /**
- * Runs the statements one by one, up to the first error. A transaction that the file leaves open is committed.
+ * Runs the statements one by one, up to the first error. A transaction that a file leaves open is committed.
  * @throws CannotVerify 'setup-failed', whose step is `path:line`.
  */
-export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> {
+export async function runSqlFiles(files: readonly SetupFile[], upstream: Upstream): Promise<void> {
+  const sessions: SetupFile[][] = [];
+  for (const file of files) {
+    if (file.session !== 'same') sessions.push([]);
+    sessions.at(-1)?.push(file);
+  }
+  for (const sessionFiles of sessions) await runSession(sessionFiles, upstream);
+}
+
+async function runSession(files: readonly SetupFile[], upstream: Upstream): Promise<void> {
   const { place } = upstream.address;
   const server = await logIn(upstream, parameters, proxyLimits.messageBytes).catch((error: unknown) => {
     throw error instanceof ConnectionRejected ? new ServerUnavailable('other', place, error.message) : error;
@@ -66,7 +74,7 @@ export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> 
     return reply;
   }
 
-  async function run(statement: ScriptStatement): Promise<void> {
+  async function run(file: SetupFile, statement: ScriptStatement): Promise<void> {
     const sql = confineSql(statement.text, upstream, (rewrite) => rewrites.add(rewrite));
     const maySkip = upstream.role !== null && functionCallPattern.test(sql);
     const hasSavepoint = maySkip && isInTransaction;
@@ -79,18 +87,24 @@ export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> 
     if (error && !isSkipped) throw toSetupFailure(file, statement, error, isTextUnchanged);
     if (hasSavepoint) await query(`${error ? 'ROLLBACK TO inbox_sim; ' : ''}RELEASE inbox_sim`, statement);
     if (error) rewrites.add({ kind: 'denied', statement: `${formatStatement(sql)} (${error.M})` });
-    else for (const text of values) await run({ ...statement, text, runsResult: false });
+    else for (const text of values) await run(file, { ...statement, text, runsResult: false });
   }
 
-  const commit = { text: 'COMMIT', start: file.text.trimEnd().length, data: '', runsResult: false };
+  async function runFile(file: SetupFile): Promise<void> {
+    const statements = parsePsqlScript(file.text, (rewrite) => rewrites.add(rewrite));
+    for (const [index, statement] of statements.entries()) {
+      const { text } = statement;
+      if (file.session && !isInTransaction && needsBegin(text, statements[index + 1]?.text))
+        await query('BEGIN', commit);
+      if (unsupportedSettingPattern.test(text)) rewrites.add({ kind: 'client', statement: formatStatement(text) });
+      else await run(file, statement);
+    }
+    if (isInTransaction) await run(file, { ...commit, start: file.text.trimEnd().length });
+  }
+
   try {
     await readReply(server, commit, place);
-    for (const statement of parsePsqlScript(file.text, (rewrite) => rewrites.add(rewrite))) {
-      if (unsupportedSettingPattern.test(statement.text))
-        rewrites.add({ kind: 'client', statement: formatStatement(statement.text) });
-      else await run(statement);
-    }
-    if (isInTransaction) await run(commit);
+    for (const file of files) await runFile(file);
   } finally {
     server.socket.end(encodeMessage(clientMessage.terminate));
     // Wait for the backend to exit and close the socket. Only then can the database be cloned.
@@ -131,7 +145,7 @@ async function readReply({ socket, reader }: ServerSide, statement: ScriptStatem
 }
 
 function toSetupFailure(
-  { path, text }: SqlFile,
+  { path, text }: SetupFile,
   statement: ScriptStatement,
   error: Readonly<Record<string, string>>,
   isTextUnchanged: boolean,

@@ -2,10 +2,9 @@ import type { FileProblem } from '../../common/model/diagnostic.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { ReadFile } from '../../common/yaml/read-file.js';
 import type { Located, Reader } from '../../common/yaml/reader.js';
-import { withoutDownSections } from '../../servers/postgres/migrations/down-sections.js';
 import { filesAt, plainPath } from '../../servers/postgres/migrations/files.js';
 import { serviceLimits } from './limits.js';
-import type { SetupStep } from './service.js';
+import type { SetupFile, SetupStep } from './service.js';
 import { fileProblems, otherFileProblems, skipAdvice } from './texts.js';
 
 /** The loader's access to files and the environment. Paths are absolute or relative to the service's folder. */
@@ -75,21 +74,24 @@ export class ServiceFiles {
     const { value, span } = path;
     const plan = filesAt(value, this.#host.readFile);
     if ('problem' in plan) return this.reject({ value: plan.file, span }, plan.problem);
-    for (const { file, why } of plan.skipped) {
+    for (const { file, why, tool } of plan.skipped) {
       const isListed = listedPaths.some((listedFile) => plainPath(listedFile) === plainPath(file));
-      if (!isListed) this.#reader.report('skipped-migration', span, { file, why, advice: skipAdvice[why] });
+      if (!isListed) this.#reader.report('skipped-migration', span, { file, why, advice: skipAdvice(tool)[why] });
     }
     if (plan.applied.length === 0) return this.reject(path, 'no-migrations');
     // Down migrations do not run, but list them as sources so that a report cannot overwrite them.
     const listing = this.#host.readFile.list?.(value);
     for (const name of listing && 'names' in listing ? listing.names.toSorted() : [])
       this.#sources.add(`${value}/${name}`);
-    const files: { path: string; text: string }[] = [];
-    for (const name of plan.applied) {
+    const files: SetupFile[] = [];
+    for (const { name, hasTool, toSql } of plan.applied) {
       const text = this.text({ value: name, span }, /\.sql$/i.test(name) ? undefined : otherFileProblems.notSql);
       if (text === undefined) return undefined;
       if (text.startsWith('#!')) return this.reject({ value: name, span }, otherFileProblems.program);
-      files.push({ path: this.#host.absolutePath(name), text: withoutDownSections(text) });
+      const sql = toSql(text);
+      if (typeof sql !== 'string') return this.reject({ value: sql.file, span }, sql.problem);
+      const session = files.at(-1)?.session ? 'same' : 'new';
+      files.push({ path: this.#host.absolutePath(name), text: sql, ...(hasTool && { session }) });
     }
     return { kind: 'sql', files };
   }

@@ -166,11 +166,21 @@ export interface Command {
   readonly database?: string | null;
 }
 
+export interface SetupFile {
+  readonly path: string;
+  readonly text: string;
+  /**
+   * Set for a tool's migration, in which the statements between two COMMITs form a transaction. It starts a session, or
+   * continues that of the previous file. Any other file runs as psql would run it.
+   */
+  readonly session?: 'new' | 'same';
+}
+
 export type SetupStep =
   /** SQL files in the order in which they run, without the down parts of migrations. */
   | {
       readonly kind: 'sql';
-      readonly files: readonly { readonly path: string; readonly text: string }[];
+      readonly files: readonly SetupFile[];
       readonly database?: string;
     }
   | ({ readonly kind: 'run' } & Command);

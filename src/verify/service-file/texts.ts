@@ -224,14 +224,18 @@ export const otherFileProblems = {
   }),
 };
 
-export const skipAdvice: Readonly<Record<SkipReason, LocalText>> = {
+export const skipAdvice = (tool = ''): Readonly<Record<SkipReason, LocalText>> => ({
   'not-flyway': {
     en: 'the folder has Flyway migrations, whose names look like V2__name.sql; rename it, or list it in "setup"',
     ru: 'в папке миграции Flyway, а их имена выглядят как V2__name.sql; переименуйте его или перечислите в "setup"',
   },
-  callback: {
-    en: 'Flyway callbacks are not run; if the service needs it, list it in "setup"',
-    ru: 'колбэки Flyway не выполняются; если он нужен сервису, перечислите его в "setup"',
+  'not-read': {
+    en: `the folder has migrations of ${tool}, which does not run this file; if it must run, list it in "setup"`,
+    ru: `в папке миграции ${tool}, а этот инструмент такой файл не выполняет; если он нужен, перечислите его в "setup"`,
+  },
+  changelog: {
+    en: `only the SQL files of Liquibase run, in the order of their names; if this changelog does more, run Liquibase itself: ${commandAdvice.en}`,
+    ru: `у Liquibase выполняются только файлы SQL, в порядке имён; если этот changelog делает что-то ещё, запустите сам Liquibase: ${commandAdvice.ru}`,
   },
   'looks-down': {
     en: 'it looks like a down migration; if it must run, rename it or list it in "setup"',
@@ -241,7 +245,7 @@ export const skipAdvice: Readonly<Record<SkipReason, LocalText>> = {
     en: `only .sql files run; ${commandAdvice.en}`,
     ru: `выполняются только файлы .sql; ${commandAdvice.ru}`,
   },
-};
+});
 
 /** The same kind of fragments as in `expected`, for the items of `expect`. */
 export const expectationProblems = {

@@ -15,7 +15,7 @@ import { toPsqlScripts } from '../../../servers/postgres/schemas/psql-scripts.js
 import type { CommitFaults } from '../../../servers/wire/postgres-proxy/commit-rule.js';
 import type { ProxyEvent } from '../../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { SqlFile } from '../../../verify/database/run-file.js';
+import type { SetupFile } from '../../../verify/service-file/service.js';
 import { withStartupStatus } from '../../startup-status.js';
 import { writeStderr } from '../../stderr.js';
 import type { LineFeed } from './line-feed.js';
@@ -84,12 +84,12 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
 }
 
 /** The scenario's first database maps to the `public` schema. Each other database maps to a schema with its name. */
-async function buildSetupFiles(scenario: Scenario): Promise<SqlFile[]> {
+async function buildSetupFiles(scenario: Scenario): Promise<SetupFile[]> {
   const { buildDefinitions } = await import('../../../simulator/engine/world/databases.js');
   const primaries = { ...scenario, databases: scenario.databases.filter(({ replica }) => replica === null) };
   const definitions = buildDefinitions(primaries, undefined) ?? [];
   const scripts = toPsqlScripts(definitions);
-  return definitions.map(([name], index) => ({ path: name, text: scripts[index] ?? '' }));
+  return definitions.map(([name], index) => ({ path: name, text: scripts[index] ?? '', session: 'new' }));
 }
 
 function reportEvent(event: ProxyEvent, { narrator, feed, reportBug }: PortOptions): void {

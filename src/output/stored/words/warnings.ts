@@ -52,12 +52,14 @@ export const warnings: { readonly [C in keyof WarningArgs]: (args: WarningArgs[C
     'this value is sent as JSON; to send bytes, write "bytes: {base64: ...}" or "bytes: {file: ...}" in place of "value"',
   'array-as-record': ({ file }) =>
     `${file} is one JSON array, and is sent as one record; for a record of each item, write each on a line of its own, as jq -c '.[]' does; if the array is the record, write {"$value": [...]}`,
-  'skipped-migration': ({ file, why }) =>
+  'skipped-migration': ({ file, why, tool }) =>
     `${file} is skipped: ${
       {
         'not-flyway':
           'the folder has Flyway migrations, whose names look like V2__name.sql; rename it, or list it in "schema"',
-        callback: 'callbacks of Flyway do not run; if the schema needs it, list it in "schema"',
+        'not-read': `the folder has migrations of ${tool}, which does not run this file; if it must run, list it in "schema"`,
+        changelog:
+          'only the SQL files of Liquibase run, in the order of their names; if this changelog does more, list the files in "schema", or use the output of "pg_dump --schema-only"',
         'looks-down': 'it looks like a down migration; if it must run, rename it or list it in "schema"',
         'not-sql': 'only .sql files run; use the output of "pg_dump --schema-only", or list its SQL in "schema"',
       }[why]

@@ -115,7 +115,8 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C], has
     return `${filePrefix}${words} is not allowed ${placeText}: ${unsupportedSql[why].why}; ${unsupportedSql[why].instead}`;
   },
   'several-statements': () => 'a step can have only one SQL statement; move this one to a separate step',
-  'schema-file': ({ file, problem }) => `cannot use ${file}: ${parts.fileProblem[problem]}`,
+  'schema-file': ({ file, problem }) =>
+    `cannot use ${file}: ${typeof problem === 'string' ? parts.fileProblem[problem] : problem.en}`,
   'not-simulated': ({ setting, value, reason }) =>
     `"${value === null ? setting : `${setting}: ${value}`}" is not simulated: ${parts.notSimulated[reason]}`,
   'conflicting-settings': ({ conflict }) => parts.conflict[conflict],

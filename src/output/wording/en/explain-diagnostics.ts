@@ -142,7 +142,8 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     why: 'A crash, a lock or another session can come between two statements. A single step cannot be interrupted that way, so it would hide these failures.',
   },
   'schema-file': {
-    means: 'A file or folder named in "schema" or "include" cannot be read from the scenario\'s project.',
+    means:
+      'A file or folder named in "schema" or "include" cannot be read from the scenario\'s project, or has a migration that is invalid or not supported.',
     why: 'People share a scenario together with its project, so a file outside it would be missing. A path out of the project could also read any file on the machine.',
   },
   'not-simulated': {

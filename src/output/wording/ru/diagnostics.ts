@@ -131,7 +131,8 @@ export const ru = {
       return `${filePrefix}команда ${words} ${placeText} запрещена: ${unsupportedSql[why].why}; ${unsupportedSql[why].instead}`;
     },
     'several-statements': () => 'в шаге может быть только один SQL-запрос; вынесите этот в отдельный шаг',
-    'schema-file': ({ file, problem }) => `файл ${file} использовать нельзя: ${parts.fileProblem[problem]}`,
+    'schema-file': ({ file, problem }) =>
+      `файл ${file} использовать нельзя: ${typeof problem === 'string' ? parts.fileProblem[problem] : problem.ru}`,
     'not-simulated': ({ setting, value, reason }) =>
       `«${value === null ? setting : `${setting}: ${value}`}» не симулируется: ${parts.notSimulated[reason]}`,
     'conflicting-settings': ({ conflict }) => parts.conflict[conflict],
@@ -179,13 +180,15 @@ export const ru = {
       `в ${file} один массив JSON, и он уйдёт одной записью; чтобы отправить каждый элемент, запишите их по одному на строке, как это делает jq -c '.[]'; если запись и есть массив, напишите {"$value": [...]}`,
     'bytes-as-json': () =>
       'это значение уйдёт как JSON; чтобы отправить байты, напишите вместо "value" "bytes: {base64: ...}" или "bytes: {file: ...}"',
-    'skipped-migration': ({ file, why, advice }) =>
+    'skipped-migration': ({ file, why, tool, advice }) =>
       `файл ${file} пропущен: ${
         advice?.ru ??
         {
           'not-flyway':
             'в папке миграции Flyway, а их имена выглядят как V2__name.sql; переименуйте его или перечислите в "schema"',
-          callback: 'колбэки Flyway не выполняются; если он нужен схеме, перечислите его в "schema"',
+          'not-read': `в папке миграции ${tool}, а этот инструмент такой файл не выполняет; если он нужен, перечислите его в "schema"`,
+          changelog:
+            'у Liquibase выполняются только файлы SQL, в порядке имён; если этот changelog делает что-то ещё, перечислите файлы в "schema" или возьмите вывод "pg_dump --schema-only"',
           'looks-down': 'он похож на down-миграцию; если он нужен, переименуйте его или перечислите в "schema"',
           'not-sql':
             'выполняются только файлы .sql; возьмите вывод "pg_dump --schema-only" или добавьте его SQL в "schema"',

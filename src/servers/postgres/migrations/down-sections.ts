@@ -27,16 +27,20 @@ const tools: readonly SectionMarkers[] = [
 
 /** Blanks out a migration's down sections, preserving line numbers. */
 export function withoutDownSections(sql: string): string {
+  return blankOut(sql, findDownSections(sql));
+}
+
+/** Each section starts with its marker. */
+export function findDownSections(sql: string): Span[] {
   const comments = tokenize(sql).filter(({ kind }) => kind === 'comment');
   const matchingTools = tools.filter(({ up, down, needsUp }) =>
     comments.some(({ text }) => up?.test(text) || (!needsUp && down.test(text))),
   );
   // A file is written for one tool, so other tools' markers are treated as ordinary comments.
   const [tool] = matchingTools;
-  if (!tool) return sql;
+  if (!tool) return [];
   const markers = comments.filter(({ text }) => tool.down.test(text) || tool.up?.test(text));
-  const sections = markers.flatMap(({ text, start }, index): Span[] =>
+  return markers.flatMap(({ text, start }, index): Span[] =>
     tool.down.test(text) ? [{ start, end: markers[index + 1]?.start ?? sql.length }] : [],
   );
-  return blankOut(sql, sections);
 }

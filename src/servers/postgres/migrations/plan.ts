@@ -1,27 +1,58 @@
-// Decides which files in a migrations directory run, and in what order, following the conventions of migration tools.
+// Decides which tool a folder belongs to, and so which of its files run, and in what order.
 
+import { groupBy } from '../../../common/base/groups.js';
 import type { SkipReason } from '../../../common/model/diagnostic.js';
-import { isWord, splitStatements } from '../sql/split.js';
+import { downName, planByName } from './plain.js';
+import { type Folder, InvalidMigration, isSql, padNumbers, sortBy, type Tool } from './tool.js';
+import { dbmate } from './tools/dbmate.js';
+import { flyway } from './tools/flyway.js';
+import { goose, sqlMigrate } from './tools/goose.js';
+import { liquibase, listUnreadChangelogs } from './tools/liquibase.js';
+import { myBatis, nodePgMigrate, tern } from './tools/one-section.js';
+import { golangMigrate, postgrator, prisma } from './tools/whole-file.js';
+import { yoyo } from './tools/yoyo.js';
 
-export interface MigrationPlan {
-  /** The files that build a new database, in the order in which they run. */
-  readonly applied: readonly string[];
-  /** The skipped files, except those that are clearly not meant to run. */
-  readonly skipped: readonly { readonly file: string; readonly why: SkipReason }[];
+/** The strongest signs come first. For example, people name Liquibase files as Flyway does, but not the reverse. */
+const tools: readonly Tool[] = [
+  prisma,
+  golangMigrate,
+  postgrator,
+  goose,
+  dbmate,
+  sqlMigrate,
+  liquibase,
+  flyway,
+  tern,
+  myBatis,
+  yoyo,
+  nodePgMigrate,
+];
+
+export const detectTool = (folder: Folder): Tool | undefined => tools.find((tool) => tool.recognizes(folder));
+
+export interface SkippedFile {
+  readonly file: string;
+  readonly why: SkipReason;
+  readonly tool?: string;
 }
 
-/**
- * `paths` are relative to the migrations directory. `readText` is called for a file whose name does not show whether it
- * is an up or down migration.
- */
-export function planMigrations(paths: readonly string[], readText: (path: string) => string): MigrationPlan {
-  const sorted = sortBy(paths.toSorted(), padNumbers);
-  const sqlPaths = sorted.filter((path) => /\.sql$/i.test(path));
-  const { applied, skipped } = planFlyway(sqlPaths) ?? planByName(sqlPaths, readText);
+export interface FolderPlan {
+  /** The files that build a new database, in the order in which they run. */
+  readonly applied: readonly { readonly path: string; readonly tool: Tool | undefined }[];
+  /** The skipped files, except those that are clearly not meant to run. */
+  readonly skipped: readonly SkippedFile[];
+}
+
+/** @throws InvalidMigration */
+export function planFolder(folder: Folder): FolderPlan {
+  const { applied, skipped } = planWithTool(folder) ?? planWithoutTool(folder);
   // Some tools keep a script next to the SQL of the same migration.
-  const versions = new Set(sqlPaths.map(parseVersion));
-  const scriptPaths = sorted.filter((path) => codePattern.test(path) && !versions.has(parseVersion(path)));
-  return { applied, skipped: [...skipped, ...scriptPaths.map((file) => ({ file, why: 'not-sql' as const }))] };
+  const versions = new Set(folder.paths.filter(isSql).map(parseVersion));
+  const named = new Set(skipped.map(({ file }) => file));
+  const scripts = folder.paths.filter(
+    (path) => codePattern.test(path) && !versions.has(parseVersion(path)) && !named.has(path),
+  );
+  return { applied, skipped: [...skipped, ...scripts.map((file) => ({ file, why: 'not-sql' as const }))] };
 }
 
 /** A numbered migration that is not a plain `.sql` file. */
@@ -34,89 +65,72 @@ function parseVersion(path: string): string | undefined {
   return versionPattern.exec(path)?.[1];
 }
 
-/** Captures the kind (Versioned, Baseline or Repeatable), the version and the description. */
-const flywayName = /(?:^|\/)([VBR])(\d[\d._]*?)?__([^/]*)\.sql$/;
-const flywayUndoName = /(?:^|\/)U\d[\d._]*__/;
+function planWithTool(folder: Folder): FolderPlan | null {
+  const tool = detectTool(folder);
+  if (!tool) return null;
+  const selected = tool.select(folder);
+  const applied = selected.map((path) => ({ path, tool }));
+  if (tool === liquibase) {
+    const changelogs = listUnreadChangelogs(folder).map((file) => ({ file, why: 'changelog' as const }));
+    return { applied, skipped: [...changelogs, ...planPlainFiles(folder.paths, folder).skipped] };
+  }
+  const selectedPaths = new Set(selected);
+  const skipped = folder.paths
+    .filter((path) => isSql(path) && !selectedPaths.has(path) && !downName.test(path) && !tool.omits?.(path))
+    .map(
+      (file): SkippedFile =>
+        tool === flyway ? { file, why: 'not-flyway' } : { file, why: 'not-read', tool: tool.name },
+    );
+  return { applied, skipped };
+}
 
-/** Orders the migrations as Flyway does. Returns null if no file follows Flyway's naming convention. */
-function planFlyway(paths: readonly string[]): MigrationPlan | null {
-  const migrations = paths.flatMap((path) => {
-    const [, kind, version = '', description = ''] = flywayName.exec(path) ?? [];
-    return kind ? [{ path, kind, version: padNumbers(version.replaceAll('_', '.')), description }] : [];
-  });
-  if (migrations.length === 0) return null;
-  const byVersion = sortBy(migrations, ({ version }) => version);
-  // A baseline replaces all versions up to its own.
-  const baseline = byVersion.findLast(({ kind }) => kind === 'B');
-  const repeatable = migrations.filter(({ kind }) => kind === 'R');
-  const applied = [
-    ...(baseline ? [baseline] : []),
-    ...byVersion.filter(({ kind, version }) => kind === 'V' && version > (baseline?.version ?? '')),
-    ...sortBy(repeatable, ({ description }) => description.replaceAll('_', ' ')),
-  ].map(({ path }) => path);
-  const wellNamed = migrations.filter(({ kind, version }) => kind !== 'V' || version !== '');
-  const recognizedPaths = new Set(wellNamed.map(({ path }) => path));
-  const unrecognizedPaths = paths.filter(
-    (path) => !recognizedPaths.has(path) && !flywayUndoName.test(path) && !downName.test(path),
-  );
-  const isCallback = (path: string) => /(?:^|\/)(?:before|after)[A-Z][^/]*$/.test(path);
+/** The files run in natural order. A subfolder that belongs to a tool takes its place in that order as a whole. */
+function planWithoutTool(folder: Folder): FolderPlan {
+  const toolPlans = findToolFolders(folder, '');
+  const plainPaths = folder.paths.filter((path) => !toolPlans.some(({ prefix }) => path.startsWith(prefix)));
+  const plain = planPlainFiles(plainPaths, folder);
+  const items = [...plain.applied.map((file) => ({ prefix: file.path, applied: [file] })), ...toolPlans];
   return {
-    applied,
-    skipped: unrecognizedPaths.map((file) => ({ file, why: isCallback(file) ? 'callback' : 'not-flyway' })),
+    applied: sortBy(items, ({ prefix }) => padNumbers(prefix)).flatMap(({ applied }) => applied),
+    skipped: [...plain.skipped, ...toolPlans.flatMap(({ skipped }) => skipped)],
   };
 }
 
-/** Unambiguous down migration names, as used by golang-migrate, Prisma, Diesel, yoyo and Postgrator. */
-const downName = /(?:^|[./])down\.sql$|\.rollback\.sql$|(?:^|\/)\d+\.undo\.[^/]*$/i;
-const upWords = ['up', 'do', 'apply', 'deploy'];
-const downWords = ['down', 'undo', 'rollback', 'revert'];
-
-/**
- * A word such as `down` may just be part of a description, as in `3_drill_down.sql`. It marks a down migration if
- * another file has the same name without it. Otherwise the file is classified by its statements.
- */
-function planByName(paths: readonly string[], readText: (path: string) => string): MigrationPlan {
-  const parsedNames = paths.map((path) => {
-    const words = path.toLowerCase().split(/[\s._/-]+/);
-    const stem = words.filter((word) => !upWords.includes(word) && !downWords.includes(word)).join(' ');
-    const hasUpSuffix = /[\s._/-]up\.sql$/i.test(path);
-    return { path, stem, hasDownWord: !hasUpSuffix && words.some((word) => downWords.includes(word)) };
-  });
-  const upNames = parsedNames.filter(({ path, hasDownWord }) => !hasDownWord && !downName.test(path));
-  const upStems = new Set(upNames.map(({ stem }) => stem));
-  const candidates = parsedNames.filter(
-    ({ path, stem, hasDownWord }) => !downName.test(path) && !(hasDownWord && upStems.has(stem)),
-  );
-  const endsWithDown = /(?:^|[\s._/-])(?:down|rollback)\.sql$|(?:^|\/)(?:down|rollback)\//i;
-  const candidatePaths = candidates.map(({ path }) => path);
-  const likelyDownPaths = new Set(
-    candidatePaths.filter((path) => endsWithDown.test(path) && removesSomething(readText(path))),
-  );
+function planPlainFiles(paths: readonly string[], folder: Folder): FolderPlan {
+  const { applied, likelyDown } = planByName(paths.filter(isSql), folder);
   return {
-    applied: candidatePaths.filter((path) => !likelyDownPaths.has(path)),
-    skipped: [...likelyDownPaths].map((file) => ({ file, why: 'looks-down' })),
+    applied: applied.map((path) => ({ path, tool: undefined })),
+    skipped: likelyDown.map((file) => ({ file, why: 'looks-down' })),
   };
 }
 
-/** Whether the statements drop or delete something, and create nothing. */
-function removesSomething(sql: string): boolean {
-  const statements = splitStatements(sql);
-  const hasAnyWord = (...words: string[]) =>
-    statements.some(({ tokens }) => tokens.some((token) => isWord(token, ...words)));
-  return hasAnyWord('drop', 'delete', 'truncate') && !hasAnyWord('create', 'add', 'insert');
+/** `folder` is at `outerPrefix`, with which the paths in the result start. */
+function findToolFolders(folder: Folder, outerPrefix: string): (FolderPlan & { readonly prefix: string })[] {
+  const groups = groupBy(folder.paths, (path) => path.slice(0, path.indexOf('/') + 1));
+  return [...groups].flatMap(([name, paths]) => {
+    if (name === '' || downFolder.test(name)) return [];
+    const prefix = outerPrefix + name;
+    const subfolder: Folder = {
+      paths: paths.map((path) => path.slice(name.length)),
+      text: (path) => folder.text(name + path),
+    };
+    return planSubfolder(subfolder, prefix) ?? findToolFolders(subfolder, prefix);
+  });
 }
 
-/** Makes 2 sort before 10. */
-function padNumbers(text: string): string {
-  return text.replace(/\d+/g, (digits) => digits.padStart(30, '0'));
-}
+const downFolder = /^(?:down|undo|rollback|revert)\/$/i;
 
-function sortBy<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
-  const keyed = items.map((item) => ({ item, key: keyOf(item) }));
-  return keyed.sort((one, other) => compareKeys(one.key, other.key)).map(({ item }) => item);
-}
-
-function compareKeys(one: string, other: string): number {
-  if (one === other) return 0;
-  return one < other ? -1 : 1;
+function planSubfolder(folder: Folder, prefix: string): (FolderPlan & { readonly prefix: string }) | null {
+  try {
+    const plan = planWithTool(folder);
+    if (!plan) return null;
+    return {
+      prefix,
+      applied: plan.applied.map((file) => ({ ...file, path: prefix + file.path })),
+      skipped: plan.skipped.map((skipped) => ({ ...skipped, file: prefix + skipped.file })),
+    };
+  } catch (error) {
+    if (!(error instanceof InvalidMigration)) throw error;
+    throw new InvalidMigration(error.why, { ...error.place, path: prefix + (error.place.path ?? '') });
+  }
 }

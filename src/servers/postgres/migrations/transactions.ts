@@ -1,45 +1,82 @@
-import type { ReadFile } from '../../../common/yaml/read-file.js';
-import { tokenize } from '../sql/lexer.js';
+// Writes down where a tool ends its statements and commits its transactions.
+
+import { toSpaces } from '../sql/blank-out.js';
+import { type Span, type Token, tokenize } from '../sql/lexer.js';
 import { applyEdits, type Edit } from '../sql/rewritten-sql.js';
-import { isWord, splitStatements } from '../sql/split.js';
+import { isOperator, isWord, type StatementTokens, splitStatements } from '../sql/split.js';
 
-/** The comments with which migration tools run a file outside a transaction. */
-const directives = [
-  /^--\s*\+goose\s+no\s+transaction\b/i,
-  // sql-migrate
-  /^--\s*\+migrate\s+up\s+notransaction\b/i,
-  // dbmate
-  /^--\s*migrate:up\b.*\btransaction:false\b/i,
-  /^---- tern: disable-tx ----/,
-  // yoyo
-  /^--\s*transactional:\s*false\b/i,
-  // SQLx and Graphile Migrate
-  /^--!?\s*no-transaction\s*$/,
-  /^--\s*atlas:txmode\s+none\b/,
-  // Liquibase
-  /^--\s*changeset\b.*\brunInTransaction:false\b/i,
-];
-
-/** Flyway has the setting in a file next to the migration. */
-const flywaySetting = /^\s*executeInTransaction\s*=\s*false\b/im;
-
-/** Adds a COMMIT between the statements of a migration that asks for no transaction, preserving line numbers. */
-export function withRequestedCommits(sql: string, path: string, readFile: ReadFile): string {
-  if (!asksForNoTransaction(sql, path, readFile)) return sql;
-  const commits: Edit[] = [];
-  let isInTransaction = false;
-  for (const { tokens, start } of splitStatements(sql)) {
-    if (!isInTransaction) commits.push({ start, end: start, text: 'COMMIT; ' });
-    if (isWord(tokens[0], 'begin', 'start')) isInTransaction = true;
-    const endsTransaction = isWord(tokens[0], 'commit', 'end', 'rollback', 'abort');
-    if (endsTransaction && !tokens.some((token) => isWord(token, 'to', 'chain'))) isInTransaction = false;
-  }
-  return applyEdits(sql, commits.slice(1)).text;
+/** A part of a file that runs. Its end also ends a statement. */
+export interface Part extends Span {
+  /** The part continues the previous transaction, starts a new one, or has one for each statement. */
+  readonly transaction: 'same' | 'new' | 'each';
 }
 
-function asksForNoTransaction(sql: string, path: string, readFile: ReadFile): boolean {
-  const comments = /transaction|tx/i.test(sql) ? tokenize(sql).filter(({ kind }) => kind === 'comment') : [];
-  if (comments.some(({ text }) => directives.some((directive) => directive.test(text)))) return true;
-  const settings = /__[^/]*\.sql$/.test(path) ? readFile(`${path}.conf`) : null;
-  return settings !== null && 'text' in settings && flywaySetting.test(settings.text);
+/**
+ * Returns the parts as one script with the same line numbers, in which the statements between two COMMITs form a
+ * transaction. PostgreSQL runs a query with several statements in that way.
+ */
+export function joinParts(sql: string, parts: readonly Part[]): string {
+  const edits: Edit[] = [];
+  const transactions: StatementTokens[][] = [];
+  let previousEnd = 0;
+  for (const [index, { start, end, transaction }] of parts.entries()) {
+    edits.push({ start: previousEnd, end: start, text: toSpaces(sql.slice(previousEnd, start)) });
+    previousEnd = end;
+    const text = sql.slice(start, end);
+    if (transaction === 'new' || transactions.length === 0) transactions.push([]);
+    for (const statement of splitStatements(text)) {
+      const shifted = { ...statement, start: start + statement.start };
+      if (transaction === 'each') transactions.push([shifted]);
+      else transactions.at(-1)?.push(shifted);
+    }
+    const last = index < parts.length - 1 ? tokenize(text).findLast(({ kind }) => kind !== 'comment') : undefined;
+    if (last && !isOperator(last, ';')) edits.push({ start: start + last.end, end: start + last.end, text: ';' });
+  }
+  edits.push({ start: previousEnd, end: sql.length, text: toSpaces(sql.slice(previousEnd)) });
+  const allEdits = [...edits, ...listCommits(transactions)].sort((one, other) => one.start - other.start);
+  return applyEdits(sql, allEdits).text;
+}
+
+export function joinWholeFile(sql: string, { commitsEach = false } = {}): string {
+  return joinParts(sql, [{ start: 0, end: sql.length, transaction: commitsEach ? 'each' : 'new' }]);
+}
+
+function listCommits(transactions: readonly (readonly StatementTokens[])[]): Edit[] {
+  const commits: Edit[] = [];
+  let isInOwnTransaction = false;
+  for (const statements of transactions) {
+    // Flyway does this by itself. With most other tools, it takes a setting that the folder does not show.
+    const commitsEach = statements.some(({ tokens }) => cannotRunInTransaction(tokens));
+    for (const [index, { tokens, start }] of statements.entries()) {
+      if (!isInOwnTransaction && (index === 0 || commitsEach)) commits.push({ start, end: start, text: 'COMMIT; ' });
+      if (startsTransaction(tokens)) isInOwnTransaction = true;
+      if (endsTransaction(tokens)) isInOwnTransaction = false;
+    }
+  }
+  return commits.slice(1);
+}
+
+const hasWord = (tokens: readonly Token[], ...words: string[]) => tokens.some((token) => isWord(token, ...words));
+
+const startsTransaction = ([first]: readonly Token[]) => isWord(first, 'begin', 'start');
+
+const endsTransaction = (tokens: readonly Token[]) =>
+  isWord(tokens[0], 'commit', 'end', 'rollback', 'abort') && !hasWord(tokens, 'to', 'chain');
+
+function cannotRunInTransaction(tokens: readonly Token[]): boolean {
+  const [first, second] = tokens;
+  if (isWord(first, 'vacuum')) return true;
+  if (isWord(first, 'discard')) return isWord(second, 'all');
+  if (isWord(first, 'reindex')) return hasWord(tokens, 'concurrently', 'schema', 'database', 'system');
+  if (!isWord(first, 'create', 'alter', 'drop')) return false;
+  if (hasWord(tokens, 'concurrently') || isWord(second, 'system')) return true;
+  return !isWord(first, 'alter') && isWord(second, 'database', 'tablespace', 'subscription');
+}
+
+/** For a client that sends a joined script one statement at a time: whether to send BEGIN first, outside a transaction. */
+export function needsBegin(statement: string, next = 'COMMIT'): boolean {
+  const [tokens = [], nextTokens = []] = [statement, next].map((text) => splitStatements(text)[0]?.tokens);
+  // On its own, a procedure may commit.
+  if (isWord(tokens[0], 'do', 'call')) return !endsTransaction(nextTokens);
+  return !startsTransaction(tokens) && !endsTransaction(tokens) && !cannotRunInTransaction(tokens);
 }

@@ -2,9 +2,7 @@ import { limits } from '../../../common/base/limits.js';
 import { pathBeside } from '../../../common/model/file-line.js';
 import type { ReadFile } from '../../../common/yaml/read-file.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { withoutDownSections } from '../../../servers/postgres/migrations/down-sections.js';
-import { filesAt, plainPath } from '../../../servers/postgres/migrations/files.js';
-import { withRequestedCommits } from '../../../servers/postgres/migrations/transactions.js';
+import { fileAt, filesAt, plainPath } from '../../../servers/postgres/migrations/files.js';
 import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import { builtInSchemas } from '../../programs/schemas.js';
 import type { SchemaFile, SchemaSource } from '../setup.js';
@@ -46,7 +44,8 @@ export function linkSchema(
     if (isMisspelledBuiltIn) return reader.unknownName('schema', { value, span }, Object.keys(builtInSchemas));
     return reader.report('schema-file', span, { file: path, problem: file.problem });
   }
-  const sql = withRequestedCommits(withoutDownSections(file.text), path, readFile);
+  const sql = fileAt(path, readFile).toSql(file.text);
+  if (typeof sql !== 'string') return reader.report('schema-file', span, sql);
   return { kind: 'custom', sql, from: path, files: [{ name: path, start: 0, end: sql.length }] };
 }
 
@@ -93,13 +92,15 @@ function joinFiles(paths: readonly Located<string>[], readFile: ReadFile, reader
       if (!listed.has(plainPath(skipped.file))) reader.report('skipped-migration', span, skipped);
     }
     if (plan.applied.length === 0) return reader.report('schema-file', span, { file: value, problem: 'no-migrations' });
-    for (const name of plan.applied) {
+    for (const { name, toSql } of plan.applied) {
       const file = readFile(name);
       if ('problem' in file) return reader.report('schema-file', span, { file: name, problem: file.problem });
       if (sql.length + file.text.length > limits.scenarioBytes) {
         return reader.report('schema-file', span, { file: from, problem: 'too-large' });
       }
-      const text = withRequestedCommits(withoutDownSections(file.text), name, readFile).trimEnd();
+      const converted = toSql(file.text);
+      if (typeof converted !== 'string') return reader.report('schema-file', span, converted);
+      const text = converted.trimEnd();
       files.push({ name, start: sql.length, end: sql.length + text.length });
       sql += text;
       // Stop at an unclosed quote. A quote in a later file would close it, and PostgreSQL would report the error in the

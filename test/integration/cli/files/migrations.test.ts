@@ -39,18 +39,19 @@ withSlowRows(test, { except: ['shop'] }).each(['shop', 'queue', 'outbox'])(
 
 const migrations = {
   '.git': '',
-  'db/1_a.sql': `\ufeff-- +goose Up\r\nCREATE TYPE e AS ENUM ('a'); CREATE TABLE gone ();
+  'db/1_goose/1_a.sql': `\ufeff-- +goose Up\r\nCREATE TYPE e AS ENUM ('a'); CREATE TABLE gone ();
     CREATE TABLE old (owner e, at timestamp(3) DEFAULT CURRENT_TIMESTAMP);\r\n-- +goose Down\r\nDROP TABLE old;`,
-  'db/2_b/migration.sql': "ALTER TYPE e ADD VALUE 'b' -- no semicolon",
-  'db/3_c.up.sql': 'BEGIN; ALTER TABLE old RENAME TO t; ALTER TABLE t RENAME owner TO k; DROP TABLE gone; COMMIT;',
-  'db/3_c.down.sql': 'DROP TABLE t',
-  'db/10_d.sql':
+  'db/2_prisma/2_b/migration.sql': "ALTER TYPE e ADD VALUE 'b' -- no semicolon",
+  'db/3_migrate/3_c.up.sql':
+    'BEGIN; ALTER TABLE old RENAME TO t; ALTER TABLE t RENAME owner TO k; DROP TABLE gone; COMMIT;',
+  'db/3_migrate/3_c.down.sql': 'DROP TABLE t',
+  'db/10_dbmate/10_d.sql':
     "-- migrate:up transaction:false\nCREATE INDEX CONCURRENTLY ON t (k) WHERE k = 'b';\n-- migrate:down\nDROP TABLE t",
-  'db/migration_lock.toml': 'provider = "postgresql"',
+  'db/2_prisma/migration_lock.toml': 'provider = "postgresql"',
   'seed.sql': "INSERT INTO t VALUES ('b'); DELETE FROM t WHERE at <> now(); ALTER TABLE t DROP at; ANALYZE t",
 };
 
-test('a folder and a file run in order, in both engines', () =>
+test('the folders of several tools and a file run in order, in both engines', () =>
   inProject({ ...migrations, 'sim/s.yaml': scenario('[../db, ../seed.sql]', '[[b]]') }, async (cwd) => {
     for (const flags of [[], ['--postgres', (await sharedServer()).url]]) {
       const { code, err, out } = await cli(['run', 'sim/s.yaml', ...flags], { cwd });

@@ -8,6 +8,7 @@ import { limits } from '../../../../src/common/base/limits.js';
 import type { ReadFile } from '../../../../src/common/yaml/read-file.js';
 import { renderScript } from '../../../../src/output/report/listing/script.js';
 import { withoutDownSections } from '../../../../src/servers/postgres/migrations/down-sections.js';
+import { fileAt } from '../../../../src/servers/postgres/migrations/files.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { inFolder } from '../../../support/cli.js';
 
@@ -24,7 +25,9 @@ function load(schema: string, readFile: ReadFile): string[] {
   if (source?.kind === 'custom') ran = source.from === null ? ['inline'] : source.files.map(({ name }) => name);
   const said = (loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics).map((diagnostic) => {
     if (diagnostic.code === 'skipped-migration') return `${diagnostic.args.why} ${diagnostic.args.file}`;
-    return diagnostic.code === 'schema-file' ? diagnostic.args.problem : diagnostic.code;
+    if (diagnostic.code !== 'schema-file') return diagnostic.code;
+    const { file, problem } = diagnostic.args;
+    return typeof problem === 'string' ? problem : `${file}: ${problem.en.replace(/;.*/, '')}`;
   });
   return [...ran, ...said];
 }
@@ -72,7 +75,9 @@ describe('a folder of migrations', () => {
     ['V1__a', 'v2__lower', 'not-flyway'],
     ['V1__a', 'V__no_version', 'not-flyway'],
     ['R__a', 'sub/001_init', 'not-flyway'],
-    ['V1__a', 'afterMigrate__grants', 'callback'],
+    ['V1__a', 'afterLunch__grants', 'not-flyway'],
+    ['1_a.up', 'seed', 'not-read'],
+    ['0_init/migration', '0_init/data', 'not-read'],
     ['1_a', '2_b_down', 'looks-down'],
     ['1_a', '2-b-down', 'looks-down'],
     ['1_a', 'rollback/2_b', 'looks-down'],
@@ -90,6 +95,94 @@ describe('a folder of migrations', () => {
     const shown = loaded.kind === 'scenario' ? renderScript(loaded.scenario, 'en', 80) : '';
     expect(shown).toContain('   d: db\n      runs db/1_a.sql\n      runs db/2_b.sql\n\n');
   });
+});
+
+describe("a tool's folder", () => {
+  const loadFiles = (files: Record<string, string>) =>
+    load('db', readAttached(Object.fromEntries(Object.entries(files).map(([name, text]) => [`db/${name}`, text]))));
+  const goose = `-- +goose Up\n${create}\n`;
+  const liquibase = '--liquibase formatted sql\n--changeset me:1';
+  const flywayWith = (setting: string) => ({ 'V1__a.sql': create, 'V1__a.sql.conf': `# why\n${setting}` });
+
+  test.each<[Record<string, string>, string, string]>([
+    [{ '1_a.sql': `${goose}-- +goose ENVSUB ON` }, '1_a.sql:3', '"-- +goose ENVSUB ON" of goose'],
+    [{ '1_a.sql': `${goose}-- +goose Dwon\n${drop}` }, '1_a.sql:3', '"-- +goose Dwon" of goose'],
+    [{ 'a.sql': '-- +migrate Up\n-- +migrate Seed' }, 'a.sql:2', '"-- +migrate Seed" of sql-migrate'],
+    [{ 'a.sql': `${liquibase} failOnError:false` }, 'a.sql:2', '"failOnError:false" of Liquibase'],
+    [{ 'a.sql': `${liquibase} runWith:psql` }, 'a.sql:2', '"runWith:psql" of Liquibase'],
+    [{ 'a.sql': `${liquibase} context:@test` }, 'a.sql:2', '"context:@test" of Liquibase'],
+    [{ 'a.sql': `${liquibase} endDelimiter:go\\s*` }, 'a.sql:2', '"endDelimiter:go\\s*" of Liquibase'],
+    [
+      { 'a.sql': `${liquibase}\n--precondition-sql-check 0 SELECT 1` },
+      'a.sql:3',
+      '"--precondition-sql-check" of Liquibase',
+    ],
+    [{ 'a.sql': `${liquibase} dbms:h2\n--property name:a value:b` }, 'a.sql:3', '"--property" of Liquibase'],
+    [{ 'a.sql': `${liquibase}\n-- include file:b.sql` }, 'a.sql:3', '"-- include" of Liquibase'],
+    [flywayWith('shouldExecute=${env}==dev'), 'V1__a.sql.conf:2', '"shouldExecute=${env}==dev" of Flyway'],
+    [flywayWith('encoding=KOI8-R'), 'V1__a.sql.conf:2', '"encoding=KOI8-R" of Flyway'],
+    [{ 'V1__a.sql': create, 'afterConnect.sql': '' }, 'afterConnect.sql', '"afterConnect" of Flyway'],
+    [{ '1_a.sql': '{{ template "a.sql" . }}', 'tern.conf': '' }, '1_a.sql:1', '"{{ template "a.sql" . }}" of tern'],
+    [{ '1_a.sql': '-- @DELIMITER $\n-- //@UNDO' }, '1_a.sql:1', '"@DELIMITER $" of MyBatis Migrations'],
+  ])('with %j names the unsupported directive', (files, place, directive) => {
+    expect(loadFiles(files)).toEqual([`db/${place}: inbox-sim does not support ${directive}`]);
+  });
+
+  test.each<[Record<string, string>, string]>([
+    [{ '1_a.sql': goose, '2_b.sql': create }, '2_b.sql:1: goose needs the line "-- +goose Up" here'],
+    [{ '1_a.sql': `${goose}SELECT 1` }, '1_a.sql:3: goose needs a semicolon at the end of this statement'],
+    [
+      { '1_a.sql': `${goose}-- +goose StatementBegin` },
+      '1_a.sql:3: goose needs the line "-- +goose StatementEnd" here',
+    ],
+    [{ '1_a.sql': `${goose}-- +goose StatementEnd` }, '1_a.sql:3: goose does not allow "-- +goose StatementEnd" here'],
+    [
+      { '1_a.sql': `${goose}DO $$ BEGIN NULL;\nEND $$;` },
+      '1_a.sql:3: goose ends the statement at this semicolon, inside a quote or a comment',
+    ],
+    [{ '1_a.sql': `${create}\n-- migrate:up` }, '1_a.sql:1: dbmate needs the line "-- migrate:up" here'],
+    [
+      { 'x/01_a.sql': goose, 'x/1_b.sql': goose },
+      'x/1_b.sql: 01_a.sql has the same version, which goose does not allow',
+    ],
+    [
+      { 'V1__a.sql': '', 'V1.0__b.sql': '' },
+      'V1.0__b.sql: V1__a.sql has the same version, which Flyway does not allow',
+    ],
+    [{ 'a.sql': '-- depends: b', 'b.sql': '-- depends: a' }, 'a.sql: its "depends" comments form a cycle'],
+    [
+      { '1_a.up.sql': `${goose}-- +goose Down\n${drop}` },
+      '1_a.up.sql:3: "-- +goose Down" starts a down section, but these are migrations of golang-migrate, which would run it',
+    ],
+  ])('with %j is invalid', (files, message) => expect(loadFiles(files)).toEqual([`db/${message}`]));
+
+  test('omits a Flyway migration that is turned off', () => {
+    expect(loadFiles({ ...flywayWith('shouldExecute=false'), 'V2__b.sql': create })).toEqual(['db/V2__b.sql']);
+  });
+
+  test('names a Liquibase changelog that may have another order', () => {
+    const files = { 'a.sql': `${liquibase}\n${create}`, 'root.xml': '<databaseChangeLog><include file="a.sql"/>' };
+    expect(loadFiles(files)).toEqual(['db/a.sql', 'changelog db/root.xml']);
+  });
+
+  test('is not recognized by a marker in a string, or by one name among many', () => {
+    const files = { '1_a.sql': `${create} SELECT '\n-- +goose Up\n'`, '2_b.sql': create, '3_c.up.sql': create };
+    expect(loadFiles(files)).toEqual(['db/1_a.sql', 'db/2_b.sql', 'db/3_c.up.sql']);
+  });
+});
+
+test.each([
+  ['1.sql', '-- no-transaction'],
+  ['1_a.up.sql', '-- no-transaction'],
+  ['1.sql', '--! no-transaction'],
+  ['1.sql', '-- atlas:txmode none'],
+  ['1.sql', '-- +goose Up\n-- +goose NO TRANSACTION'],
+  ['1.sql', '-- no transaction is needed here'],
+])('in %s, %j decides on the commits, but leaves a written transaction whole', (name, directive) => {
+  const text = `${directive}\nSELECT 1;\nBEGIN;\nSELECT 2;\nCOMMIT;\nSELECT 3;`;
+  const committed = `${directive}\nSELECT 1;\nCOMMIT; BEGIN;\nSELECT 2;\nCOMMIT;\nCOMMIT; SELECT 3;`;
+  const sql = fileAt(name, readAttached({ [name]: text })).toSql(text);
+  expect(sql).toBe(directive.includes('needed') ? text : committed);
 });
 
 describe('a down section', () => {

@@ -52,7 +52,7 @@ parallel: false
 const files = {
   'migrations/10_b.up.sql': Buffer.from('\ufeffCREATE TABLE б ();\r\n', 'utf16le'),
   'migrations/10_b.down.sql': 'DROP TABLE б;',
-  'migrations/2_a.sql': '-- +goose Up\nCREATE TABLE a ();\n-- +goose Down\nDROP TABLE a;',
+  'migrations/2_a.up.sql': 'CREATE TABLE a ();',
   'shop/seed.sql': 'SELECT 1',
   'shop/app.ini.template': 'pay=${stubs.pay.url}\r\n',
 };
@@ -66,7 +66,7 @@ test('a file with every key, as Windows saves it', async () => {
       file: '/root/shop/service.yaml',
       folder: '/root/shop',
       sources: [
-        ...['10_b.down', '10_b.up', '2_a'].map((name) => `/root/migrations/${name}.sql`),
+        ...['10_b.down', '10_b.up', '2_a.up'].map((name) => `/root/migrations/${name}.sql`),
         '/root/shop/seed.sql',
         '/root/shop/app.ini.template',
       ],
@@ -74,11 +74,8 @@ test('a file with every key, as Windows saves it', async () => {
         {
           kind: 'sql',
           files: [
-            {
-              path: '/root/migrations/2_a.sql',
-              text: expect.stringMatching(/^-- \+goose Up\nCREATE TABLE a \(\);\s+$/),
-            },
-            { path: '/root/migrations/10_b.up.sql', text: 'CREATE TABLE б ();\n' },
+            { path: '/root/migrations/2_a.up.sql', text: 'CREATE TABLE a ();', session: 'new' },
+            { path: '/root/migrations/10_b.up.sql', text: 'CREATE TABLE б ();\n', session: 'same' },
           ],
         },
         { kind: 'sql', files: [{ path: '/root/shop/seed.sql', text: 'SELECT 1' }] },

@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import pg from 'pg';
 import { expect, test } from 'vitest';
 import { ruleForKey } from '../../../../../src/cli/commands/serve/legend.js';
 import { ruleText } from '../../../../../src/output/report/serve/rule-text.js';
-import { cli } from '../../../../support/cli.js';
+import { cli, inFolder } from '../../../../support/cli.js';
 import { sharedServer } from '../../../../support/embedded-server.js';
 import { linesOf, served } from '../../../../support/kafka/served.js';
+import { writeFiles } from '../../../../support/write-files.js';
 
 test("serve --postgres creates the scenario's tables, logs commits and their faults, and drops its database", {
   tags: 'posix',
@@ -148,3 +150,19 @@ test.each([
     err: expect.stringContaining(message),
   });
 });
+
+test('serve --postgres commits migrations as a scenario does', { tags: 'posix' }, () =>
+  inFolder(async (folder) => {
+    writeFiles(folder, {
+      's.yaml': 'id: s\ndatabases: { d: { schema: ./db } }\nsteps: [say: over]',
+      'db/V1__t.sql': "CREATE TYPE e AS ENUM ('new'); CREATE TABLE t (a e); LOCK TABLE t",
+      'db/V2__e.sql': "ALTER TYPE e ADD VALUE 'paid'",
+      'db/V3__row.sql': "INSERT INTO t VALUES ('paid')",
+    });
+    const { opening, stop } = await served([join(folder, 's.yaml'), '--postgres', (await sharedServer()).url]);
+    const client = new pg.Client({ connectionString: /^DATABASE_URL=(.*)/m.exec(opening)?.[1] });
+    await client.connect();
+    const { rows } = await client.query('SELECT a FROM t').finally(() => client.end());
+    expect([rows, (await stop()).code]).toEqual([[{ a: 'paid' }], 130]);
+  }),
+);

@@ -1,0 +1,36 @@
+import type { LocalText } from '../../../common/model/text.js';
+
+export const migrationProblems = {
+  unsupported: (tool: string, directive: string): LocalText => ({
+    en: `inbox-sim does not support "${directive}" of ${tool}; run the migrations with ${tool}, and use the output of "pg_dump --schema-only"`,
+    ru: `inbox-sim не поддерживает «${directive}» из ${tool}; накатите миграции через ${tool} и возьмите вывод "pg_dump --schema-only"`,
+  }),
+  sameVersion: (tool: string, other: string): LocalText => ({
+    en: `${other} has the same version, which ${tool} does not allow`,
+    ru: `у ${other} та же версия, а ${tool} этого не допускает`,
+  }),
+  missing: (tool: string, directive: string): LocalText => ({
+    en: `${tool} needs the line "${directive}" here`,
+    ru: `${tool} требует здесь строку «${directive}»`,
+  }),
+  misplaced: (tool: string, directive: string): LocalText => ({
+    en: `${tool} does not allow "${directive}" here`,
+    ru: `${tool} не допускает здесь «${directive}»`,
+  }),
+  noSemicolon: (tool: string): LocalText => ({
+    en: `${tool} needs a semicolon at the end of this statement`,
+    ru: `${tool} требует точку с запятой в конце этого запроса`,
+  }),
+  splitInQuotes: (tool: string, prefix: string): LocalText => ({
+    en: `${tool} ends the statement at this semicolon, inside a quote or a comment; put the statement between "${prefix} StatementBegin" and "${prefix} StatementEnd"`,
+    ru: `${tool} заканчивает запрос на этой точке с запятой, внутри кавычек или комментария; поместите запрос между «${prefix} StatementBegin» и «${prefix} StatementEnd»`,
+  }),
+  foreignDownSection: (tool: string, marker: string): LocalText => ({
+    en: `"${marker}" starts a down section, but these are migrations of ${tool}, which would run it; remove the section`,
+    ru: `с «${marker}» начинается откат, но это миграции ${tool}, и он бы выполнился; уберите эту секцию`,
+  }),
+  circularDependency: {
+    en: 'its "depends" comments form a cycle',
+    ru: 'его комментарии "depends" образуют цикл',
+  },
+};
