@@ -41,7 +41,12 @@ challenge:
     concurrent-orders-one-customer: { instances: { shop: 2 }, max-faults: 0 }
     two-partitions: { instances: { billing: 2 }, partitions: 2, max-faults: 0 }
     two-partitions-two-customers: { instances: { billing: 2 }, partitions: 2, max-faults: 0 }
-  scripted: [many-orders, unusual-orders]
+  scripted: [many-orders]
+  inputs:
+    order:
+      ids: event_id
+      fields: { customer: [Anna, Boris], amount: [1, 200, 20000001] }
+  compare: { table: shop.orders, columns: [event_id, customer, amount] }
   losses:
     order-stored-once:
       duplicated:
@@ -368,14 +373,6 @@ branches:
     title: { en: Two customers in two partitions, ru: Два клиента в двух партициях }
     steps:
       - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
-      - do: boris-orders
-      - do: deliver
-    end:
-      violates: [every-order-is-charged]
-  unusual-orders:
-    title: { en: Unusual orders, ru: Необычные заказы }
-    steps:
-      - run: { process: shop, request: { event_id: web-a7f, customer: Anna, amount: 2000000 } }
       - do: boris-orders
       - do: deliver
     end:

@@ -26,7 +26,12 @@ challenge:
     resend: { instances: { billing: 2 }, partitions: 2 }
     other-orders: { instances: { billing: 2 }, partitions: 2, max-faults: 0 }
     two-customers: { instances: { billing: 2 }, partitions: 2, max-faults: 0 }
-  scripted: [late-resend, provider-down, order-in-between]
+  scripted: [late-resend, provider-down]
+  inputs:
+    order:
+      ids: [event_id, order_id]
+      fields: { customer: [Anna, Boris, Vera], amount: [1, 200, 20000001] }
+    resend: { of: order, up-to: 2, ids: event_id }
   losses:
     every-order-is-charged-once:
       duplicated:
@@ -126,7 +131,6 @@ events:
   event-2: { topic: orders, value: { event_id: event-2, order_id: order-2, customer: Boris, amount: 300 } }
   event-5: { topic: orders, value: { event_id: event-5, order_id: order-7, customer: Vera, amount: 200 } }
   event-4: { topic: orders, value: { event_id: event-4, order_id: order-3, customer: Vera, amount: 200 } }
-  event-6: { topic: orders, value: { event_id: event-6, order_id: web-a7f, customer: Boris, amount: 2000000 } }
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -203,10 +207,3 @@ branches:
       # If the code has skipped the failed order, this one commits an offset past it.
       - shop: { produce: event-5 }
       - { run: billing, times: 2 }
-  order-in-between:
-    title: { en: Another order before the resend, ru: Другой заказ перед повтором }
-    steps:
-      - shop: { produce: [event-1, event-6, event-2] }
-      - { run: billing, times: 3 }
-    end:
-      violates: [every-order-is-charged-once, every-payment-is-stored-once]

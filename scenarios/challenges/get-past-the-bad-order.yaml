@@ -26,6 +26,17 @@ challenge:
   outage: billing.payments
   backlog: { event_id: "order-${n}" }
   scripted: [late-duplicate, other-bad-orders]
+  inputs:
+    order:
+      ids: event_id
+      fields: { customer: [Anna, Boris], amount: [1, 200, 2147483647] }
+    invalid-order:
+      ids: event_id
+      fields: { customer: [Anna, Boris], amount: [null, "", 300 rub, 10.5, 2147483648, 99999999999, true] }
+      optional: amount
+  compare:
+    - { table: billing.payments, columns: [event_id, customer, amount] }
+    - { table: billing.bad_orders, columns: event_id }
   losses:
     every-order-is-paid-once:
       duplicated:
@@ -177,7 +188,7 @@ invariants:
     sql: >-
       SELECT event_id FROM bad_orders
       WHERE NOT replace(coalesce(value, ''), ' ', '')
-      LIKE ALL (ARRAY['%"event_id":"' || event_id || '"%', '%"customer":"%', '%"amount":%'])
+      LIKE ALL (ARRAY['%"event_id":"' || event_id || '"%', '%"customer":"%', '%}%'])
     message:
       en: bad_orders does not contain the full record, so nobody can fix the order later.
       ru: В bad_orders лежит не вся запись, и заказ потом не получится исправить.

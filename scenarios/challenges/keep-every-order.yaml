@@ -22,7 +22,13 @@ challenge:
       положительная сумма.
   outage: orders
   backlog: { event_id: "order-${n}" }
-  scripted: [more-orders, slow-relay, slow-relay-one-customer, unusual-orders]
+  inputs:
+    order:
+      ids: event_id
+      fields: { customer: [Anna, Boris, Vera], amount: [1, 200, 20000001] }
+      duplicates: false
+  compare: { table: shop.orders, columns: [event_id, customer, amount] }
+  sequences: 3
   losses:
     every-order-is-paid:
       missing:
@@ -150,44 +156,3 @@ branches:
       tables:
         shop.orders:
           - { event_id: order-7, customer: Vera, amount: 200 }
-  more-orders:
-    title: { en: Ids out of order, ru: Id не по порядку }
-    steps:
-      - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
-      - run: relay
-      - run: billing
-      - run: { process: shop, request: { event_id: order-7, customer: Vera, amount: 200 } }
-      - run: relay
-      - run: billing
-      - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
-      - run: relay
-      - run: billing
-    end:
-      tables:
-        shop.orders:
-          - { event_id: order-1, customer: Anna, amount: 500 }
-          - { event_id: order-7, customer: Vera, amount: 200 }
-          - { event_id: order-2, customer: Boris, amount: 300 }
-  slow-relay:
-    title: { en: Two orders before the relay polls, ru: "Два заказа, пока relay спит" }
-    steps:
-      - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
-      - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
-      - run: relay
-      - { run: billing, times: 2 }
-  slow-relay-one-customer:
-    title: { en: Two orders of one customer before the relay polls, ru: "Два заказа одного клиента, пока relay спит" }
-    steps:
-      - run: { process: shop, request: { event_id: order-7, customer: Boris, amount: 200 } }
-      - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
-      - run: relay
-      - { run: billing, times: 2 }
-  unusual-orders:
-    title: { en: Unusual orders, ru: Необычные заказы }
-    steps:
-      - run: { process: shop, request: { event_id: order-10, customer: Anna, amount: 500 } }
-      - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 100 } }
-      - run: { process: shop, request: { event_id: web-a7f, customer: Boris, amount: 2000000 } }
-      - run: { process: shop, request: { event_id: web-1, customer: Boris, amount: 300 } }
-      - run: relay
-      - { run: billing, times: 4 }

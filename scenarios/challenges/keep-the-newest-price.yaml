@@ -30,7 +30,13 @@ challenge:
     two-updates-at-once: { instances: { catalog: 2 }, partitions: 2, max-faults: 0 }
     deletion-at-once: { instances: { catalog: 2 }, partitions: 2, max-faults: 0 }
     two-items-at-once: { instances: { catalog: 2 }, partitions: 2, max-faults: 0 }
-  scripted: [late-price, late-deletion, deleted-twice, day-late-price, day-late-after-deletion, free-item]
+  scripted: [late-price, late-deletion, deleted-twice, day-late-price, day-late-after-deletion]
+  inputs:
+    price:
+      ids: [event_id, item]
+      fields: &price { version: [1, 2, 9, 10, 2000000000], price: [null, 0, 150, 20000001] }
+    other-price: { of: price, up-to: 3, ids: event_id, fields: *price, unique: version }
+  compare: { table: catalog.prices, columns: [item, price], absent-if-null: price }
   losses:
     newest-price-is-kept:
       wrong:
@@ -108,7 +114,6 @@ events:
   mug-3: { topic: prices, value: { event_id: mug-3, item: mug, version: 3, price: 150 } }
   mug-4: { topic: prices, value: { event_id: mug-4, item: mug, version: 4, price: null } }
   mug-5: { topic: prices, value: { event_id: mug-5, item: mug, version: 5, price: 150 } }
-  mug-6: { topic: prices, value: { event_id: mug-6, item: mug, version: 2000000, price: 0 } }
 groups:
   catalog: { topic: prices, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -250,10 +255,4 @@ branches:
     invariants: *newest
     steps:
       - shop: { produce: [kettle-9, mug-1] }
-      - { run: catalog, times: 2 }
-  free-item:
-    title: { en: An item becomes free, ru: Товар становится бесплатным }
-    invariants: *newest
-    steps:
-      - shop: { produce: [mug-1, mug-6] }
       - { run: catalog, times: 2 }

@@ -24,7 +24,11 @@ challenge:
   backlog: { event_id: "order-${n}" }
   searches:
     two-customers: { max-faults: 0 }
-  scripted: [more-orders, unusual-orders]
+  inputs:
+    order:
+      ids: event_id
+      fields: { customer: [Anna, Boris, Vera], amount: [1, 200, 20000001] }
+      duplicates: false
   losses:
     every-order-is-paid:
       missing:
@@ -153,24 +157,6 @@ branches:
         shop.orders:
           - { event_id: order-70, customer: Vera, amount: 200 }
           - { event_id: order-7, customer: Vera, amount: 200 }
-  more-orders:
-    title: { en: Ids out of order, ru: Id не по порядку }
-    steps:
-      - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
-      - run: relay
-      - run: billing
-      - run: { process: shop, request: { event_id: order-7, customer: Vera, amount: 200 } }
-      - run: relay
-      - run: billing
-      - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
-      - run: relay
-      - run: billing
-    end:
-      tables:
-        shop.orders:
-          - { event_id: order-1, customer: Anna, amount: 500 }
-          - { event_id: order-7, customer: Vera, amount: 200 }
-          - { event_id: order-2, customer: Boris, amount: 300 }
   two-customers:
     title: { en: Two customers, ru: Два клиента }
     steps:
@@ -180,9 +166,3 @@ branches:
       - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
       - run: relay
       - { run: billing, times: 3 }
-  unusual-orders:
-    title: { en: Unusual orders, ru: Необычные заказы }
-    steps:
-      - run: { process: shop, request: { event_id: web-a7f, customer: Boris, amount: 2000000 } }
-      - run: relay
-      - run: billing

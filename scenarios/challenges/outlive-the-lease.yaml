@@ -31,7 +31,11 @@ challenge:
     one-worker: { instances: { worker: 1 }, runs-last: [worker] }
     other-orders: { instances: { worker: 1 }, runs-last: [worker] }
     two-customers: { instances: { worker: 1 }, runs-last: [worker] }
-  scripted: [takeover, short-stall, second-takeover, unusual-orders]
+  scripted: [takeover, short-stall, second-takeover]
+  inputs:
+    order:
+      ids: event_id
+      fields: { customer: [Anna, Boris, Vera] }
   losses:
     every-order-ships-once:
       duplicated:
@@ -181,8 +185,6 @@ events:
   order-2: { topic: orders, value: { event_id: order-2, customer: Boris } }
   order-7: { topic: orders, value: { event_id: order-7, customer: Vera } }
   order-3: { topic: orders, value: { event_id: order-3, customer: Vera } }
-  web-2: { topic: orders, value: { event_id: web-2, customer: Boris } }
-  web-a7f: { topic: orders, value: { event_id: web-a7f, customer: Gleb } }
 groups:
   intake: { topic: orders, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -319,10 +321,4 @@ branches:
       - advance: 1h
       - shop: { produce: order-3 }
       - run: intake
-      - run: worker-1
-  unusual-orders:
-    title: { en: Unusual orders, ru: Необычные заказы }
-    steps:
-      - shop: { produce: [order-2, web-2, web-a7f] }
-      - { run: intake, times: 3 }
       - run: worker-1

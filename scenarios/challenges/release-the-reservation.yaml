@@ -33,7 +33,16 @@ challenge:
     two-consumers: { instances: { warehouse: 2 }, max-faults: 0 }
     two-consumers-two-customers: { instances: { warehouse: 2 }, max-faults: 0 }
     two-customers: { max-faults: 0 }
-  scripted: [busy-day, late-cancellation, unusual-orders]
+  scripted: [busy-day, late-cancellation]
+  inputs:
+    placed:
+      ids: [event_id, order_id]
+      fields: { type: placed, customer: [Anna, Boris], sku: [lamp, desk], quantity: [1, 2, 40000] }
+    cancelled:
+      of: placed
+      overtakes: true
+      ids: event_id
+      fields: { type: cancelled, quantity: "-${quantity}" }
   losses:
     only-open-orders-are-reserved:
       wrong:
@@ -150,9 +159,6 @@ events:
   cancelled-7:
     topic: orders
     value: { event_id: cancelled-7, order_id: order-7, type: cancelled, customer: Vera, sku: desk, quantity: -1 }
-  placed-8:
-    topic: orders
-    value: { event_id: placed-8, order_id: web-a7f, type: placed, customer: Gleb, sku: lamp, quantity: 40000 }
 groups:
   warehouse: { topic: orders, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -253,9 +259,4 @@ branches:
     title: { en: Both instances get two orders, ru: Оба инстанса получают два заказа }
     steps:
       - shop: { produce: [placed-1, placed-2] }
-      - run: { process: warehouse, until: idle }
-  unusual-orders:
-    title: { en: Unusual orders, ru: Необычные заказы }
-    steps:
-      - shop: { produce: [placed-2, placed-8] }
       - run: { process: warehouse, until: idle }

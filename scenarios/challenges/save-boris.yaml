@@ -22,7 +22,11 @@ challenge:
       используется. Id могут идти не по порядку. У каждого заказа есть клиент и положительная сумма. Строки между «if
       row» и «end» выполняются, только если последний запрос добавил или нашёл строку.
   backlog: { event_id: "order-${n}" }
-  scripted: [late-duplicate, unusual-orders]
+  scripted: [late-duplicate]
+  inputs:
+    order:
+      ids: event_id
+      fields: { customer: [Anna, Boris, Vera], amount: [1, 200, 20000001] }
   losses:
     every-order-is-paid-once:
       duplicated:
@@ -96,7 +100,6 @@ events:
   order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
   vera-1: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
   vera-2: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
-  large: { topic: orders, value: { event_id: web-a7f, customer: Gleb, amount: 2000000 } }
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -140,8 +143,3 @@ branches:
       - run: billing
     end:
       violates: [every-order-is-paid-once, one-row-per-event]
-  unusual-orders:
-    title: { en: Unusual orders, ru: Необычные заказы }
-    steps:
-      - shop: { produce: large }
-      - run: billing

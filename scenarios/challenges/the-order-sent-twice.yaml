@@ -22,7 +22,18 @@ challenge:
       inbox, но Борис всё равно платит два раза. Id могут идти не по порядку, а дубль может прийти с лишним полем. У
       каждого заказа есть клиент и положительная сумма.
   backlog: { event_id: "order-${n}" }
-  scripted: [late-duplicate, busy-day, unusual-orders]
+  scripted: [late-duplicate, busy-day]
+  inputs:
+    order:
+      ids: event_id
+      fields: { customer: [Anna, Boris, Vera], amount: [1, 200, 20000001], attempt: [1, 2] }
+      optional: attempt
+      key: customer
+    retry:
+      of: order
+      overtakes: true
+      fields: { attempt: [2, 3], trace: [t-1, t-2] }
+      optional: [attempt, trace]
   losses:
     every-order-is-paid-once:
       duplicated:
@@ -134,8 +145,6 @@ events:
   resent: { topic: orders, key: Boris, value: { event_id: order-2, customer: Boris, amount: 300, attempt: 2 } }
   vera-1: { topic: orders, key: Vera, value: { event_id: order-7, customer: Vera, amount: 200 } }
   vera-2: { topic: orders, key: Vera, value: { event_id: order-2, customer: Vera, amount: 200 } }
-  only-retry: { topic: orders, key: Gleb, value: { event_id: web-a7f, customer: Gleb, amount: 2000000, attempt: 2 } }
-  traced: { topic: orders, key: Anna, value: { event_id: order-1, customer: Anna, amount: 500, trace: t-1 } }
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -195,12 +204,5 @@ branches:
       - shop: { produce: { event: vera-1, count: 20 } }
       - shop: { produce: order-2 }
       - run: { process: billing, until: idle }
-    end:
-      violates: [every-order-is-paid-once, one-row-per-event]
-  unusual-orders:
-    title: { en: Unusual orders, ru: Необычные заказы }
-    steps:
-      - shop: { produce: [only-retry, order-1, traced] }
-      - { run: billing, times: 3 }
     end:
       violates: [every-order-is-paid-once, one-row-per-event]

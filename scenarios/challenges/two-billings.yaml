@@ -24,7 +24,11 @@ challenge:
   instances: 2
   searches:
     two-customers: { max-faults: 0 }
-  scripted: [late-duplicate, unusual-orders]
+  scripted: [late-duplicate]
+  inputs:
+    order:
+      ids: event_id
+      fields: { customer: [Anna, Boris, Vera], amount: [1, 200, 20000001] }
   losses:
     every-order-is-paid-once:
       duplicated:
@@ -191,7 +195,6 @@ events:
   order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
   vera-1: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
   vera-2: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
-  large: { topic: orders, value: { event_id: web-a7f, customer: Gleb, amount: 2000000 } }
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -244,8 +247,3 @@ branches:
     steps:
       - shop: { produce: [vera-1, order-2] }
       - { run: billing, times: 2 }
-  unusual-orders:
-    title: { en: Unusual orders, ru: Необычные заказы }
-    steps:
-      - shop: { produce: large }
-      - run: billing

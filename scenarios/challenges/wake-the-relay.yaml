@@ -30,7 +30,12 @@ challenge:
   searches:
     other-orders: { runs-last: [relay, billing] }
     two-customers: { max-faults: 0 }
-  scripted: [quiet-day, unusual-orders]
+  scripted: [quiet-day]
+  inputs:
+    order:
+      ids: event_id
+      fields: { customer: [Anna, Boris, Vera], amount: [1, 200, 20000001] }
+      duplicates: false
   losses:
     every-order-is-paid:
       missing:
@@ -187,9 +192,3 @@ branches:
       - run: { process: shop, request: { event_id: order-12, customer: Boris, amount: 300 } }
       - run: relay
       - run: { process: billing, until: idle }
-  unusual-orders:
-    title: { en: Unusual orders, ru: Необычные заказы }
-    steps:
-      - run: { process: shop, request: { event_id: web-a7f, customer: Boris, amount: 2000000 } }
-      - run: relay
-      - run: billing

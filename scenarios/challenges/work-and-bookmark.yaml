@@ -20,7 +20,11 @@ challenge:
       Сделайте так, чтобы каждый заказ был оплачен ровно один раз. У billing есть и inbox, и общая транзакция, но платёж
       всё равно может потеряться. Id могут идти не по порядку. У каждого заказа есть клиент и положительная сумма.
   backlog: { event_id: "order-${n}" }
-  scripted: [late-duplicate, unusual-orders]
+  scripted: [late-duplicate]
+  inputs:
+    order:
+      ids: event_id
+      fields: { customer: [Anna, Boris, Vera], amount: [1, 200, 20000001] }
   losses:
     every-order-is-paid-once:
       duplicated:
@@ -87,7 +91,6 @@ events:
   order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
   vera-1: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
   vera-2: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
-  large: { topic: orders, value: { event_id: web-a7f, customer: Gleb, amount: 2000000 } }
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -133,9 +136,4 @@ branches:
       - shop: { produce: vera-1 }
       - run: billing
       - shop: { produce: order-2 }
-      - run: billing
-  unusual-orders:
-    title: { en: Unusual orders, ru: Необычные заказы }
-    steps:
-      - shop: { produce: large }
       - run: billing

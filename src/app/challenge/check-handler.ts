@@ -1,4 +1,5 @@
-// Grades an external handler on a fix challenge: first the branches as written, then the challenge's searches.
+// Grades an external handler on a fix challenge: first the branches as written, then the challenge's searches and
+// its generated inputs.
 
 import { assertDefined } from '../../common/base/assert.js';
 import { limits } from '../../common/base/limits.js';
@@ -22,6 +23,7 @@ import { listFixedParts, whyUnsolvable } from '../../simulator/scenario/handler-
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import { resolveBound } from '../explore.js';
 import type { LoadedScenario } from '../load.js';
+import { checkInputs } from './inputs/check-inputs.js';
 import { planSearches, withNeededTime } from './searches.js';
 
 export interface HandlerCheckOptions extends GradeOptions {
@@ -78,6 +80,13 @@ export async function checkHandler(
     skipsInnerRaces ||= exploration.skipsInnerRaces;
     grade = { ...grade, schedules: grade.schedules + executedSchedules };
     if (counterexample) grade = withFailure(grade, toFailure(loaded, exploration.base, counterexample));
+  }
+  if (challenge.inputs && (grade.failure || unsolvable)) searches.push(notRun('inputs'));
+  else if (challenge.inputs) {
+    const { failure, runCount } = await checkInputs(loaded, challenge.inputs, programs, server, options.signal);
+    searches.push({ ...notRun('inputs'), status: failure ? 'failed' : 'passed', schedules: runCount });
+    grade = { ...grade, schedules: grade.schedules + runCount };
+    if (failure) grade = withFailure(grade, failure);
   }
   searches.push(...listConditions(scenario, challenge));
   const fixedSchemas = listFixedParts(scenario, 'schema').map((part) => part.of);

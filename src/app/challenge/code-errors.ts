@@ -29,8 +29,10 @@ import { findErrorSection } from '../../simulator/programs/inline/execution.js';
 import { invalidStatementCodes } from '../../simulator/scenario/declared-errors.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../simulator/trace/event.js';
+import { findRejectedName } from '../../simulator/trace/missing-value.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import { availableFields } from './fields.js';
+import { inputTexts } from './inputs/texts.js';
 import { explainMissingValue } from './missing-value.js';
 import { challengeTexts, joinSentences } from './texts.js';
 
@@ -124,8 +126,22 @@ export function listInvalidStatements({ trace }: Pick<Run, 'trace'>, scenario: S
   return eventsOf(trace, 'operation').filter(
     (operation) =>
       !operation.fault &&
+      !findOmittedField(operation, scenario) &&
       (invalidStatementCodes.test(operation.error?.code ?? '') || hasUnboundParameter(operation, scenario)),
   );
+}
+
+/** A `:name` without a value is a syntax error, but the statement is valid if the challenge lets an input lack it. */
+function findOmittedField(operation: OperationDone, { challenge, processes }: Scenario): string | null {
+  const name = findRejectedName(operation);
+  if (name === undefined || challenge?.kind !== 'fix') return null;
+  const spec = findInstanceSpec(operation.actor, processes);
+  const isOptional = (challenge.inputs?.kinds ?? []).some(
+    ({ target, fields }) =>
+      ('topic' in target ? spec?.consumer : spec?.name === target.endpoint) &&
+      fields.some((field) => field.isOptional && field.name === name),
+  );
+  return isOptional ? name : null;
 }
 
 /** Whether the process has inline code that the student cannot change. */
@@ -270,6 +286,8 @@ function codeErrorAt(
   const details = { sourceText: statement?.text ?? text, sentText: text, offset, message };
   if (message.startsWith('there is no unique or exclusion constraint'))
     return new StudentCodeError(`code:${process.name}`, line, texts.noUniqueKey);
+  const omittedField = findOmittedField(failedOperation, scenario);
+  if (omittedField) return new StudentCodeError(`code:${process.name}`, line, inputTexts.missingField(omittedField));
   const isLateRollback =
     sqlState === noActiveTransaction &&
     statement?.savepoint === 'rollback-to' &&

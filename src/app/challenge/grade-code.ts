@@ -89,7 +89,7 @@ async function findSetback(
     await checkInitialRows(loaded, record.edited.scenario, grader.server);
     return null;
   };
-  const tasks = [initialRowsPart, ...planGrading(record)].map(
+  const tasks = [initialRowsPart, ...planGrading(record, loaded)].map(
     (part) => (taskServer: DatabaseServer, signal: AbortSignal) => new Grader(record, taskServer, signal).perform(part),
   );
   const outcomes = await runOnServers(tasks, server, {

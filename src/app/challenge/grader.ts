@@ -61,7 +61,7 @@ export interface PartOutcome {
   readonly isFinal: boolean;
 }
 
-interface CheckedRun {
+export interface CheckedRun {
   readonly run: Run;
   readonly whyStuck: LocalText | null;
   readonly hiddenError: HiddenError | null;
@@ -109,9 +109,9 @@ export class Grader {
     const source = error instanceof InvalidSqlFound ? error.source : null;
     const loaded = source === null ? null : loadScenario(source);
     if (source === null || loaded?.kind !== 'scenario') throw error;
-    const checked = await this.#run(loaded.scenario, assertDefined(loaded.scenario.branches[0], 'branch'));
+    const checked = await this.run(loaded.scenario, assertDefined(loaded.scenario.branches[0], 'branch'));
     if (!checked.hiddenError) throw error;
-    return this.#toLoss(assertDefined(this.#scenario.branches[0], 'branch'), { source, branch: null }, checked);
+    return this.toLoss(assertDefined(this.#scenario.branches[0], 'branch'), { source, branch: null }, checked);
   }
 
   /** Passes the run to `onPassed` if the branch can be searched. */
@@ -119,12 +119,12 @@ export class Grader {
     const { edited, challenge } = this.record;
     const { source, scenario } = edited;
     // `violates` describes the author's starting code, not the student's.
-    const checked = await this.#run(scenario, { ...branch, end: { ...branch.end, violates: null } });
+    const checked = await this.run(scenario, { ...branch, end: { ...branch.end, violates: null } });
     const { run } = checked;
-    const stop = this.#explainStoppedRun(run);
+    const stop = this.explainStoppedRun(run);
     if (stop) return stop;
     if (checked.hiddenError || hasFailed(run) || worksForever(run, scenario, challenge))
-      return this.#toLoss(branch, { source, branch: branch.name }, checked);
+      return this.toLoss(branch, { source, branch: branch.name }, checked);
     const repeatedSend = explainRepeatedSend(run, scenario);
     if (repeatedSend) return undecided(repeatedSend);
     this.record.addFaultFreeRun(branch, run);
@@ -146,7 +146,7 @@ export class Grader {
     const search = await this.#searcher.search(base, { maxFaults, runsLast }, onCounterexample);
     record.addSearch(search);
     const failure = search.counterexample ?? search.stall;
-    if (failure) return this.#toLoss(branch, { source: failure.text, branch: null }, this.#check(failure));
+    if (failure) return this.toLoss(branch, { source: failure.text, branch: null }, this.#check(failure));
     return this.#explainSearch(search);
   }
 
@@ -154,7 +154,8 @@ export class Grader {
   async performSubtest(subtest: PlannedSubtest): Promise<Setback | null> {
     const { record, signal } = this;
     const { name, condition } = subtest;
-    if (!(await this.#searcher.shouldContinue())) return this.#toUndecided(null);
+    const interruption = await this.checkInterruption();
+    if (interruption) return interruption;
     if (subtest.isOptional) return this.#performOptionalSubtest(subtest);
     const { outcome, toleratedPart } = await this.#searcher.performSubtest(subtest, {
       onRun: (run) => this.#noteBusiestLine(run),
@@ -171,6 +172,11 @@ export class Grader {
     if (toleratedPart && skipped === 'none') return this.#explainFailure(subtest, toleratedPart);
     if (outcome.kind === 'held') record.heldConditions.add(condition);
     return hasPassed ? null : (stop ?? undecided(conditionTexts.incomplete(condition)));
+  }
+
+  /** Reports progress. Returns null unless the grading search was stopped. */
+  async checkInterruption(): Promise<Undecided | null> {
+    return (await this.#searcher.shouldContinue()) ? null : this.#toUndecided(null);
   }
 
   /** Runs the author's solution only if the result depends on it. */
@@ -197,7 +203,7 @@ export class Grader {
 
   #explainUnfinished(outcome: SubtestOutcome): Undecided | null {
     const { run, exploration } = outcome.kind === 'incomplete' ? outcome : {};
-    return (run && this.#explainStoppedRun(run)) ?? (exploration && this.#explainSearch(exploration)) ?? null;
+    return (run && this.explainStoppedRun(run)) ?? (exploration && this.#explainSearch(exploration)) ?? null;
   }
 
   async #explainFailure(
@@ -209,7 +215,7 @@ export class Grader {
     const replay = { source: counterexample.text, branch: null };
     // The restarts of a single run are part of its condition.
     const faults = exploration ? undefined : counterexample.faults;
-    return this.#toLoss(selectedBranch(base), replay, this.#check(counterexample), { condition, situation, faults });
+    return this.toLoss(selectedBranch(base), replay, this.#check(counterexample), { condition, situation, faults });
   }
 
   #explainSearch(search: Exploration): Undecided | null {
@@ -231,7 +237,7 @@ export class Grader {
   }
 
   /** Returns null if the run reached its end. */
-  #explainStoppedRun(run: Run): Undecided | null {
+  explainStoppedRun(run: Run): Undecided | null {
     this.#noteBusiestLine(run);
     const stop = findRunStop(run, this.#scenario);
     return stop && this.#toUndecided(stop);
@@ -245,14 +251,14 @@ export class Grader {
   }
 
   /** @throws StudentCodeError */
-  async #toLoss(
+  async toLoss(
     lostBranch: BranchSpec,
     replay: { readonly source: string; readonly branch: string | null },
     { run, whyStuck, hiddenError }: CheckedRun,
     subtest?: LostSubtest,
   ): Promise<Setback> {
     const scenario = this.#scenario;
-    const stop = this.#explainStoppedRun(run);
+    const stop = this.explainStoppedRun(run);
     if (stop) return stop;
     const { edited, challenge } = this.record;
     const explained = explainLoss(run, whyStuck, scenario, challenge);
@@ -278,7 +284,7 @@ export class Grader {
   }
 
   /** @throws StudentCodeError */
-  async #run(scenario: Scenario, branch: BranchSpec): Promise<CheckedRun> {
+  async run(scenario: Scenario, branch: BranchSpec): Promise<CheckedRun> {
     let serverMessages: ReadonlyMap<number, string> = new Map();
     const run = await runBranch(scenario, branch, this.server, {
       onStart: (world) => {

@@ -4,9 +4,12 @@
 import { assertDefined } from '../../common/base/assert.js';
 import type { Run } from '../../simulator/engine/run.js';
 import type { BranchSpec } from '../../simulator/scenario/scenario.js';
+import type { LoadedScenario } from '../load.js';
 import type { Grader, GradingPart } from './grader.js';
 import type { GradingRecord } from './grading-record.js';
+import { InputTester } from './inputs/tester.js';
 import { planSearches } from './searches.js';
+import { isLongBacklog, type PlannedSubtest } from './subtest-plan.js';
 
 /** A run that one part makes and later parts wait for. It stays null unless it passes. */
 class SharedRun {
@@ -27,7 +30,10 @@ interface BranchParts {
   readonly faultSearches: readonly GradingPart[];
 }
 
-export function planGrading(record: GradingRecord): GradingPart[] {
+export function planGrading(record: GradingRecord, loaded: LoadedScenario): GradingPart[] {
+  const { inputs } = record.challenge;
+  const { subtests } = record.plan;
+  const toPart = (subtest: PlannedSubtest) => (grader: Grader) => grader.performSubtest(subtest);
   const branches = record.edited.scenario.branches.map((branch) => planBranch(record, branch));
   // The first branch is the one that the goal describes, and most wrong solutions lose there.
   const first = assertDefined(branches.shift(), 'branch');
@@ -38,7 +44,9 @@ export function planGrading(record: GradingRecord): GradingPart[] {
     ...branches.map(({ run }) => run),
     ...branches.flatMap(({ races }) => races),
     ...branches.flatMap(({ faultSearches }) => faultSearches),
-    ...record.plan.subtests.map((subtest) => (grader: Grader) => grader.performSubtest(subtest)),
+    ...subtests.filter((subtest) => !isLongBacklog(subtest)).map(toPart),
+    ...(inputs ? [(grader: Grader) => new InputTester(grader, loaded, inputs).test()] : []),
+    ...subtests.filter(isLongBacklog).map(toPart),
   ];
 }
 

@@ -27,6 +27,8 @@ export type GradingResult =
       readonly branch: string | null;
       readonly isOtherInput: boolean;
       readonly condition?: Condition;
+      /** Whether the run has generated inputs. The code has then passed the searches and the conditions. */
+      readonly isGenerated?: true;
     })
   /** The student's code has an error and cannot run. `line` is 1-based within the part. */
   | {

@@ -1,8 +1,10 @@
 import { withKeys, withoutEntry, withoutYamlComments } from '../../common/yaml/rewrite.js';
 import type { Challenge, FixChallenge } from '../../simulator/scenario/challenge.js';
+import type { InputDeclaration } from '../../simulator/scenario/challenge-inputs.js';
 
 /** What a copy without the solution must know about it. */
-export type SubtestLists = Pick<FixChallenge, 'skippedSubtests' | 'addedSubtests'>;
+export type SubtestLists = Pick<FixChallenge, 'skippedSubtests' | 'addedSubtests'> &
+  Partial<Pick<InputDeclaration, 'storedResults'>>;
 
 /** Returns a scenario's YAML for a site or a link: without `must-win` and `must-lose`, and otherwise unchanged. */
 export function withoutTestSolutions(source: string): string {
@@ -19,7 +21,7 @@ export function withoutTestSolutions(source: string): string {
 export function withoutSolutions(
   source: string,
   challenge: Challenge,
-  { skippedSubtests, addedSubtests }: SubtestLists = { skippedSubtests: [], addedSubtests: [] },
+  { skippedSubtests, addedSubtests, storedResults = {} }: SubtestLists = { skippedSubtests: [], addedSubtests: [] },
 ): string {
   const publicKeys = {
     hints: null,
@@ -29,6 +31,7 @@ export function withoutSolutions(
     withheld: true,
     'skipped-trials': skippedSubtests.length > 0 ? skippedSubtests : null,
     'added-trials': addedSubtests.length > 0 ? addedSubtests : null,
+    'compared-results': Object.keys(storedResults).length > 0 ? storedResults : null,
   };
   return withKeys(withKeys(withoutYamlComments(source), { teaches: null }), publicKeys, ['challenge']);
 }

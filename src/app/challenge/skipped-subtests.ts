@@ -11,6 +11,7 @@ import { StudentCodeError } from './code-errors.js';
 import { applyPartTexts } from './edited-challenge.js';
 import { GradingRecord } from './grading-record.js';
 import { listExemptRows } from './initial-rows.js';
+import { listStoredResults } from './inputs/authors-results.js';
 import { listKeptValues } from './kept-values.js';
 import type { SubtestLists } from './public-source.js';
 import { Searcher } from './searcher.js';
@@ -59,13 +60,14 @@ async function findEntries(name: string, { record, server, signal }: Searcher): 
 export async function checkSubtests(loaded: LoadedScenario, server: DatabaseServer): Promise<SubtestLists> {
   const { challenge, survives } = loaded.scenario;
   if (challenge?.kind !== 'fix') return emptyLists;
-  if (challenge.isWithheld) return challenge;
+  if (challenge.isWithheld) return { ...challenge, storedResults: challenge.inputs?.storedResults ?? {} };
   server.setDefaultScenarioLimit?.(limits.grading.milliseconds);
   try {
     const lists = survives ? await tryAuthorsSolution(loaded.file, server, new AbortController().signal) : emptyLists;
     return {
       skippedSubtests: [...lists.skippedSubtests, ...(await listExemptRows(loaded, server))],
       addedSubtests: [...lists.addedSubtests, ...(await listKeptValues(loaded, server))],
+      storedResults: await listStoredResults(loaded, server),
     };
   } finally {
     server.setDefaultScenarioLimit?.(limits.engine.scenarioMilliseconds);

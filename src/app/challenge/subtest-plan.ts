@@ -24,6 +24,9 @@ export interface UntestedCondition {
   readonly why: LocalText;
 }
 
+/** It runs last, because measuring a batch takes dynamic SQL, after which PostgreSQL has to restart. */
+export const isLongBacklog = ({ condition, id }: PlannedSubtest) => condition === 'backlog' && id === 'long';
+
 /** The subtests of one solution, by condition and then by branch. The optional ones follow the others. */
 export class SubtestPlan {
   readonly subtests: PlannedSubtest[] = [];
@@ -52,8 +55,6 @@ export class SubtestPlan {
       }
     }
     this.subtests.sort((one, other) => Number(one.isOptional) - Number(other.isOptional));
-    // Measuring a batch takes dynamic SQL, after which PostgreSQL has to restart.
-    const isLongBacklog = ({ condition, id }: PlannedSubtest) => condition === 'backlog' && id === 'long';
     this.subtests.sort((one, other) => Number(isLongBacklog(one)) - Number(isLongBacklog(other)));
   }
 

@@ -32,7 +32,7 @@ export function diagnoseLosses(text: string, scenario: Scenario): Diagnostic[] {
   });
 }
 
-function listInputs({ branches, events, topics }: Scenario): unknown[] {
+function listInputs({ branches, events, topics, challenge }: Scenario): unknown[] {
   const steps = branches.flatMap((branch) => branch.steps);
   const records = [
     ...events,
@@ -40,7 +40,13 @@ function listInputs({ branches, events, topics }: Scenario): unknown[] {
     ...steps.flatMap((step) => ('record' in step ? withPlaceholders(step.record, '') : [])),
   ];
   const requests = steps.flatMap((step) => (step.action === 'run' && step.request ? [requestTexts(step.request)] : []));
-  return [...records.map(({ value }) => parseJson(value)), ...requests];
+  const kinds = (challenge?.kind === 'fix' && challenge.inputs?.kinds) || [];
+  const declaredNames = kinds.flatMap(({ ids, fields }) => [...ids, ...fields.map(({ name }) => name)]);
+  return [
+    ...records.map(({ value }) => parseJson(value)),
+    ...requests,
+    ...declaredNames.map((name) => ({ [name]: '' })),
+  ];
 }
 
 function locatePlaceholder(text: string, path: readonly string[], name: string): Diagnostic['span'] {

@@ -237,6 +237,25 @@ export const limits = {
     /** The last resort for one solution of a class, and for the SQL of one search. Time spent waiting for a CPU is free. */
     milliseconds: 600_000,
   },
+  /** The inputs that a challenge declares. The first four decide which sequences it gets, so they must not change. */
+  inputs: {
+    /** By default. A comparison takes a second run. */
+    defaultRuns: 8,
+    /** The inputs of a sequence that belong to no other. */
+    groups: 8,
+    /** Without duplicates. */
+    perSequence: 40,
+    idCharacters: 36,
+    sequences: 50,
+    kinds: 8,
+    fields: 20,
+    values: 20,
+    perParent: 5,
+    /** Every part of a failing sequence of this length is tried. */
+    exhaustiveShrink: 6,
+    /** Shrinking ends after this many runs. */
+    runs: 250,
+  },
   /** The search for the faulty line of a losing solution. */
   culprit: {
     /** For each round of the search: the edits that are tried on single runs, and those that may be graded in full. */

@@ -11,8 +11,8 @@ export type SearchStatus = 'passed' | 'failed' | 'out-of-budget' | 'diverged' | 
 
 /** A search that a fix challenge asks for. It is part of the JSON report. */
 export interface SearchResult {
-  /** A `race` search injects no faults. The kinds after `faults` are the conditions of the challenge. */
-  readonly kind: 'race' | 'faults' | 'outage' | 'backlog' | 'replay' | 'duplicates' | 'races' | 'pauses';
+  /** A `race` search injects no faults. `inputs` are the generated ones, and the kinds after it are conditions. */
+  readonly kind: 'race' | 'faults' | 'inputs' | 'outage' | 'backlog' | 'replay' | 'duplicates' | 'races' | 'pauses';
   readonly branch: string | null;
   /** The number of instances of each process that has more than one. */
   readonly instances: Readonly<Record<string, number>>;

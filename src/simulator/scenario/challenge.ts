@@ -1,6 +1,7 @@
 import type { FaultKind } from '../../common/model/fault.js';
 import { type Condition, listConditions, type SurvivesItem } from '../../common/model/survives.js';
 import type { LocalText } from '../../common/model/text.js';
+import type { InputDeclaration } from './challenge-inputs.js';
 
 /** A schema or piece of code that is shown to the student without the surrounding YAML. */
 export interface ChallengePart {
@@ -101,6 +102,8 @@ export type Challenge = {
       readonly backlog: Readonly<Record<string, string>> | null;
       /** The fields in which the new input of a replay differs from the first input; null without the key. */
       readonly replay: Readonly<Record<string, string>> | null;
+      /** Null if the grader generates no inputs. */
+      readonly inputs: InputDeclaration | null;
       /** In a copy without the solution: the subtests that could not test it. */
       readonly skippedSubtests: readonly string[];
       /** In such a copy: the optional subtests that the solution passed. */

@@ -3,7 +3,7 @@
 import { assertDefined } from '../../../common/base/assert.js';
 import { findDeclared, listDeclared } from '../../../common/model/instance-name.js';
 import { withBlocks, withKeys } from '../../../common/yaml/rewrite.js';
-import { type Run, runBranch } from '../../../simulator/engine/run.js';
+import { acceptingInvalidSql, type Run, runBranch } from '../../../simulator/engine/run.js';
 import { ScenarioFailed } from '../../../simulator/engine/scenario-failed.js';
 import type { World } from '../../../simulator/engine/world/world.js';
 import { hasFailed } from '../../../simulator/explore/conditions/single-run.js';
@@ -30,7 +30,7 @@ export interface SubtestRun {
 /** The run that a solution lost, which can be repeated with other code. */
 export class FailingSchedule {
   readonly #scenario: Scenario;
-  /** Without the expected final state, which may name tables that other texts lack. */
+  /** Without the expected final state, which may name tables that other texts lack. That of generated inputs cannot. */
   readonly #source: string;
   readonly #scenarios: ScenarioCache;
 
@@ -39,7 +39,7 @@ export class FailingSchedule {
     readonly loss: Loss,
   ) {
     this.#scenario = loadFile({ ...loaded.file, text: loss.source }, 'en').scenario;
-    this.#source = withKeys(loss.source, { end: null });
+    this.#source = loss.isGenerated ? loss.source : withKeys(loss.source, { end: null });
     this.#scenarios = new ScenarioCache(this.#scenario);
   }
 
@@ -62,6 +62,7 @@ export class FailingSchedule {
 
   async rejects(texts: PartTexts, servers: CachingServerPool): Promise<boolean> {
     const repeated = await this.repeat(texts, servers);
+    if (repeated && this.loss.isGenerated) return hasFailed(acceptingInvalidSql(repeated.run));
     // The expectations describe the code that lost, so only the invariants count.
     const violated = repeated?.run.invariants.filter(({ verdict }) => verdict === 'violated') ?? [];
     return violated.some(({ name }) => this.loss.violations.some(({ invariant }) => invariant === name));

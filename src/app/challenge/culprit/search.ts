@@ -51,6 +51,8 @@ export async function findAdvice(
   const servers = new CachingServerPool(server);
   const winner = await findWinningEdit(schedule, texts, servers, options);
   if (options.signal?.aborted) return null;
+  // Such code survives the faults, so another design in the author's solution explains nothing.
+  if (!winner && loss.isGenerated) return { kind: 'no-line', missing: null };
   if (!winner) return { kind: 'no-line', missing: await findMissingPiece(schedule, texts, servers) };
   const culprit = winner.toCulprit();
   const edited = { ...texts, [winner.part.id]: winner.text };

@@ -7,6 +7,7 @@ import type { Condition } from '../../../common/model/survives.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { localText } from '../../../output/report/picture/local-text.js';
 import { conditionTexts } from '../../../output/wording/challenge-conditions.js';
+import { inputWordings } from '../../../output/wording/challenge-inputs.js';
 import { feedbackWordings } from '../../../output/wording/challenge-wordings.js';
 import type { FeedbackWording } from '../../../output/wording/en/challenge-feedback.js';
 import { listTestedPrograms } from '../../../simulator/course/catalog-entry.js';
@@ -41,7 +42,9 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
   const records = runs.map(listRecords);
   // What the student's code sends is not input.
   const inputs = requests.map((arrivals, index) => (arrivals.length > 0 ? arrivals : (records[index] ?? [])));
-  const isOutOfOrder = inputs.some(hasLowerIdLater);
+  const declaration = scenario.challenge?.kind === 'fix' ? scenario.challenge.inputs : null;
+  const hasGeneratedInputs = declaration !== null;
+  const isOutOfOrder = inputs.some(hasLowerIdLater) || Boolean(declaration?.kinds.some(({ ids }) => ids.length > 0));
   const requestDelays = requests.flatMap(listRepeatDelays);
   const duplicateDelays = records.flatMap(listRepeatDelays);
   const hasPauses = conditions.includes('pauses');
@@ -60,6 +63,7 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
       hasPauses && conditionTexts.survivedPause[language],
       conditions.includes('outages') && texts.outage,
       conditions.includes('backlog') && texts.backlog,
+      hasGeneratedInputs && inputWordings[language].survived,
       isOutOfOrder && texts.outOfOrder,
       requestDelays.length > 0 && texts.repeatedRequest(Math.max(...requestDelays)),
       duplicateDelays.length > 0 && texts.duplicate(Math.max(...duplicateDelays)),

@@ -11,6 +11,7 @@ import type { FoldedGoal } from '../../json-trace/page-challenge.js';
 import { conditionNames, conditionTexts as texts } from '../../wording/challenge-conditions.js';
 import { feedbackWordings } from '../../wording/challenge-wordings.js';
 import { localText } from '../picture/local-text.js';
+import { describeInputs } from './inputs.js';
 
 /** The author's goal and, for a fix challenge, the list of its faults and of all conditions that apply. */
 export function describeGoal(scenario: Scenario): LocalText {
@@ -31,13 +32,16 @@ function foldConditions(scenario: Scenario, untaught: readonly Condition[]): Fol
     const items = untaught.includes(condition) ? folded : listed;
     items.push(localText(({ language }) => `${conditionNames[condition][language]}: ${text[language]}`));
   }
+  // The inputs are the longest item, and count as one condition.
+  const foldedCount = folded.length + Number(challenge.inputs !== null);
+  if (challenge.inputs) (folded.length > 0 ? folded : listed).push(...describeInputs(challenge.inputs));
   const goalWithList = localText(({ language }) => {
     const list = listed.map((item) => `- ${item[language]}`);
     return [challenge.goal[language].trimEnd(), texts.heading[language], ...list].join('\n');
   });
   return {
     goal: listed.length > 0 ? goalWithList : challenge.goal,
-    folded: folded.length > 0 ? { line: texts.folded(folded.length), items: folded } : null,
+    folded: folded.length > 0 ? { line: texts.folded(foldedCount), items: folded } : null,
   };
 }
 

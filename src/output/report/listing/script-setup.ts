@@ -19,7 +19,9 @@ import type {
   DatabaseSpec,
   ProcessSpec,
 } from '../../../simulator/scenario/setup.js';
+import { inputWordings } from '../../wording/challenge-inputs.js';
 import type { Wording } from '../../wording/wordings.js';
+import { describeInputs } from '../challenge/inputs.js';
 import { isInlineProgram } from '../narration/inline-program.js';
 import { rowText } from './expectation-text.js';
 
@@ -47,6 +49,7 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
   const topicEntries = topics.map((topic) => topicEntry(topic, events, wording));
   const brokerEntries = Object.keys(broker).length === 0 ? [] : [entry(settingTexts(broker).join(', '))];
   const eventEntries = events.map((event) => eventEntry(event, wording));
+  const inputs = scenario.challenge?.kind === 'fix' ? scenario.challenge.inputs : null;
   const processEntries = processes.map((process) => processEntry(process, wording));
   const actorEntries = actors.map((actor) => actorEntry(actor, wording));
   const invariantEntries = [...customInvariants.values()].map(({ name, database, sql, message }) => ({
@@ -58,6 +61,10 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
     ...section(script.topics, topicEntries),
     ...section(script.broker, brokerEntries),
     ...section(script.events, eventEntries),
+    ...section(
+      inputWordings[language].heading,
+      inputs ? describeInputs(inputs).map((text) => entry(text[language])) : [],
+    ),
     ...section(script.processes, processEntries),
     ...section(script.actors, actorEntries),
     ...section(script.customInvariants, invariantEntries),

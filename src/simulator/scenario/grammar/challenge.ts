@@ -21,6 +21,7 @@ import {
   text,
   trueOrFalse,
 } from '../../../common/yaml/rules.js';
+import { inputKeys } from './challenge-inputs.js';
 
 const optionalKey = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
 const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));
@@ -129,6 +130,7 @@ export const challenge = mapping({
     'Adds runs in which each consumer group gets all its records again: once immediately, and once 25 hours later. One new request or record arrives in between; list the fields in which it differs from the first one.',
     withSpan(entries(text, text)),
   ),
+  ...inputKeys,
   losses: optionalKey(
     'Your own first sentence for the feedback on a losing solution, by invariant and by what went wrong.',
     entries(text, lossMessages),

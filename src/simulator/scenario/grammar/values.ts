@@ -114,7 +114,7 @@ function jsonParts(node: Node, reader: Reader): JsonTemplate['json'] {
 }
 
 /** Whether the scalar is an unquoted number or boolean that JSON spells the same way. */
-function isJsonLiteral(node: Scalar): boolean {
+export function isJsonLiteral(node: Scalar): boolean {
   return node.type === 'PLAIN' && typeof node.value !== 'string' && JSON.stringify(node.value) === sourceOf(node);
 }
 

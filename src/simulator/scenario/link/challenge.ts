@@ -9,9 +9,11 @@ import { firstCharacterOf } from '../first-character.js';
 import type { ParsedChallenge } from '../grammar/challenge.js';
 import { listInvariants, type Scenario } from '../scenario.js';
 import { linkConditions } from './challenge-conditions.js';
+import { linkInputs } from './challenge-inputs.js';
 import { readCode } from './code.js';
 import { linkInterleaved } from './interleave.js';
 import { linkMoves, linkSchedule, linkTestSolutions } from './solution.js';
+import type { SymbolTable } from './symbol-table.js';
 
 /** Kept small because `test` tries every shorter list of moves. */
 const maxMoves = 3;
@@ -67,7 +69,8 @@ const problemTexts = {
   }),
 } satisfies Record<string, LocalText | ((...args: never[]) => LocalText)>;
 
-export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reader: Reader): Challenge {
+export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, symbols: SymbolTable): Challenge {
+  const { reader } = symbols;
   const { solution } = parsed;
   const kind = detectKind(parsed);
   const reportProblem = (span: Span, text: LocalText) => reader.report('wrong-challenge', span, { why: text });
@@ -100,6 +103,7 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
     reportProblem(firstCharacterOf(parsed.span), problemTexts.onlyIfWithheld);
   if (parsed['added-trials'] && !isWithheld)
     reportProblem(firstCharacterOf(parsed.span), problemTexts.addedOnlyIfWithheld);
+  const inputs = linkInputs(parsed, scenario, symbols);
   if (!parsed.break) {
     if (kind === 'fix' && (!hasTexts || solution.moves))
       reportProblem(firstCharacterOf(solution.span), problemTexts.needsCode);
@@ -113,6 +117,7 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
       scripted: linkScripted(parsed, scenario, reader),
       sleeps: linkSleeps(parsed, scenario, reader),
       ...linkConditions(parsed, scenario, reader),
+      inputs,
       skippedSubtests: (parsed['skipped-trials'] ?? []).map(({ value }) => value),
       addedSubtests: (parsed['added-trials'] ?? []).map(({ value }) => value),
       losses: linkLosses(parsed, scenario, reader),

@@ -88,7 +88,7 @@ export class Linker {
       broker: symbols.broker,
       ...variants,
     };
-    return parsed.challenge ? { ...scenario, challenge: linkChallenge(parsed.challenge, scenario, reader) } : scenario;
+    return parsed.challenge ? { ...scenario, challenge: linkChallenge(parsed.challenge, scenario, symbols) } : scenario;
   }
 
   #linkVariants(): Pick<Scenario, 'branches' | 'variants'> {

@@ -88,6 +88,27 @@ test('a swallowed error fails the search with faults', async () => {
   });
 });
 
+test('generated inputs come last, and a token repeats the shortest failing sequence', async () => {
+  const inputs = '{ price: { ids: [event_id, sku], fields: { price: [0, 90], version: 1 } } }';
+  const text = source.replace('challenge:\n', `challenge:\n  sequences: 1\n  inputs: ${inputs}\n`);
+  expect((await check(correct, { text })).summary.searches.at(-1)).toBe('inputs null: passed');
+  const skipsFree = priceHandler((query, values) =>
+    values[1] === '0' ? query('SELECT 1') : query(guardedUpsert, ...values),
+  );
+  const { summary, texts, token = '' } = await check(skipsFree, { text });
+  expect([summary.status, summary.searches.at(-1), texts[0]]).toMatchInlineSnapshot(`
+    [
+      "failed",
+      "inputs null: failed",
+      "fresh is violated: sku=sku-2 is in topic prices, but has no row in table catalog.cache.
+    $ run",
+    ]
+  `);
+  const replay = applyReplayToken(text, loadValidScenario(text), token, true);
+  const steps = 'text' in replay ? loadValidScenario(replay.text).branches[0]?.steps : [];
+  expect(steps?.map(({ action }) => action)).toEqual(['produce', 'run']);
+});
+
 test('an unfinished race is inconclusive', async () => {
   const { summary, texts } = await check(correct, { budget: 3 });
   expect({ ...summary, texts }).toMatchInlineSnapshot(`

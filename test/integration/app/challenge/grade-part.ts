@@ -12,7 +12,7 @@ import type { DatabaseServer } from '../../../../src/servers/postgres/database.j
 /**
  * Grades with only the named branches of a bundled challenge, because the other searches take most of the time. `texts`
  * change the reference solution, and `changes` the keys of `challenge`. A condition whose key is `undefined` there is left out,
- * and so are the derived searches.
+ * and so are the derived searches and the generated inputs.
  */
 export async function gradePart(
   server: DatabaseServer,
@@ -25,8 +25,9 @@ export async function gradePart(
   const original = parse(file.text);
   const keep = (entries = {}) =>
     Object.fromEntries(Object.entries(entries).filter(([name]) => branches.includes(name)));
-  const scripted = original.challenge.scripted.filter((name: string) => branches.includes(name));
-  const challenge = { ...original.challenge, searches: keep(original.challenge.searches), scripted, ...changes };
+  const scripted = (original.challenge.scripted ?? []).filter((name: string) => branches.includes(name));
+  const { inputs: _inputs, compare: _compare, sequences: _sequences, ...keys } = original.challenge;
+  const challenge = { ...keys, searches: keep(original.challenge.searches), scripted, ...changes };
   const removedKeys = Object.entries(changes).flatMap(([key, value]) => (value === undefined ? key : []));
   const keysByCondition: Record<string, string> = { outages: 'outage', backlog: 'backlog', replay: 'replay' };
   const survives = listConditions([original.survives].flat()).filter((condition) => {

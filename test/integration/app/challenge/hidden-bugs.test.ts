@@ -64,8 +64,8 @@ withSlowRows(test, { except: losses.slice(0, 1) }).each(losses)('%s loses', asyn
 
 test('a relay may wait for a leaked lock, because its holder does the work', { tags: 'slow' }, async () => {
   const file = readScenario('mend-the-relay');
-  const keys = 'instances: 2\n  faults: error\n  scripted: [other-orders, more-orders, two-customers]';
-  const text = file.text.replace(/searches:.*?scripted: \[more-orders\]/s, keys);
+  const keys = 'instances: 2\n  faults: error\n  scripted: [other-orders, two-customers]';
+  const text = file.text.replace(/searches:\n.*/, keys);
   const unsent = 'SELECT event_id, customer, amount FROM outbox WHERE NOT sent';
   const code = relay('SELECT pg_advisory_lock(1)', unsent, ...sendAll, 'SELECT pg_advisory_unlock(1)');
   expect(await gradeCode(loadFile({ ...file, text }, 'en'), code, server)).toMatchObject({ kind: 'won' });

@@ -91,10 +91,10 @@ test.each([
 });
 
 test.each([
-  ['save-boris', 'faults', 'duplicates pauses outages replay backlog'],
-  ['move-the-commit', 'faults duplicates', 'pauses outages replay backlog'],
-  ['two-billings', 'faults duplicates races', 'pauses outages replay backlog'],
-  ['charge-the-card-once', 'faults duplicates races pauses outages replay backlog', undefined],
+  ['save-boris', 'faults', 'duplicates pauses outages replay backlog data order'],
+  ['move-the-commit', 'faults duplicates', 'pauses outages replay backlog data order'],
+  ['two-billings', 'faults duplicates races', 'pauses outages replay backlog data order'],
+  ['charge-the-card-once', 'faults duplicates races pauses outages replay backlog data order resend', undefined],
 ])('%s lists %s, and folds what the path has not taught', (id, listed, untaught) => {
   const { goal, folded } = describeFoldedGoal(loadFile(readScenario(id), 'en').scenario, id);
   expect(goal.en.match(/(?<=^- )\w+/gm)?.join(' ')).toBe(listed);

@@ -98,6 +98,11 @@ challenge:
     - ${t({ en: 'What happens if loyalty crashes right after the INSERT?', ru: 'Что будет, если loyalty упадёт сразу после INSERT?' })}
     - ${t({ en: 'Store the event id in inbox, in the same transaction as the bonus and the balance.', ru: 'Сохраните id события в inbox в одной транзакции с бонусом и балансом.' })}
   max-faults: 1
+  # ${t({ en: 'The task lists these inputs, and the grader runs sequences of them, with duplicates.', ru: 'Эти данные видны в условии. Грейдер составляет из них последовательности, в том числе с дублями.' })}
+  inputs:
+    purchase:
+      ids: event_id
+      fields: { customer: [Anna, Vera], points: [1, 20, 2000000] }
   # ${t({ en: 'The first sentence of a loss. inbox-sim adds the reason.', ru: 'Первая фраза о неверном решении. Причину inbox-sim допишет сам.' })}
   losses:
     one-bonus-per-purchase:

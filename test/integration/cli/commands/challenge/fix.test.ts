@@ -59,7 +59,7 @@ it('folds the conditions that the path has not taught, and opens them from the m
     const student = new Student(['save-boris'], folder);
     expect(listed(await student.read())).toEqual([
       'faults',
-      `Other conditions that the attack tests (5): see "${menu.overview}"`,
+      `Other conditions that the attack tests (6): see "${menu.overview}"`,
     ]);
     expect(listed(await student.pick(menu.overview))).toEqual([
       'faults',
@@ -68,6 +68,8 @@ it('folds the conditions that the path has not taught, and opens them from the m
       'outages',
       'replay',
       'backlog',
+      'data',
+      'order',
     ]);
   }));
 
