@@ -9,7 +9,15 @@ import { kafkaClassPath, root, runJava } from '../kafka-jars.mjs';
 const apiNames = `Produce Fetch ListOffsets Metadata OffsetCommit OffsetFetch FindCoordinator JoinGroup Heartbeat
   LeaveGroup SyncGroup DescribeGroups ListGroups SaslHandshake ApiVersions CreateTopics DeleteTopics DeleteRecords
   InitProducerId OffsetForLeaderEpoch DescribeConfigs CreatePartitions DeleteGroups DescribeCluster
-  ConsumerGroupHeartbeat ShareGroupHeartbeat AddPartitionsToTxn AddOffsetsToTxn EndTxn TxnOffsetCommit`.split(/\s+/);
+  ConsumerGroupHeartbeat ShareGroupHeartbeat AddPartitionsToTxn AddOffsetsToTxn EndTxn TxnOffsetCommit
+  SaslAuthenticate AlterConfigs IncrementalAlterConfigs
+  AddRaftVoter AlterClientQuotas AlterPartitionReassignments AlterReplicaLogDirs AlterShareGroupOffsets
+  AlterUserScramCredentials CreateAcls CreateDelegationToken DeleteAcls DeleteShareGroupOffsets DescribeAcls
+  DescribeClientQuotas DescribeDelegationToken DescribeLogDirs DescribeProducers DescribeQuorum
+  DescribeShareGroupOffsets DescribeTransactions DescribeUserScramCredentials ElectLeaders ExpireDelegationToken
+  ListConfigResources ListPartitionReassignments ListTransactions OffsetDelete RemoveRaftVoter RenewDelegationToken
+  ShareGroupDescribe StreamsGroupDescribe StreamsGroupHeartbeat UnregisterBroker UnregisterController UpdateFeatures
+  WriteTxnMarkers`.split(/\s+/);
 
 /** Later versions are only for brokers. */
 const lastForClients = { AddPartitionsToTxn: 3 };
@@ -18,8 +26,10 @@ const scalarTypes = {
   bool: 'boolean',
   int8: 'number',
   int16: 'number',
+  uint16: 'number',
   int32: 'number',
   int64: 'number',
+  float64: 'number',
   string: 'string',
   uuid: 'string',
   bytes: 'Uint8Array',

@@ -55,7 +55,7 @@ async function writeCommonJsServers(): Promise<void> {
     format: 'cjs',
     outExtension: { '.js': '.cjs' },
     packages: 'bundle',
-    external: ['@electric-sql/pglite', 'fastest-levenshtein', 'lz4js', 'pg', 'string-width'],
+    external: ['@electric-sql/pglite', 'fastest-levenshtein', 'lz4js', 'node-forge', 'pg', 'string-width'],
     charset: 'utf8',
     sourcemap: false,
     define: { 'import.meta': 'importMeta' },

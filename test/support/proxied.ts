@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
+import { connect as connectTls } from 'node:tls';
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from 'vitest';
 import type { RowChange } from '../../src/common/model/sql.js';
@@ -35,8 +36,11 @@ export class RawClient {
   /** The identifying fields of each error. */
   readonly errors: (string | undefined)[][] = [];
 
-  constructor(port: number) {
-    this.socket = connect(port, '127.0.0.1').on('error', () => {});
+  /** With `ca`, the client starts TLS directly. */
+  constructor(port: number, ca?: string) {
+    const address = { host: '127.0.0.1', port };
+    const socket: Socket = ca ? connectTls({ ...address, ca, ALPNProtocols: ['postgresql'] }) : connect(address);
+    this.socket = socket.on('error', () => {});
     this.closed = this.#read();
   }
 
@@ -87,8 +91,8 @@ export function useProxy(schema: string, reset: string, server = sharedServer, o
       return client;
     },
 
-    async raw(parameters: Readonly<Record<string, string>> = {}): Promise<RawClient> {
-      const client = new RawClient(bench.proxy.address.port);
+    async raw(parameters: Readonly<Record<string, string>> = {}, ca?: string): Promise<RawClient> {
+      const client = new RawClient(bench.proxy.address.port, ca);
       await once(client.socket, 'connect');
       await client.send(startupMessage(Object.entries({ user: 'anna', ...parameters }))).take();
       return client;

@@ -46,6 +46,7 @@ export type SettingNeed =
   | 'compact-policy'
   | 'create-time'
   | 'real-clients'
+  | 'real-node-ids'
   | 'some-group'
   | 'some-member'
   | 'some-deleting-topic'

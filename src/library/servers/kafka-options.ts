@@ -5,9 +5,15 @@ import { type Setting, type Settings, validateSetting } from '../../servers/kafk
 import { clientOnlySettings, findUnsimulatedSetting, requestedSetup } from '../../servers/kafka/config/topic-setup.js';
 import { KafkaRejection } from '../../servers/kafka/errors.js';
 import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
+import {
+  type Credentials,
+  credentialPattern,
+  withDefaultCredentials,
+} from '../../servers/wire/kafka/sasl/credentials.js';
 import type { KafkaContents } from '../../simulator/engine/kafka-contents.js';
 import type { ConfigValues } from '../../simulator/scenario/setup.js';
-import { checkFields, checkInteger, checkObject, invalidArgument } from './checks.js';
+import type { KafkaOptions } from '../types/servers.js';
+import { checkFields, checkInteger, checkObject, checkString, invalidArgument } from './checks.js';
 
 const decimalNumber = /^-?\d+(?:\.\d+)?$/;
 
@@ -20,6 +26,15 @@ export function readKafkaContents(topics: unknown = {}, config: unknown = {}): K
     records: [],
     offsets: [],
   };
+}
+
+export function readCredentials({ username, password }: KafkaOptions): Credentials {
+  for (const [name, value] of Object.entries({ username, password })) {
+    // The message does not quote the value, which may be a secret.
+    if (value !== undefined && !credentialPattern.test(checkString(name, value)))
+      throw new RangeError(`${name} must have 1 to 1000 characters, and no control characters`);
+  }
+  return withDefaultCredentials({ username, password });
 }
 
 export function checkTopicName(name: string, value: unknown): string {

@@ -5,18 +5,20 @@ import type { FaultRule, RequestSummary } from '../../servers/wire/kafka/faults/
 import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 import type { KafkaOptions, KafkaServer } from '../types/servers.js';
 import { BrokerReader } from './broker-reader.js';
+import { CaFile } from './ca-file.js';
 import { checkChoice, checkFields, checkInteger, checkPort, checkString } from './checks.js';
 import { ConsumerHistory } from './consumer-history.js';
 import { DirectProducer } from './direct-producer.js';
 import { FaultInjector } from './fault-injector.js';
-import { checkTopicName, readKafkaContents } from './kafka-options.js';
+import { checkTopicName, readCredentials, readKafkaContents } from './kafka-options.js';
 import { openBackendPort, portOption } from './listen.js';
 import { Monitor } from './monitor.js';
 import { readKafkaRule } from './rule-argument.js';
 import { createSimulatedBackend } from './simulated-backend.js';
 
 export async function createKafkaServer(options: KafkaOptions): Promise<KafkaServer> {
-  checkFields('options', options, ['topics', 'config', 'port', 'waitTimeout']);
+  checkFields('options', options, ['topics', 'config', 'port', 'waitTimeout', 'username', 'password']);
+  const credentials = readCredentials(options);
   const contents = readKafkaContents(options.topics, options.config);
   const monitor = new Monitor(options.waitTimeout);
   const backend = createSimulatedBackend(contents, words, () => {});
@@ -31,10 +33,10 @@ export async function createKafkaServer(options: KafkaOptions): Promise<KafkaSer
       injector.recordFiring(event.rule);
     } else if (event.kind === 'bug') monitor.addBug(event.error);
     else if (event.kind === 'refused')
-      monitor.addProblem(`A client was rejected: ${rejectionText(event.rejection, words)}`);
+      monitor.addProblem(`A client was rejected: ${rejectionText(event.rejection, words, 'library')}`);
   }
 
-  const listenOptions = { port: checkPort(options.port), portOption, words };
+  const listenOptions = { port: checkPort(options.port), portOption, words, credentials };
   const port = await openBackendPort(backend, listenOptions, onEvent, (request) => history.recordRequest(request));
   const injector: FaultInjector<FaultRule, RequestSummary> = new FaultInjector(port.faults, monitor, {
     describeRequest,
@@ -44,6 +46,7 @@ export async function createKafkaServer(options: KafkaOptions): Promise<KafkaSer
     ],
   });
   const producer = new DirectProducer(cluster, reader);
+  const caFile = new CaFile(words);
 
   async function produce(topic: string, records: unknown) {
     monitor.assertOpen('produce');
@@ -52,11 +55,16 @@ export async function createKafkaServer(options: KafkaOptions): Promise<KafkaSer
 
   async function close(): Promise<void> {
     monitor.close();
-    await port.close();
+    await Promise.all([port.close(), caFile.close()]);
   }
 
   return {
     brokers: [`${port.address.host}:${port.address.port}`],
+    ...credentials,
+    async caFile() {
+      monitor.assertOpen('caFile');
+      return caFile.open();
+    },
     inject: (rule) => injector.inject(readKafkaRule(rule)),
     produce: produce as KafkaServer['produce'],
     ...createQueries(reader, monitor),

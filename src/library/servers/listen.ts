@@ -18,7 +18,7 @@ export const portOption = '"port"';
 /** @throws UsageError if the port is unavailable. The backend is then closed. */
 export async function openBackendPort(
   backend: Backend,
-  options: ListenOptions,
+  options: ListenOptions & Pick<PortOptions, 'credentials'>,
   report: (event: PortEvent) => void,
   onRequest?: PortOptions['onRequest'],
 ): Promise<KafkaPort> {
@@ -27,7 +27,8 @@ export async function openBackendPort(
     report(event);
   };
   try {
-    return await openKafkaPort({ port: options.port, cluster: backend.cluster, onEvent, onRequest });
+    const { port, credentials } = options;
+    return await openKafkaPort({ port, cluster: backend.cluster, onEvent, onRequest, credentials });
   } catch (error) {
     await backend.cluster.close();
     throw await explainListenError(error, options);

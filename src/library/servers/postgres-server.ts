@@ -6,6 +6,7 @@ import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.j
 import { checkBoolean, checkPostgres, stringCheck } from '../arguments.js';
 import { isLocaleName, localServer, versionRange } from '../local-postgres/option.js';
 import type { PostgresOptions, PostgresServer, SqlRewrite } from '../types/servers.js';
+import { CaFile } from './ca-file.js';
 import { checkFields, checkInteger, checkPort } from './checks.js';
 import { FaultInjector } from './fault-injector.js';
 import { portOption } from './listen.js';
@@ -29,7 +30,7 @@ export async function createPostgresServer(options: PostgresOptions): Promise<Po
     else if (event.kind === 'error') lastError = `${event.message} (${event.code})`;
     else if (event.kind === 'bug') monitor.addBug(event.error);
     else if (event.kind === 'refused')
-      monitor.addProblem(`A client was rejected: ${renameFlag(proxyRejectionText(event.rejection, words))}`);
+      monitor.addProblem(`A client was rejected: ${renameFlag(proxyRejectionText(event.rejection, words, 'library'))}`);
   }
 
   const database = await openProxiedDatabase({
@@ -51,13 +52,19 @@ export async function createPostgresServer(options: PostgresOptions): Promise<Po
     ],
   });
 
-  function close(): Promise<void> {
+  const caFile = new CaFile(words);
+
+  async function close(): Promise<void> {
     monitor.close();
-    return database.close();
+    await Promise.all([database.close(), caFile.close()]);
   }
 
   return {
     url: database.url,
+    async caFile() {
+      monitor.assertOpen('caFile');
+      return caFile.open();
+    },
     inject: (rule) => injector.inject(readPostgresRule(rule)),
     rewrites: () => database.rewrites() as SqlRewrite[],
     close,

@@ -94,6 +94,10 @@ export interface KafkaOptions extends ServerOptions {
   readonly topics?: Readonly<Record<string, TopicOptions>> | undefined;
   /** Broker settings. The defaults are Kafka's, except that `group.initial.rebalance.delay.ms` is 0. */
   readonly config?: Readonly<Record<string, string | number | boolean>> | undefined;
+  /** The user name for SCRAM. Default: `inbox_sim`. */
+  readonly username?: string | undefined;
+  /** The password for SCRAM. Default: `inbox_sim`. */
+  readonly password?: string | undefined;
 }
 
 export interface NewKafkaRecord {
@@ -122,6 +126,15 @@ export interface ReadOptions {
 export interface KafkaServer extends AsyncDisposable {
   /** The bootstrap servers, such as `['127.0.0.1:41234']`. */
   readonly brokers: string[];
+  /** The user name for SCRAM. Authentication is optional, and PLAIN accepts any credentials. */
+  readonly username: string;
+  /** The password for SCRAM. */
+  readonly password: string;
+  /**
+   * Returns the path of a PEM file with the certificate authority that a TLS client must trust. All servers of a
+   * process have the same authority. `close()` removes the file.
+   */
+  caFile(): Promise<string>;
   /** Arms a fault, such as `'commit-offset: lost-reply'`. It takes effect immediately. */
   inject(rule: string | KafkaFaultRule): Fault;
   /**
@@ -186,6 +199,11 @@ export interface SqlRewrite {
 export interface PostgresServer extends AsyncDisposable {
   /** The connection string of the new database, through the proxy. */
   readonly url: string;
+  /**
+   * Returns the path of a PEM file with the certificate authority that a TLS client must trust. All servers of a
+   * process have the same authority. `close()` removes the file.
+   */
+  caFile(): Promise<string>;
   /** Arms a fault, such as `'commit to payments: lost-reply'`. It takes effect immediately. */
   inject(rule: string | PostgresFaultRule): Fault;
   /** Returns the distinct statements that were skipped or rewritten so far. */

@@ -26,6 +26,7 @@ const maxVersions: Readonly<Record<string, number>> = {
   OffsetCommit: 5,
   OffsetFetch: 4,
   Produce: 7,
+  SaslAuthenticate: 1,
 };
 
 /** kafkajs knows no later request. */

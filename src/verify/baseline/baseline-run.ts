@@ -59,7 +59,8 @@ export function runBaseline(resources: SharedResources, options: BaselineRunOpti
     await requireTopics(harness, checkpoints, { hasFailed: false });
     return run;
   };
-  return Harness.with({ ...resources, firstOffset }, options.checker, options.subscriptions, use, reportOutsideCalls);
+  const runResources = { ...resources, firstOffset, isBaseline: true } as const;
+  return Harness.with(runResources, options.checker, options.subscriptions, use, reportOutsideCalls);
 }
 
 /** Only a baseline run does this, because a fault also causes refused connections. */

@@ -4,8 +4,7 @@
 
 import type { Address, AnyReply, Cluster, PortHost } from '../../servers/wire/kafka/cluster.js';
 import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
-import { type KafkaPort, openKafkaPort } from '../../servers/wire/kafka/port.js';
-import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
+import { type KafkaPort, openKafkaPort, type PortOptions } from '../../servers/wire/kafka/port.js';
 
 const apisWithBrokerAddresses: readonly string[] = ['Metadata', 'FindCoordinator', 'DescribeCluster'];
 
@@ -16,7 +15,7 @@ const apisWithBrokerAddresses: readonly string[] = ['Metadata', 'FindCoordinator
 export function openClientPort(
   cluster: Cluster,
   serviceAddress: Address,
-  onEvent: (event: PortEvent) => void,
+  options: Pick<PortOptions, 'onEvent' | 'credentials'>,
 ): Promise<KafkaPort> {
   let portHost: PortHost | null = null;
 
@@ -58,5 +57,5 @@ export function openClientPort(
       };
     },
   };
-  return openKafkaPort({ port: 0, cluster: internalView, onEvent });
+  return openKafkaPort({ port: 0, cluster: internalView, ...options });
 }

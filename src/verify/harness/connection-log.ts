@@ -1,5 +1,7 @@
-import type { ServerName, SetupError } from '../model/setup-error.js';
+import type { RejectedRequest, ServerName, SetupError } from '../model/setup-error.js';
 import type { Service } from '../service-file/service.js';
+
+export type FailedHandshake = Extract<RejectedRequest, { readonly server: ServerName }>;
 
 /** Records which servers the service reached, for the advice after a failed start. */
 export class ConnectionLog {
@@ -7,9 +9,23 @@ export class ConnectionLog {
   findProcess: (clientPort: number) => string | undefined = () => undefined;
   /** The process at each client port, if it is known. */
   readonly #clients: Record<ServerName, Map<number, string | undefined>> = { postgres: new Map(), kafka: new Map() };
+  /** The TLS handshakes that failed since each server's last new connection. */
+  readonly #failedHandshakes: Record<ServerName, FailedHandshake[]> = { postgres: [], kafka: [] };
 
   record(server: ServerName, clientPort = 0): void {
-    if (!this.#clients[server].has(clientPort)) this.#clients[server].set(clientPort, this.findProcess(clientPort));
+    if (this.#clients[server].has(clientPort)) return;
+    this.#clients[server].set(clientPort, this.findProcess(clientPort));
+    this.#failedHandshakes[server] = [];
+  }
+
+  /** Returns how many handshakes with this server have failed in a row. */
+  recordFailedHandshake(failure: FailedHandshake): number {
+    return this.#failedHandshakes[failure.server].push(failure);
+  }
+
+  /** A failed handshake that no connection to the same server has followed. */
+  get failedHandshake(): FailedHandshake | undefined {
+    return this.#failedHandshakes.postgres.at(-1) ?? this.#failedHandshakes.kafka.at(-1);
   }
 
   clear(): void {

@@ -3,8 +3,11 @@ import type { ProxyRejection } from '../../servers/wire/postgres-proxy/proxy-eve
 
 /** The service cannot work after any of these rejections, so there is no point in waiting. */
 export const fatalKafkaRejections: readonly PortRejection['reason'][] = [
-  'tls',
-  'sasl',
+  'certificate',
+  'sasl-mechanism',
+  'sasl-username',
+  'sasl-password',
+  'sasl-exchange',
   'consumer-protocol',
   'share-groups',
   'foreign',
@@ -15,6 +18,12 @@ export const fatalPostgresRejections: readonly ProxyRejection['reason'][] = [
   'slot-name',
   'unknown-database',
 ];
+
+/**
+ * One failed TLS handshake proves little: the client may have timed out, or may continue in plaintext, as libpq does
+ * with `sslmode=prefer`. This many in a row are fatal.
+ */
+export const maxFailedHandshakes = 6;
 
 /** A consumer in a group sends each of these requests before it gets its first record. */
 const requestsBeforeRead = [

@@ -80,7 +80,10 @@ export class Harness {
   run<Result>(work: () => Promise<Result>): Promise<Result> {
     return work().catch((error: unknown) => {
       if (!(error instanceof CannotVerify) || error.setupError.kind === 'helper-failed') throw error;
-      const { setupError, log } = error;
+      const { log } = error;
+      // Whatever else went wrong follows from a connection that the service could not open.
+      const { failedHandshake } = this.journal.connections;
+      const setupError = failedHandshake ? ({ kind: 'refused', ...failedHandshake } as const) : error.setupError;
       const connectedTo = this.journal.connections.listServers(setupError, this.service);
       throw new CannotVerify(setupError, log.length > 0 ? log : this.log(), connectedTo);
     });

@@ -2,16 +2,24 @@ import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
 import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
 import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
+import { isTlsRejection } from '../../servers/wire/tls/tls-rejection.js';
 import { CannotVerify, type RejectedRequest } from '../model/setup-error.js';
 import { toCommitEffect } from '../model/side-effect.js';
 import type { Call } from '../model/state.js';
-import { fatalKafkaRejections, fatalPostgresRejections, preventsReading } from './fatal-rejections.js';
+import type { FailedHandshake } from './connection-log.js';
+import {
+  fatalKafkaRejections,
+  fatalPostgresRejections,
+  maxFailedHandshakes,
+  preventsReading,
+} from './fatal-rejections.js';
 import type { Journal } from './journal.js';
 import type { Registry } from './registry.js';
 
 export const isFromService = ({ clientId }: { readonly clientId: string }): boolean => clientId !== internalClientId;
 
 interface EventOwner {
+  readonly isBaseline: boolean;
   onFired(rule: object, sqlState?: string): void;
   onLogin(): void;
   onTablesChanged(): void;
@@ -83,7 +91,17 @@ export class ServerEvents {
   onRejected(refused: RejectedRequest, { isFatal = false } = {}): void {
     if (refused.server === 'kafka' && preventsReading(refused.rejection)) this.journal.rejectedRead = refused;
     if (isFatal) this.owner.fail(new CannotVerify({ kind: 'refused', ...refused }));
+    else if ((refused.server === 'kafka' || refused.server === 'postgres') && isTlsRejection(refused.rejection))
+      this.#onFailedHandshake(refused);
     else this.owner.onRejected(refused);
+  }
+
+  /** After the baseline, which has shown that the service can connect, the cause is a fault such as a kill. */
+  #onFailedHandshake(refused: FailedHandshake): void {
+    if (!this.owner.isBaseline) return;
+    const count = this.journal.connections.recordFailedHandshake(refused);
+    if (count >= maxFailedHandshakes) this.owner.fail(new CannotVerify({ kind: 'refused', ...refused }));
+    else if (count > 1) this.owner.onRejected(refused);
   }
 
   onStubError({ stub, method, path, body }: Call, status: number): void {

@@ -42,6 +42,8 @@ export interface SharedResources {
   readonly realKafka: Address | null;
   readonly signal: AbortSignal;
   readonly clock: Clock;
+  /** Set in a baseline run, where no fault can interrupt a connection. */
+  readonly isBaseline?: true;
   /** The first offset of the topics that we create. Defaults to 0. */
   readonly firstOffset?: number;
   /** The rows of periodic jobs, which are neither compared nor given faults. */
@@ -95,6 +97,7 @@ export class Servers {
     readonly fail: (error: unknown) => void,
   ) {
     this.#events = new ServerEvents(journal, {
+      isBaseline: resources.isBaseline ?? false,
       onFired: (rule, sqlState) => this.onFired.get(rule)?.(sqlState),
       onLogin: () => this.#loginGate.open(),
       onTablesChanged: () => {
@@ -129,7 +132,7 @@ export class Servers {
         onProblem: (rejection) => this.#events.onRejected({ server: 'stub', rejection }),
         lookup: (name) => {
           const addresses = service.isolate ? planRoutes(service, this.addresses).inside : this.addresses;
-          return addressValues(addresses, new Map()).get(name);
+          return addressValues(addresses, new Map(), service).get(name);
         },
       };
       stubs[stub.name] = (await this.#listen(stub.port, () => openStub(stub, owner))).address;
@@ -142,7 +145,9 @@ export class Servers {
     };
     if (service.helpers.length === 0 && service.input.every(({ kind }) => kind !== 'run')) return;
     const onEvent = (event: PortEvent) => this.#events.onKafkaEvent(event);
-    const clientPort = await this.#listen(null, () => openClientPort(this.cluster, this.port.address, onEvent));
+    const clientPort = await this.#listen(null, () =>
+      openClientPort(this.cluster, this.port.address, { onEvent, credentials: service.kafka.credentials }),
+    );
     this.addresses = { ...this.addresses, clientKafka: clientPort.address };
   }
 
@@ -279,7 +284,10 @@ export class Servers {
       },
     });
     const onEvent = (event: PortEvent) => this.#events.onKafkaEvent(event);
-    this.port = await this.#listen(service.kafka.port, (port) => openKafkaPort({ port, cluster, onEvent }));
+    const { credentials } = service.kafka;
+    this.port = await this.#listen(service.kafka.port, (port) =>
+      openKafkaPort({ port, cluster, onEvent, credentials }),
+    );
     this.client = new InternalClient(this.port.address, cluster.versions, signal);
     for (const { name, partitions } of service.topics) await this.#createTopic(name, partitions);
     await this.#createTopics(service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : [])));

@@ -1,4 +1,6 @@
 import type { Address } from '../../servers/wire/kafka/cluster.js';
+import { type Credentials, defaultCredentials } from '../../servers/wire/kafka/sasl/credentials.js';
+import type { Service } from '../service-file/service.js';
 import {
   DATABASE_PARTS,
   type KAFKA_PARTS,
@@ -49,8 +51,8 @@ function postgresParts(server: Address, database = placeholderCredential): Parts
   };
 }
 
-function kafkaParts(broker: Address): Parts<typeof KAFKA_PARTS> {
-  return { brokers: hostAndPort(broker), host: broker.host, port: String(broker.port) };
+function kafkaParts(broker: Address, credentials: Credentials): Parts<typeof KAFKA_PARTS> {
+  return { brokers: hostAndPort(broker), host: broker.host, port: String(broker.port), ...credentials };
 }
 
 function httpParts(peer: Address): Parts<typeof STUB_PARTS> & Parts<typeof PROCESS_PARTS> {
@@ -61,15 +63,15 @@ function httpParts(peer: Address): Parts<typeof STUB_PARTS> & Parts<typeof PROCE
 export function addressValues(
   { postgres, kafka, clientKafka = kafka, registry, stubs }: Addresses,
   ports: ReadonlyMap<string, number>,
-  databases: readonly string[] = [],
+  { databases = [], kafka: { credentials = defaultCredentials } }: Pick<Service, 'databases' | 'kafka'>,
 ): Map<string, string> {
   const withPrefix = (prefix: string, parts: Readonly<Record<string, string>>) =>
     Object.entries(parts).map(([name, value]) => [`${prefix}.${name}`, value] as const);
   return new Map([
     ...(postgres ? withPrefix('postgres', postgresParts(postgres, databases[0])) : []),
     ...databases.flatMap((name) => (postgres ? withPrefix(`databases.${name}`, postgresParts(postgres, name)) : [])),
-    ...withPrefix('kafka', kafkaParts(kafka)),
-    ...withPrefix('client.kafka', kafkaParts(clientKafka)),
+    ...withPrefix('kafka', kafkaParts(kafka, credentials)),
+    ...withPrefix('client.kafka', kafkaParts(clientKafka, credentials)),
     ...(registry ? withPrefix('registry', httpParts(registry)) : []),
     ...Object.entries(stubs).flatMap(([name, stub]) => withPrefix(`stubs.${name}`, httpParts(stub))),
     ...[...ports].flatMap(([name, port]) => withPrefix(`processes.${name}`, httpParts({ host: '127.0.0.1', port }))),

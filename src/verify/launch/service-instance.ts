@@ -3,10 +3,11 @@ import type { Socket } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
 import { assertDefined, Bug } from '../../common/base/assert.js';
 import { type ProcessReaper, removeFolder } from '../../common/processes/process-reaper.js';
+import { loadCertificates } from '../../servers/wire/tls/authority.js';
 import type { OutsideCalls } from '../model/outside-calls.js';
 import { CannotVerify } from '../model/setup-error.js';
 import type { Command, Service } from '../service-file/service.js';
-import { canFill, escapeTemplate, fillCommand, fillTemplate, type Lookup } from '../service-file/template.js';
+import { canFill, escapeTemplate, fillCommand, fillTemplate, type Lookup, TLS_CA } from '../service-file/template.js';
 import { type Addresses, addressValues, valueFor } from './addresses.js';
 import { buildEnvironment } from './environment.js';
 import { Namespace } from './isolation/namespace.js';
@@ -70,7 +71,7 @@ export class ServiceInstance {
   }
 
   async #prepare(servers: Addresses): Promise<void> {
-    const { processes, helpers, files, folder, isolate, databases } = this.#service;
+    const { processes, helpers, files, folder, isolate, needsCaFile } = this.#service;
     const addresses = isolate ? await this.#isolate(servers) : servers;
     for (const { name, port } of [...processes, ...helpers]) {
       const sharedPort = servers.helpers?.[name]?.port;
@@ -78,10 +79,15 @@ export class ServiceInstance {
       this.#ports.set(name, sharedPort ?? port ?? (await this.#reservePort()));
     }
     const filesFolder = join(this.#resources.folder, 'files');
-    this.#templateValues = addressValues(addresses, this.#ports, databases)
+    this.#templateValues = addressValues(addresses, this.#ports, this.#service)
       .set('files', filesFolder)
       .set('folder', folder);
     for (const path of [filesFolder, this.#temporaryFolder]) mkdirSync(path, { recursive: true });
+    if (needsCaFile) {
+      const caFile = join(this.#resources.folder, 'ca.pem');
+      writeFileSync(caFile, (await loadCertificates()).ca);
+      this.#templateValues.set(TLS_CA, caFile);
+    }
     // The loader allows `${port}` in a file only if there is one process.
     const lookup = this.#lookup(this.portOf(assertDefined(processes[0], 'process').name));
     for (const { path, text } of files) {

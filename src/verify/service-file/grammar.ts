@@ -73,6 +73,20 @@ const postgres = scalarOr(
   }),
 );
 
+const credential = textMatching(/^(?!.*\$\{)\P{Cc}{1,1000}$/u, expected.credential);
+
+const kafka = mapping({
+  port: fixedPort,
+  username: key(
+    'The user name for SCRAM, if the service cannot be given ${kafka.username}. The default is inbox_sim.',
+    credential,
+  ),
+  password: key(
+    'The password for SCRAM, if the service cannot be given ${kafka.password}. The default is inbox_sim.',
+    credential,
+  ),
+});
+
 const input = mapping({
   send: key('Produces one record, or all records in a file, to a topic.', send),
   http: key('Sends an HTTP request to a process.', http),
@@ -151,7 +165,7 @@ export const serviceFileGrammar = mapping({
     withSpan(entries(name, orNothing(stub))),
   ),
   postgres: key('How the service uses PostgreSQL. Write "none" if it has no database.', postgres),
-  kafka: key('How the service connects to Kafka.', mapping({ port: fixedPort })),
+  kafka: key('How the service connects to Kafka.', kafka),
   registry: key(
     'How the service connects to the schema registry, which starts if a schema or ${registry.url} is used.',
     mapping({ port: fixedPort }),

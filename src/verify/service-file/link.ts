@@ -1,4 +1,5 @@
 import type { Located, Reader } from '../../common/yaml/reader.js';
+import { withDefaultCredentials } from '../../servers/wire/kafka/sasl/credentials.js';
 import type { ParsedCommand, ParsedService, ParsedVariables } from './grammar.js';
 import { serviceDefaults, serviceLimits } from './limits.js';
 import { DatabaseLinker } from './link-databases.js';
@@ -17,7 +18,7 @@ import {
   type Template,
 } from './service.js';
 import { type LoaderHost, ServiceFiles } from './service-files.js';
-import { templateNames } from './template.js';
+import { TLS_CA, templateNames } from './template.js';
 import { findTemplateProblems, type TemplateContext, type TemplateScope } from './template-check.js';
 import { expected } from './texts.js';
 
@@ -115,7 +116,8 @@ export class ServiceLinker {
         connects: hasPostgres ? (postgres?.connects?.value ?? 'at-start') : 'never',
         ...(postgres?.connects?.value === 'at-start' && { mustConnectFirst: true }),
       },
-      kafka: { port: this.#linkPort(parsed.kafka?.port) },
+      kafka: this.#linkKafka(),
+      ...(this.#templateNames.has(TLS_CA) && { needsCaFile: true }),
       ...(this.#needsRegistry && { registry: { port: this.#linkPort(parsed.registry?.port) } }),
       recoveryTimeout: parsed['recovery-timeout'] ?? serviceDefaults.recoveryTimeout,
       startTimeout: parsed['start-timeout'] ?? serviceDefaults.startTimeout,
@@ -124,6 +126,12 @@ export class ServiceLinker {
       sources: this.#files.sources,
       parallel: parsed.parallel?.value ?? true,
     };
+  }
+
+  #linkKafka(): Service['kafka'] {
+    const { port, username, password } = this.#parsed.kafka ?? {};
+    const credentials = withDefaultCredentials({ username: username?.value, password: password?.value });
+    return { port: this.#linkPort(port), ...((username ?? password) && { credentials }) };
   }
 
   /** Valid once all sections are linked. */

@@ -1,4 +1,5 @@
 import type { Headers } from '../../common/model/record.js';
+import type { Credentials } from '../../servers/wire/kafka/sasl/credentials.js';
 import type { SchemaFiles } from '../../servers/wire/registry/schema-files.js';
 
 /**
@@ -68,7 +69,13 @@ export interface Service {
     /** Set if `at-start` is declared, and not just the default. */
     readonly mustConnectFirst?: true;
   };
-  readonly kafka: { readonly port: number | null };
+  readonly kafka: {
+    readonly port: number | null;
+    /** Set if the service file names its own SCRAM user or password. */
+    readonly credentials?: Credentials;
+  };
+  /** Set if a template refers to the certificate file. */
+  readonly needsCaFile?: true;
   /** Set if the service gets a schema registry. */
   readonly registry?: { readonly port: number | null };
   /** How long a difference must persist before it is reported, in milliseconds. */

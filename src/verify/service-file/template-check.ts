@@ -3,7 +3,7 @@ import type { LocalText } from '../../common/model/text.js';
 import { findSimilarNames } from '../../common/yaml/nearest.js';
 import { parseTemplate } from '../../common/yaml/template.js';
 import { databaseTemplateProblems } from './database-texts.js';
-import { DATABASE_PARTS, KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS } from './template.js';
+import { DATABASE_PARTS, KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS, TLS_CA } from './template.js';
 import { templateProblems } from './texts.js';
 
 /** The names available to a service's templates. */
@@ -37,7 +37,7 @@ const templateCandidate = /(?<!\$)\$\{(?:(?!\$\{)[^}\n])*\}?/g;
 const shellVariableName = /^[A-Z_][A-Z\d_]*$/;
 const maxShownChars = 60;
 const availableExamples =
-  '${postgres.url}, ${kafka.brokers}, ${registry.url}, ${port}, ${processes.NAME.url}, ${stubs.NAME.url}, ${files}, ${folder}, ${env.NAME}';
+  '${postgres.url}, ${kafka.brokers}, ${tls.ca}, ${registry.url}, ${port}, ${processes.NAME.url}, ${stubs.NAME.url}, ${files}, ${folder}, ${env.NAME}';
 
 /** The templates in a text that cannot be filled in. */
 export function* findTemplateProblems(
@@ -65,6 +65,7 @@ function availableNames({ processes, stubs, databases }: TemplateScope): string[
     ...withPrefix('registry', STUB_PARTS),
     ...processes.flatMap((name) => withPrefix(`processes.${name}`, PROCESS_PARTS)),
     ...stubs.flatMap((name) => withPrefix(`stubs.${name}`, STUB_PARTS)),
+    TLS_CA,
     'port',
     'files',
     'folder',

@@ -18,7 +18,8 @@ export const POSTGRES_PARTS = [
 ] as const;
 /** The parts that differ between the databases of a schedule. */
 export const DATABASE_PARTS: readonly string[] = ['url', 'jdbc', 'dsn', 'database'];
-export const KAFKA_PARTS = ['brokers', 'host', 'port'] as const;
+export const KAFKA_PARTS = ['brokers', 'host', 'port', 'username', 'password'] as const;
+export const TLS_CA = 'tls.ca';
 export const PROCESS_PARTS = ['url', 'port'] as const;
 export const STUB_PARTS = ['url', 'host', 'port'] as const;
 

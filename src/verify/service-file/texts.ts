@@ -18,6 +18,10 @@ export const expected = {
     en: 'a mapping from variables to values, such as {LOG_LEVEL: debug}',
     ru: 'словарь «переменная: значение», например {LOG_LEVEL: debug}',
   }),
+  credential: expectedText({
+    en: 'one line of up to 1000 characters, without templates',
+    ru: 'одна строка до 1000 символов, без шаблонов',
+  }),
   filePath: expectedText({
     en: 'a relative path without "..", such as config/app.yaml',
     ru: 'относительный путь без "..", например config/app.yaml',

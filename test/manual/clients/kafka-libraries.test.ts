@@ -2,6 +2,7 @@
 import { describe, test } from 'vitest';
 import {
   administer,
+  authenticate,
   beRefused,
   compress,
   loseReplies,
@@ -43,6 +44,9 @@ function testLibrary(broker: Broker, subject: Subject): void {
     test('continues when leaders change', async () => surviveElections(await open(), subject));
   if (broker.kind === 'real') return;
   test('continues after lost replies to a produce and a commit', async () => loseReplies(await open(), subject));
+  for (const feature of ['sasl', 'scram'] as const)
+    test(`produces and consumes with ${feature}`, async () =>
+      authenticate(await Stage.open(broker, '--tls'), subject, feature));
   for (const feature of Object.keys(subject.rejections) as Refused[])
     test(`is refused ${feature}`, async () => beRefused(await open(), subject, feature));
 }

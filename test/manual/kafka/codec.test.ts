@@ -36,6 +36,8 @@ describe("Kafka's classes", () => {
   it('fail a request as errorReply does', () => {
     const samples = samplesOf(0)
       .filter(({ side }) => side === 'request')
+      // Kafka cannot parse these with random values in their enums.
+      .filter(({ head }) => !/Acls$/.test(head.api))
       // With acks=0 Kafka makes no reply.
       .map((sample) => ({ ...sample, body: { ...sample.body, acks: 1 } }));
     const frames = framesOf(samples.map((sample) => ({ ...sample.head, failed: encode(sample) })));
@@ -46,14 +48,30 @@ describe("Kafka's classes", () => {
     });
     // Kafka often leaves the message out, or puts in the standard one.
     expect([...new Set(differences)].filter((path) => !path.endsWith('.errorMessage')).sort()).toEqual([
+      // The top-level error is enough for a request that we never support.
+      'AlterPartitionReassignments.responses.length',
+      'CreateDelegationToken.expiryTimestampMs',
+      'CreateDelegationToken.issueTimestampMs',
+      'CreateDelegationToken.maxTimestampMs',
+      'CreateDelegationToken.principalName',
+      'CreateDelegationToken.principalType',
+      'CreateDelegationToken.tokenRequesterPrincipalName',
+      'CreateDelegationToken.tokenRequesterPrincipalType',
+      'DescribeClientQuotas.entries',
+      'DescribeLogDirs.results.length',
+      'DescribeUserScramCredentials.results.length',
       // We fail each partition, not the session.
       'Fetch.errorCode',
       'Fetch.responses.length',
       'Fetch.sessionId',
+      'ListPartitionReassignments.topics.length',
       // Kafka has the partitions in a hash map, which reorders them and merges repeated ones.
       'Produce.responses.name',
       'Produce.responses.partitionResponses.index',
       'Produce.responses.partitionResponses.length',
+      'WriteTxnMarkers.markers.length',
+      'WriteTxnMarkers.markers.topics.name',
+      'WriteTxnMarkers.markers.topics.partitions.partitionIndex',
     ]);
   });
 

@@ -229,6 +229,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   acorn: ['modules'],
   avsc: ['servers/wire'],
   protobufjs: ['servers/wire'],
+  'node-forge': ['servers/wire'],
   hysnappy: ['servers/wire'],
   lz4js: ['servers/wire'],
   zstddec: ['servers/wire'],

@@ -19,6 +19,7 @@ export const needPhrases: Readonly<Record<SettingNeed, LocalText | null>> = {
   'compact-policy': { en: 'the policy `compact`', ru: 'политики `compact`' },
   'create-time': { en: '`CreateTime`', ru: '`CreateTime`' },
   'real-clients': null,
+  'real-node-ids': null,
   'some-group': null,
   'some-member': { en: 'a member of a group', ru: 'участника группы' },
   'some-deleting-topic': null,

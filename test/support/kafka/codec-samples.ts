@@ -57,6 +57,8 @@ function scalarOf(type: string, random: Random): unknown {
   if (type.startsWith('uuid')) return Buffer.from(randomBytes(16, random)).toString('base64url');
   if (type.startsWith('string'))
     return ['', 'orders', 'заказ 🙂', 'x'.repeat(130)][random(4)] + `${random(1000) || ''}`;
+  if (type.startsWith('uint16')) return [0, 2 ** 16 - 1, random(2 ** 16)][random(3)];
+  if (type.startsWith('float64')) return random(2 ** 20) + 0.25;
   if (!type.startsWith('int')) return randomBytes([0, 3, 130][random(3)]!, random);
   const bits = Math.min(Number.parseInt(type.slice(3), 10), 52);
   return [0, -1, 2 ** (bits - 1) - 1, -(2 ** (bits - 1)), random(2 ** (bits - 1))][random(5)];

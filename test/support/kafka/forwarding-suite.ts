@@ -17,6 +17,7 @@ export interface TestCluster {
 
 type Requests = { readonly [A in ApiName]?: Draft<RequestBody<A>> };
 
+const shortRetention = [{ name: 'retention.ms', value: '3600000' }];
 const nothing = { topics: [], groups: [] };
 
 /** Every request that names a topic, in a form that suits all its versions. */
@@ -37,6 +38,8 @@ export function requestsOnTopic(name: string, topicId: string, groupId: string, 
     CreatePartitions: { timeoutMs: 5000, topics: [{ name, count: 5, assignments: null }] },
     DeleteRecords: { timeoutMs: 5000, topics: [{ name, partitions: [{ offset: -1 }] }] },
     DescribeConfigs: { resources: [{ resourceType: 2, resourceName: name }] },
+    AlterConfigs: { resources: [{ resourceType: 2, resourceName: name, configs: shortRetention }] },
+    IncrementalAlterConfigs: { resources: [{ resourceType: 2, resourceName: name, configs: shortRetention }] },
     DeleteTopics: { timeoutMs: 5000, topics: [{ topicId }], topicNames: [name] },
   };
 }
@@ -111,6 +114,24 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     await other.sync(`${prefix}-live`, member);
     return { other, topicId, memberId: member.memberId };
   }
+
+  it("changes the settings of its own topics, but not a broker's", async () => {
+    const { user, events } = await forwardingPort((await testCluster()).address);
+    await user.create('tuned');
+    const topic = { resourceType: 2, resourceName: 'tuned' };
+    const broker = { resourceType: 4, resourceName: '', configs: [{ name: 'log.retention.ms', value: '1' }] };
+    const resources = [{ ...topic, configs: shortRetention }, broker];
+    for (const api of ['AlterConfigs', 'IncrementalAlterConfigs'] as const)
+      expect(errorsIn(await user.ask(api, { resources }))).toEqual(['CLUSTER_AUTHORIZATION_FAILED']);
+    const describe = () =>
+      user.ask('DescribeConfigs', { resources: [{ ...topic, configurationKeys: ['retention.ms'] }] });
+    await vi.waitFor(async () => expect((await describe()).results[0]?.configs[0]?.value).toBe('3600000'), 10_000);
+    const eventsOfOne = [
+      { rejection: { reason: 'other-settings' } },
+      { event: { kind: 'topic-altered', topic: 'tuned' } },
+    ];
+    expect(events.slice(1)).toMatchObject([...eventsOfOne, ...eventsOfOne]);
+  });
 
   it('runs and reports transactions under its own ids, and does not touch third-party transactions', async () => {
     const { address } = await testCluster();

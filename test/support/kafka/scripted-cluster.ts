@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
+import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import { onTestFinished } from 'vitest';
 import type { Address, AnyReply, Cluster, PortHost } from '../../../src/servers/wire/kafka/cluster.js';
 import { decodeReply, encodeRequest, type WireRequest } from '../../../src/servers/wire/kafka/codec/frames.js';
@@ -50,12 +51,19 @@ export async function scriptedPort(answer: Answer = () => ({}), limits: Partial<
   };
   const port = await openKafkaPort({ port: 0, cluster, limits, onEvent: (event) => events.push(event) });
   onTestFinished(async () => void (await port.close()));
-  return { port, cluster, received, events, state, client: () => rawClient(port.address) };
+  return {
+    port,
+    cluster,
+    received,
+    events,
+    state,
+    client: (tls?: ConnectionOptions) => rawClient(port.address, 'app', tls),
+  };
 }
 
 /** A socket that sends single requests. A reply is null if the connection closes first. */
-export async function rawClient({ host, port }: Address, clientId = 'app') {
-  const socket = connect({ host, port, noDelay: true });
+export async function rawClient({ host, port }: Address, clientId = 'app', tls?: ConnectionOptions) {
+  const socket = tls ? connectTls({ host, port, ...tls }) : connect({ host, port, noDelay: true });
   onTestFinished(() => void socket.destroy());
   let bytes = Buffer.alloc(0);
   let correlationId = 0;
@@ -71,7 +79,7 @@ export async function rawClient({ host, port }: Address, clientId = 'app') {
       wake();
     }),
   );
-  await once(socket, 'connect');
+  await once(socket, tls ? 'secureConnect' : 'connect');
   async function frame(): Promise<Buffer | null> {
     while (bytes.length < 4 || bytes.length < 4 + bytes.readInt32BE()) {
       if (socket.closed) return null;

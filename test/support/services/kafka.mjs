@@ -7,6 +7,7 @@ export const kafka = new kafkajs.Kafka({
   brokers: process.env.KAFKA_BROKERS?.split(',') ?? [],
   logLevel: kafkajs.logLevel.ERROR,
   retry,
+  ...(process.env.KAFKA_SECURITY && JSON.parse(process.env.KAFKA_SECURITY)),
 });
 
 const producer = kafka.producer({

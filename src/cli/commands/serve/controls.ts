@@ -134,10 +134,11 @@ export class Controls {
     const { replicas: words } = this.narrator.words;
     const { nodes } = this.cluster;
     const transition = nodeTransitions.get(command);
-    const node = /^\d{1,3}$/.test(name) ? Number(name) : 0;
+    const node = /^\d+$/.test(name) ? Number(name) : -1;
     if (!nodes || !transition) throw new UsageError(words.realCluster);
-    if (nodes.count() === 1) throw new UsageError(words.none);
-    if (node < 1 || node > nodes.count()) throw new UsageError(words.noSuchNode(nodes.count()));
+    const ids = nodes.ids();
+    if (ids.length === 1) throw new UsageError(words.none);
+    if (!ids.includes(node)) throw new UsageError(words.noSuchNode(Math.min(...ids), Math.max(...ids)));
     if (!transition.from.includes(nodes.state(node))) throw new UsageError(words.wrongState[nodes.state(node)](node));
     this.#print(words.node[transition.to](node));
     nodes.set(node, transition.to);

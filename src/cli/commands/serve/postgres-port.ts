@@ -103,7 +103,7 @@ function reportEvent(event: ProxyEvent, { narrator, feed, reportBug }: PortOptio
   } else if (event.kind === 'slot' && event.what === 'confirmed') {
     feed.add(() => toLines(describeConfirm(event.slot, words)));
   } else if (event.kind === 'refused') {
-    const describeWarning = narrator.warn(words.postgres.refused(proxyRejectionText(event.rejection, words)));
+    const describeWarning = narrator.warn(words.postgres.refused(proxyRejectionText(event.rejection, words, 'serve')));
     if (describeWarning) feed.add(() => toLines(describeWarning()));
   } else if (event.kind === 'bug') reportBug(event.error);
 }

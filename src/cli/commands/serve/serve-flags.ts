@@ -21,6 +21,9 @@ export interface ServeFlags {
   /** The rules as text. The command parses them, so that other commands need not load the parser. */
   readonly fault?: readonly string[];
   readonly kafka?: Address;
+  readonly kafkaUsername?: string;
+  readonly kafkaPassword?: string;
+  readonly tls?: boolean;
   readonly postgres?: string;
   readonly postgresPort?: number;
   readonly postgresVersion?: number;
@@ -57,6 +60,9 @@ export function defineServe(program: Command): Command {
     .option('--topic <name[:n]>', help.topic, parseTopic)
     .option('--fault <rule>', help.fault, (rule, earlier: string[] = []) => [...earlier, rule])
     .option('--kafka <host:port>', help.kafka, parseAddress)
+    .option('--kafka-username <name>', help.kafkaUsername)
+    .option('--kafka-password <text>', help.kafkaPassword)
+    .option('--tls', help.tls)
     .option('--postgres <local|url>', help.postgres)
     .option('--postgres-port <n>', help.port, (text) => parseInteger(text, [0, 65_535]))
     .option('--postgres-version <n>', help.postgresVersion, (text) => parseInteger(text, versionRange))

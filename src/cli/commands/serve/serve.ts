@@ -13,6 +13,7 @@ import type { ServeLine } from '../../../output/report/serve/serve-line.js';
 import type { OmittedCounts, ServeWording } from '../../../output/wording/en/serve.js';
 import type { Address } from '../../../servers/wire/kafka/cluster.js';
 import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
+import { credentialPattern, withDefaultCredentials } from '../../../servers/wire/kafka/sasl/credentials.js';
 import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import { exitCodes } from '../../exit-codes.js';
 import { interruptSignal } from '../../interrupt.js';
@@ -22,6 +23,7 @@ import { openConsole } from './console.js';
 import { Controls } from './controls.js';
 import { categorizeEvent, LineFeed } from './line-feed.js';
 import type { PostgresPort } from './postgres-port.js';
+import { formatReadyLines } from './ready-lines.js';
 import type { ServeFlags } from './serve-flags.js';
 import { closePort, exitIfOutputUnread } from './shutdown.js';
 
@@ -31,6 +33,7 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   const { words } = narrator;
   const rules = (flags.fault ?? []).map((text) => parseFlagRule(text, words));
   checkPostgresFlags(flags, rules, words);
+  const credentials = readCredentials(flags, words);
   const { scenario, contents, sentences } = await readContents(target, flags, words);
   const { sink, hint, listen } = await openConsole(flags, words);
   const feed = new LineFeed(sink, (counts) => describeOmitted(counts, narrator));
@@ -45,12 +48,15 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   if (!backend) return signal.reason as number;
   const port = await openBackendPort(
     backend,
-    { port: flags.kafkaPort ?? 0, portOption: '--kafka-port', words },
+    { port: flags.kafkaPort ?? 0, portOption: '--kafka-port', words, credentials },
     report,
   );
   const shutdownContext = { port, backend, feed, words, signal };
+  const caFile = flags.tls ? new (await import('../../../library/servers/ca-file.js')).CaFile(words) : null;
+  let tlsCa: string | null = null;
   let postgres: PostgresPort | null = null;
   try {
+    if (caFile) tlsCa = await caFile.open();
     if (flags.kafka) await fillWithStatus(backend, port.address, contents, words);
     if (flags.postgres !== undefined) {
       const { openPostgresPort } = await import('./postgres-port.js');
@@ -66,24 +72,25 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
       });
     }
   } catch (error) {
-    await closePort(shutdownContext);
+    await Promise.all([closePort(shutdownContext), caFile?.close()]);
     if (signal.aborted) return signal.reason as number;
     throw error;
   }
   const controls = new Controls(new PortFaults(port.faults, postgres?.faults ?? null), backend.cluster, narrator, feed);
   for (const rule of rules) controls.arm(rule);
   const paragraphs = [
-    joinSentences([backend.description, hint]),
+    joinSentences([backend.description, words.security(tlsCa !== null), hint]),
     joinSentences([...sentences, backend.settingsNote]),
     postgres?.description ?? '',
   ];
   const code = await untilStopped(signal, (stop) => {
-    process.stdout.write(formatAddresses(port.address, postgres?.url ?? null, flags));
+    const databaseUrl = postgres?.url ?? null;
+    process.stdout.write(formatReadyLines({ address: port.address, databaseUrl, credentials, tlsCa }, flags));
     feed.start(paragraphs.flatMap((text): ServeLine[] => (text === '' ? [] : [{ text, tone: 'quiet' }])));
     return listen(controls, stop);
   });
   feed.finish(controls.unfiredLines());
-  const cleanupResults = await Promise.all([closePort(shutdownContext), postgres?.close()]);
+  const cleanupResults = await Promise.all([closePort(shutdownContext), postgres?.close(), caFile?.close()]);
   const isClean = !cleanupResults.includes(false);
   const codeWithoutBug = isClean ? code : exitCodes.unexpected;
   const result = hasInternalError ? exitCodes.bug : codeWithoutBug;
@@ -104,6 +111,13 @@ function checkPostgresFlags(flags: ServeFlags, rules: readonly ServeRule[], word
   if (postgresLocale !== undefined) throw new UsageError(words.postgres.needsLocal('--postgres-locale'));
   if (postgresMapNames && postgres === undefined)
     throw new UsageError(words.postgres.needsLocal('--postgres-map-names'));
+}
+
+/** Commander's own message for an invalid value would print the password. */
+function readCredentials({ kafkaUsername: username, kafkaPassword: password }: ServeFlags, words: ServeWording) {
+  for (const [flag, value] of Object.entries({ '--kafka-username': username, '--kafka-password': password }))
+    if (value !== undefined && !credentialPattern.test(value)) throw new UsageError(words.wrongCredential(flag));
+  return withDefaultCredentials({ username, password });
 }
 
 function parseFlagRule(text: string, words: ServeWording): ServeRule {
@@ -148,12 +162,6 @@ async function fillWithStatus(backend: Backend, address: Address, { records }: K
     sentCount = count;
   };
   await backend.fill(address, onProgress).finally(() => status.end());
-}
-
-/** Scripts parse these lines, so they are never wrapped or colored. */
-function formatAddresses({ host, port }: Address, databaseUrl: string | null, { format }: ServeFlags): string {
-  if (format === 'json') return `${JSON.stringify({ type: 'ready', brokers: [`${host}:${port}`], databaseUrl })}\n`;
-  return `KAFKA_BROKERS=${host}:${port}\n${databaseUrl === null ? '' : `DATABASE_URL=${databaseUrl}\n`}`;
 }
 
 function describeOmitted(counts: OmittedCounts, narrator: PortNarrator): ServeLine {

@@ -42,6 +42,10 @@ export function describeBrokerEvent(
       );
     case 'topic-created':
       return lazyEntry('+', 'plain', () => words.topicCreated(event.topic, event.partitions, senderOf(event)));
+    case 'topic-altered': {
+      const settings = event.settings && Object.entries(event.settings).map((pair) => nameText(pair.join('=')));
+      return lazyEntry('~', 'plain', () => words.topicAltered(event.topic, senderOf(event), settings));
+    }
     case 'topic-deleted':
       return lazyEntry('-', 'removed', () => words.topicDeleted(event.topic, senderOf(event)));
     case 'partitions-added':

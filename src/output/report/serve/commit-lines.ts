@@ -6,9 +6,11 @@ import type { Language } from '../../../common/model/text.js';
 import type { ProxyEvent, ProxyRejection } from '../../../servers/wire/postgres-proxy/proxy-event.js';
 import { proxyLimits, reportLimits } from '../../../servers/wire/postgres-proxy/proxy-limits.js';
 import type { SlotState } from '../../../servers/wire/postgres-proxy/replication/slot.js';
+import { isTlsRejection } from '../../../servers/wire/tls/tls-rejection.js';
 import type { ServeWording } from '../../wording/en/serve.js';
 import type { LogEntry } from './broker-lines.js';
 import { describeBothViews } from './fault-lines.js';
+import { type EntryPoint, tlsRejectionText } from './security-text.js';
 import { nameText } from './shown-text.js';
 
 type FaultEvent = Extract<ProxyEvent, { kind: 'fault' | 'released' }>;
@@ -54,7 +56,9 @@ function serverSide({ kind, rule, committed }: FaultEvent, words: ServeWording, 
   return `PostgreSQL ${builtInOperations.rollback.done[lang]}`;
 }
 
-export function proxyRejectionText(rejection: ProxyRejection, { postgres, rejections }: ServeWording): string {
+export function proxyRejectionText(rejection: ProxyRejection, words: ServeWording, entryPoint: EntryPoint): string {
+  const { postgres, rejections } = words;
+  if (isTlsRejection(rejection)) return tlsRejectionText(rejection, 'postgres', words, entryPoint);
   if ('detail' in rejection) return postgres.rejections[rejection.reason](nameText(rejection.detail));
   if (rejection.reason === 'unknown-database')
     return postgres.rejections[rejection.reason](nameText(rejection.name), rejection.known.join(', '));

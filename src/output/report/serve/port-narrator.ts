@@ -2,11 +2,13 @@ import type { Instant } from '../../../common/base/time.js';
 import type { Language } from '../../../common/model/text.js';
 import type { PortEvent, PortRejection } from '../../../servers/wire/kafka/port-event.js';
 import { portLimits } from '../../../servers/wire/kafka/port-limits.js';
+import { isTlsRejection } from '../../../servers/wire/tls/tls-rejection.js';
 import { serve as en, type ServeWording } from '../../wording/en/serve.js';
 import { serve as ru } from '../../wording/ru/serve.js';
 import { describeBrokerEvent, type LogEntry } from './broker-lines.js';
 import { describeFault } from './fault-lines.js';
 import { MemberNames } from './member-names.js';
+import { type EntryPoint, saslRejectionText, tlsRejectionText } from './security-text.js';
 import type { ServeLine, Tone } from './serve-line.js';
 import { nameText } from './shown-text.js';
 
@@ -61,7 +63,8 @@ export class PortNarrator {
         return () => describeFault(event, words, this.options.lang);
       case 'refused': {
         const client = event.clientId === null ? null : nameText(event.clientId);
-        const text = words.refused(client, rejectionText(event.rejection, words));
+        const text = words.refused(client, rejectionText(event.rejection, words, 'serve'));
+        if ('api' in event.rejection) return this.warn(text, event.rejection.api, Infinity);
         // The details of a malformed request may change between retries.
         return this.warn(text, 'detail' in event.rejection ? `${client} ${event.rejection.reason}` : text);
       }
@@ -73,10 +76,10 @@ export class PortNarrator {
   }
 
   /** Returns a warning, or null if the same warning was logged recently. */
-  warn(text: string, key = text): (() => LogEntry[]) | null {
+  warn(text: string, key = text, intervalMilliseconds = warningIntervalMilliseconds): (() => LogEntry[]) | null {
     const now = this.options.now();
     const lastWarnedAt = this.#lastWarnedAt.get(key);
-    if (lastWarnedAt !== undefined && now - lastWarnedAt < warningIntervalMilliseconds) return null;
+    if (lastWarnedAt !== undefined && now - lastWarnedAt < intervalMilliseconds) return null;
     this.#lastWarnedAt.delete(key);
     this.#lastWarnedAt.set(key, now);
     const [oldest = ''] = this.#lastWarnedAt.keys();
@@ -85,10 +88,19 @@ export class PortNarrator {
   }
 }
 
-export function rejectionText(rejection: PortRejection, { rejections }: ServeWording): string {
+export function rejectionText(rejection: PortRejection, words: ServeWording, entryPoint: EntryPoint): string {
+  const { rejections } = words;
+  if (isTlsRejection(rejection)) return tlsRejectionText(rejection, 'kafka', words, entryPoint);
   switch (rejection.reason) {
+    case 'sasl-mechanism':
+    case 'sasl-username':
+    case 'sasl-password':
+    case 'sasl-exchange':
+      return saslRejectionText(rejection, words, entryPoint);
     case 'unsupported-request':
       return rejections.unsupported(rejection.api, rejection.version);
+    case 'unsupported-api':
+      return rejections.unsupportedApi(rejection.api);
     case 'broken-request':
     case 'broken-batch':
       return rejections[rejection.reason](nameText(rejection.detail));

@@ -198,8 +198,8 @@ export function rejectedRequestText(rejectedRequest: RejectedRequest, { lang, wo
   }
   const serveWords = serveWordings[lang];
   return rejectedRequest.server === 'kafka'
-    ? rejectionText(rejectedRequest.rejection, serveWords)
-    : proxyRejectionText(rejectedRequest.rejection, serveWords);
+    ? rejectionText(rejectedRequest.rejection, serveWords, 'verify')
+    : proxyRejectionText(rejectedRequest.rejection, serveWords, 'verify');
 }
 
 export const serverNames = { postgres: 'PostgreSQL', kafka: 'Kafka' } as const;

@@ -34,6 +34,10 @@ export const settings: Readonly<Record<string, string>> = {
   'offsets.retention.check.interval.ms': 'How often the broker looks for expired offsets.',
   'log.retention.check.interval.ms': 'How often the broker looks for segments to delete.',
   'auto.create.topics.enable': 'For "serve": whether the broker creates a topic when a client first asks for it.',
+  'default.replication.factor':
+    'For "serve": how many replicas a new topic gets if the client does not specify a count.',
+  'node.id': 'For "serve": the id of the first broker. Further brokers get the following ids.',
+  'log.retention.ms': 'How long a topic without its own retention.ms keeps records; -1 means forever.',
   'num.partitions': 'For "serve": how many partitions a new topic gets if the client does not specify a count.',
   'group.instance.id': 'Makes the member static: it keeps its partitions if it restarts within the session timeout.',
   'client.id': 'The name that identifies the client to the broker.',

@@ -82,7 +82,7 @@ export const en = {
     file: 'A YAML file that tells "inbox-sim verify" how to start your service and what to send it.',
     template:
       'In a service file, a placeholder for an address or a path in the current run. It works in "run", "cwd", "env" and "files".',
-    otherTemplates: `\${port} is the port on which this process should listen, \${files} the folder with the config files, \${folder} the folder of the service file, \${env.NAME} an environment variable, and \${env-files.FILE.NAME} a variable from an env file. In the input, \${saved.NAME} is a value saved from an earlier reply. Write $\${ for a literal \${.`,
+    otherTemplates: `\${port} is the port on which this process should listen, \${files} the folder with the config files, \${folder} the folder of the service file, \${tls.ca} the certificate file that a TLS client must trust, \${env.NAME} an environment variable, and \${env-files.FILE.NAME} a variable from an env file. In the input, \${saved.NAME} is a value saved from an earlier reply. Write $\${ for a literal \${.`,
     restOmitted: '(The rest of the service file is omitted.)',
     /** Empty, because the English descriptions are in the grammar. */
     keys: {} as Readonly<Record<string, string>>,

@@ -23,7 +23,9 @@ export const serve = {
         : `records ${first} to ${last} of ${partitionText(place, 'en', 'inside')}`,
   },
 
-  simulated: 'A simulated Kafka broker is listening at this address, without TLS or SASL.',
+  simulated: 'A simulated Kafka broker is listening at this address.',
+  security: (hasCaFile: boolean) =>
+    `SASL and TLS are optional. ${hasCaFile ? 'A TLS client must trust the file in TLS_CA.' : 'For a certificate file to trust, add --tls.'}`,
   forwarded: (address: string) =>
     `Requests are forwarded to the cluster at ${address}. Only new topics and groups are allowed, and they are removed on exit.`,
   hints: {
@@ -43,6 +45,8 @@ export const serve = {
 
   topicCreated: (topic: string, partitions: number, client: string | null) =>
     `topic ${topic} is created${byClient(client)}, with ${pluralize(partitions, 'partition')}`,
+  topicAltered: (topic: string, client: string | null, settings: readonly string[] | null) =>
+    `the settings of topic ${topic} are changed${byClient(client)}${settings === null ? '' : `; now: ${settings.join(', ') || 'the defaults'}`}`,
   topicDeleted: (topic: string, client: string | null) => `topic ${topic} is deleted${byClient(client)}`,
   partitionsAdded: (topic: string, from: number, to: number) => `topic ${topic} grows from ${from} to ${to} partitions`,
   record: (place: string, client: string | null, content: string, transactionalId: string | null) => {
@@ -115,7 +119,7 @@ export const serve = {
       `${partitionName}: in sync: ${currentReplicas} (before: ${previousReplicas})`,
     realCluster: 'The brokers of a real cluster cannot be changed from here.',
     none: 'No topic has several replicas. Create one with a replication factor of 2 or more.',
-    noSuchNode: (count: number) => `The brokers are numbered from 1 to ${count}.`,
+    noSuchNode: (first: number, last: number) => `The brokers are numbered from ${first} to ${last}.`,
     wrongState: {
       running: (node: number) => `Broker ${node} is running. Type "stall ${node}" or "stop ${node}".`,
       stalled: (node: number) => `Broker ${node} is stalled. Type "catch-up ${node}" or "stop ${node}".`,
@@ -147,15 +151,54 @@ export const serve = {
   clientDisconnected: 'the client disconnected and does not know the outcome',
 
   refused: (client: string | null, reason: string) => `${client ?? 'a client'} is rejected: ${reason}`,
+  /** Where each entry point offers the certificate and the credentials. */
+  offers: {
+    serve: {
+      ca: 'the file that "serve --tls" prints as TLS_CA',
+      credentials: 'KAFKA_USERNAME and KAFKA_PASSWORD',
+      own: '--kafka-username and --kafka-password',
+    },
+    library: {
+      ca: 'the file that caFile() returns',
+      credentials: "the broker's username and password",
+      own: 'the options username and password',
+    },
+    verify: {
+      ca: 'the file ${tls.ca}',
+      credentials: '${kafka.username} and ${kafka.password}',
+      own: '"username" and "password" under "kafka" in the service file',
+    },
+  },
+  tls: {
+    certificate: "it does not trust the server's TLS certificate.",
+    'tls-abandoned': 'it disconnected during the TLS handshake, probably because it does not trust the certificate.',
+    'tls-failed': (detail: string) => `its TLS handshake failed (${detail}). It must allow TLS 1.2 or 1.3.`,
+    trust: {
+      kafka: (ca: string) =>
+        `Give it ${ca}: set ssl.ca.location, or in Java ssl.truststore.location and ssl.truststore.type=PEM, or in Node NODE_EXTRA_CA_CERTS.`,
+      postgres: (ca: string) => `Give it ${ca}: set sslrootcert, or in Node NODE_EXTRA_CA_CERTS.`,
+    },
+  },
+  sasl: {
+    mechanism: (name: string) =>
+      `inbox-sim does not support its SASL mechanism ${name}. Set sasl.mechanism to PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512.`,
+    'sasl-username': (username: string) => `there is no SCRAM user ${username}.`,
+    'sasl-password': (username: string) => `the SCRAM password of ${username} is wrong.`,
+    logIn: (credentials: string, own: string) =>
+      `Set sasl.username and sasl.password (in Java, sasl.jaas.config) to ${credentials}, or name your own with ${own}.`,
+    exchange: (detail: string) => `its SASL exchange is invalid (${detail}). Check sasl.mechanism.`,
+  },
   rejections: {
-    tls: 'it uses TLS, which inbox-sim does not support. Set security.protocol=PLAINTEXT, or turn TLS off in the client.',
-    sasl: 'it authenticates with SASL, which inbox-sim does not support. Set security.protocol=PLAINTEXT, or turn SASL off in the client.',
     'consumer-protocol': 'it uses the new group protocol (KIP-848). Set group.protocol=classic.',
     'share-groups': 'it uses a share group (KIP-932), which inbox-sim does not support. Use a consumer group.',
     'not-kafka':
       'it uses a different protocol, such as HTTP. Give this address to a Kafka client as its bootstrap server.',
     unsupported: (api: string, version: number) =>
       `inbox-sim does not support ${api} v${version}. Turn off the feature that sends it, or let the client negotiate API versions.`,
+    unsupportedApi: (api: string) =>
+      `inbox-sim does not support ${api}, and answers it with an error. Turn off the feature that sends it.`,
+    'other-settings':
+      'it changes the settings of a broker or a group, and inbox-sim changes only those of a topic. Turn off the feature that does this.',
     'broken-request': (detail: string) =>
       `its request cannot be parsed (${detail}), so the connection is closed. Check the Kafka version in the client's settings.`,
     'broken-batch': (detail: string) =>
@@ -195,7 +238,7 @@ export const serve = {
       'physical-replication':
         'it requests physical replication, which would copy the whole server. For logical replication, connect with replication=database.',
       'slot-name': 'the name of its replication slot has more than 56 characters. Choose a shorter one.',
-      'not-postgres': 'it uses a different protocol, such as HTTP or TLS. Give DATABASE_URL to a PostgreSQL driver.',
+      'not-postgres': 'it uses a different protocol, such as HTTP. Give DATABASE_URL to a PostgreSQL driver.',
       'unknown-database': (name: string, knownNames: string) =>
         `it requests the database ${name}, but "databases" lists only ${knownNames}. Rename a database there to match, or pass \${postgres.database} to the service.`,
       'broken-message': (detail: string) => `its message cannot be parsed (${detail}), so the connection is closed.`,
@@ -263,6 +306,8 @@ export const serve = {
   notRemoved: (resources: string) => `still in the cluster, delete manually: ${resources}`,
   cleanupInterrupted: (resources: string) => `cleanup was interrupted; the cluster may still have: ${resources}`,
 
+  noCaFile: (detail: string) => `cannot write the certificate file: ${detail}`,
+  wrongCredential: (flag: string) => `${flag} needs 1 to 1000 characters, without control characters`,
   wrongFlag: (rule: string, reason: string) => `--fault "${rule}" is not understood.\n${reason}`,
   branchNeedsScenario: '--branch needs a scenario: the id of a lesson or a YAML file',
   topicOfScenario: (topic: string) => `the scenario already has the topic ${topic}; remove --topic ${topic}`,

@@ -18,7 +18,9 @@ export const serve = {
         : `offset с ${first} по ${last} в ${partitionText(place, 'ru', 'inside')}`,
   },
 
-  simulated: 'По этому адресу работает симулятор брокера Kafka, без TLS и SASL.',
+  simulated: 'По этому адресу работает симулятор брокера Kafka.',
+  security: (hasCaFile) =>
+    `SASL и TLS необязательны. ${hasCaFile ? 'Клиент с TLS должен доверять файлу из TLS_CA.' : 'Чтобы получить файл сертификата, добавьте --tls.'}`,
   forwarded: (address) =>
     `Запросы уходят в кластер ${address}. Доступны только новые топики и группы, в конце они будут удалены.`,
   hints: {
@@ -38,6 +40,8 @@ export const serve = {
 
   topicCreated: (topic, partitions, client) =>
     `${client === null ? 'создан' : `${client} создал`} топик ${topic}: ${pluralize(partitions, 'партиция', 'партиции', 'партиций')}`,
+  topicAltered: (topic, client, settings) =>
+    `${client === null ? 'изменены' : `${client} изменил`} настройки топика ${topic}${settings === null ? '' : `; теперь: ${settings.join(', ') || 'значения по умолчанию'}`}`,
   topicDeleted: (topic, client) => `${client === null ? 'удалён' : `${client} удалил`} топик ${topic}`,
   partitionsAdded: (topic, previousReplicas, currentReplicas) =>
     `партиций в топике ${topic} теперь ${currentReplicas}, было ${previousReplicas}`,
@@ -104,7 +108,7 @@ export const serve = {
       `${partitionName}: в ISR теперь ${currentReplicas} (было: ${previousReplicas})`,
     realCluster: 'Брокерами настоящего кластера отсюда управлять нельзя.',
     none: 'Нет топика с несколькими репликами. Создайте топик с replication factor от 2.',
-    noSuchNode: (count) => `Номера брокеров: от 1 до ${count}.`,
+    noSuchNode: (first, last) => `Номера брокеров: от ${first} до ${last}.`,
     wrongState: {
       running: (node) => `Брокер ${node} работает. Напишите "stall ${node}" или "stop ${node}".`,
       stalled: (node) => `Брокер ${node} завис. Напишите "catch-up ${node}" или "stop ${node}".`,
@@ -132,14 +136,52 @@ export const serve = {
   clientDisconnected: 'клиент уже отключился и не знает результата',
 
   refused: (client, reason) => `отказ клиенту${client === null ? '' : ` ${client}`}: ${reason}`,
+  offers: {
+    serve: {
+      ca: 'файл, который "serve --tls" печатает как TLS_CA',
+      credentials: 'KAFKA_USERNAME и KAFKA_PASSWORD',
+      own: '--kafka-username и --kafka-password',
+    },
+    library: {
+      ca: 'файл, который возвращает caFile()',
+      credentials: 'username и password брокера',
+      own: 'опциях username и password',
+    },
+    verify: {
+      ca: 'файл ${tls.ca}',
+      credentials: '${kafka.username} и ${kafka.password}',
+      own: '"username" и "password" внутри "kafka" в файле сервиса',
+    },
+  },
+  tls: {
+    certificate: 'он не доверяет TLS-сертификату сервера.',
+    'tls-abandoned': 'он отключился во время TLS handshake; скорее всего, он не доверяет сертификату.',
+    'tls-failed': (detail) => `его TLS handshake не удался (${detail}). Нужен TLS 1.2 или 1.3.`,
+    trust: {
+      kafka: (ca) =>
+        `Передайте ему ${ca}: задайте ssl.ca.location, в Java — ssl.truststore.location и ssl.truststore.type=PEM, в Node — NODE_EXTRA_CA_CERTS.`,
+      postgres: (ca) => `Передайте ему ${ca}: задайте sslrootcert, в Node можно и NODE_EXTRA_CA_CERTS.`,
+    },
+  },
+  sasl: {
+    mechanism: (name) =>
+      `inbox-sim не поддерживает его механизм SASL ${name}. Задайте в sasl.mechanism PLAIN, SCRAM-SHA-256 или SCRAM-SHA-512.`,
+    'sasl-username': (username) => `пользователя SCRAM ${username} нет.`,
+    'sasl-password': (username) => `неверный пароль SCRAM для ${username}.`,
+    logIn: (credentials, own) =>
+      `Укажите в sasl.username и sasl.password (в Java — в sasl.jaas.config) ${credentials} или задайте свои в ${own}.`,
+    exchange: (detail) => `его обмен SASL некорректен (${detail}). Проверьте sasl.mechanism.`,
+  },
   rejections: {
-    tls: 'он подключается по TLS, а здесь TLS нет. Задайте security.protocol=PLAINTEXT или выключите TLS в клиенте.',
-    sasl: 'он входит через SASL, а здесь нет аутентификации. Задайте security.protocol=PLAINTEXT или выключите SASL в клиенте.',
     'consumer-protocol': 'у него новый протокол групп (KIP-848). Задайте group.protocol=classic.',
     'share-groups': 'ему нужна share group (KIP-932), а здесь их нет. Используйте группу консьюмеров.',
     'not-kafka': 'у него другой протокол, например HTTP. Этот адрес нужно указать клиенту Kafka как bootstrap server.',
     unsupported: (api, version) =>
       `запрос ${api} v${version} не поддерживается. Выключите функцию, которая его шлёт, или дайте клиенту самому выбрать версии.`,
+    unsupportedApi: (api) =>
+      `inbox-sim не поддерживает ${api} и отвечает ошибкой. Выключите функцию, которая отправляет этот запрос.`,
+    'other-settings':
+      'он меняет настройки брокера или группы, а inbox-sim меняет только настройки топика. Выключите функцию, которая это делает.',
     'broken-request': (detail) =>
       `его запрос не удалось разобрать (${detail}), соединение закрыто. Проверьте версию Kafka в настройках клиента.`,
     'broken-batch': (detail) => `его батч нельзя сохранить (${detail}). Нужен формат записей Kafka 0.11 или новее.`,
@@ -178,7 +220,7 @@ export const serve = {
       'physical-replication':
         'ему нужна физическая репликация, а она копирует весь сервер. Для логической подключайтесь с replication=database.',
       'slot-name': 'имя его слота репликации длиннее 56 символов. Выберите имя покороче.',
-      'not-postgres': 'у него другой протокол, например HTTP или TLS. Передайте DATABASE_URL драйверу PostgreSQL.',
+      'not-postgres': 'у него другой протокол, например HTTP. Передайте DATABASE_URL драйверу PostgreSQL.',
       'unknown-database': (name, knownNames) =>
         `он подключается к базе ${name}, а в "databases" есть только ${knownNames}. Назовите там базу так же, как в конфиге сервиса, или передайте сервису \${postgres.database}.`,
       'broken-message': (detail) => `его сообщение не читается (${detail}), поэтому соединение закрыто.`,
@@ -245,6 +287,8 @@ export const serve = {
   notRemoved: (resources) => `осталось в кластере, удалите сами: ${resources}`,
   cleanupInterrupted: (resources) => `очистка прервана; в кластере могли остаться: ${resources}`,
 
+  noCaFile: (detail) => `не удалось записать файл сертификата: ${detail}`,
+  wrongCredential: (flag) => `для ${flag} нужно от 1 до 1000 символов, без управляющих`,
   wrongFlag: (rule, reason) => `не понимаю --fault "${rule}".\n${reason}`,
   branchNeedsScenario: 'для --branch нужен сценарий: id урока или файл YAML',
   topicOfScenario: (topic) => `топик ${topic} уже есть в сценарии; уберите --topic ${topic}`,

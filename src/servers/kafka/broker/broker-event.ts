@@ -135,6 +135,13 @@ type UntimedEvent =
   /** An idempotent producer resent a batch, and the broker deduplicated it. */
   | ({ readonly kind: 'batch-repeated'; readonly clientId: string; readonly baseOffset: number } & PartitionName)
   | { readonly kind: 'topic-created'; readonly clientId: string; readonly topic: string; readonly partitions: number }
+  | {
+      readonly kind: 'topic-altered';
+      readonly clientId: string;
+      readonly topic: string;
+      /** All settings that the topic now overrides. Null for a real cluster. */
+      readonly settings: Readonly<Record<string, string>> | null;
+    }
   | { readonly kind: 'topic-deleted'; readonly clientId: string; readonly topic: string }
   | ({
       readonly kind: 'log-start-moved';

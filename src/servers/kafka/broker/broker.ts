@@ -1,7 +1,12 @@
 import { assertDefined } from '../../../common/base/assert.js';
 import { earliest, type Instant } from '../../../common/base/time.js';
 import { extractEventId } from '../../../common/model/event-id.js';
-import { type BrokerOverrides, brokerSettings, type TopicOverrides } from '../config/broker-config.js';
+import {
+  type BrokerOverrides,
+  brokerSettings,
+  inheritedTopicSettings,
+  type TopicOverrides,
+} from '../config/broker-config.js';
 import { configure } from '../config/settings.js';
 import { declaredSetup } from '../config/topic-setup.js';
 import type { Api, Endpoint, Request, Respond } from '../protocol/api.js';
@@ -51,7 +56,7 @@ export class Broker implements Endpoint {
     const memory = new MemoryBudget(() => this.storedBytes());
     const state: BrokerState = {
       config,
-      topics: new Topics(),
+      topics: new Topics(config['node.id'], inheritedTopicSettings(overrides)),
       coordinator: new GroupCoordinator(config, emit, replies),
       offsets,
       outages: this.outages,
@@ -143,7 +148,8 @@ export class Broker implements Endpoint {
     now = this.#startedAt,
     replicas: number | null = null,
   ): void {
-    this.#state.topics.create(topic, partitions, declaredSetup(config), now, replicas);
+    const { topics } = this.#state;
+    topics.create(topic, partitions, declaredSetup(config, topics.inherited), now, replicas);
   }
 
   /** Sets a memory limit. A request that would exceed it fails and calls `onExceeded`. */
@@ -261,9 +267,13 @@ export class Broker implements Endpoint {
     return this.#state.topics.nodeStates.get(node) ?? 'running';
   }
 
-  /** The nodes are numbered from 1. */
-  get nodeCount(): number {
-    return this.#state.topics.nodeCount;
+  /** The nodes are numbered from `node.id`. */
+  get nodeIds(): readonly number[] {
+    return this.#state.topics.nodeIds;
+  }
+
+  get firstNode(): number {
+    return this.#state.topics.firstNode;
   }
 
   /** Returns the partition's replication state, or null if the topic does not declare replicas. */

@@ -85,7 +85,7 @@ export function memoryOfTopic(name: string, setup: TopicSetup, partitions: numbe
   return memoryOfEmptyTopic(name, setup) + partitions * partitionBytes;
 }
 
-function memoryOfEmptyTopic(name: string, { explicitSettings }: TopicSetup): number {
+export function memoryOfEmptyTopic(name: string, { explicitSettings }: TopicSetup): number {
   const settingBytes = sum(explicitSettings, (setting) => overhead.setting + memoryOfText(...setting));
   return overhead.topic + memoryOfText(name) + settingBytes;
 }

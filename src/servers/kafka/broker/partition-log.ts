@@ -38,10 +38,18 @@ export class PartitionLog {
   constructor(
     readonly topic: string,
     readonly partition: number,
-    readonly config: TopicConfig = configure(topicSettings, {}),
+    config: TopicConfig = configure(topicSettings, {}),
     created: Instant = 0,
   ) {
     this.#segments = new Segments(config, created);
+  }
+
+  get config(): TopicConfig {
+    return this.#segments.config;
+  }
+
+  set config(config: TopicConfig) {
+    this.#segments.config = config;
   }
 
   /** The earliest offset that a consumer may ask for (rule L3). */

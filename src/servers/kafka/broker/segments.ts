@@ -31,7 +31,7 @@ export class Segments {
   #segments: Segment[];
 
   constructor(
-    readonly config: TopicConfig,
+    public config: TopicConfig,
     created: Instant,
   ) {
     this.#segments = [emptySegment(0, created)];

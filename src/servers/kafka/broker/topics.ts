@@ -1,4 +1,5 @@
 import type { Instant } from '../../../common/base/time.js';
+import type { TopicOverrides } from '../config/broker-config.js';
 import type { TopicSetup } from '../config/topic-setup.js';
 import { PartitionLog } from './partition-log.js';
 import { type NodeState, ReplicaSet } from './replicas/replica-set.js';
@@ -7,7 +8,7 @@ export interface Topic {
   readonly name: string;
   /** A UUID in Kafka's string form. A recreated topic gets a new id (rule T3). */
   readonly id: string;
-  readonly setup: TopicSetup;
+  setup: TopicSetup;
   /** The replica count; null unless the topic declares it. */
   readonly replicas: number | null;
   readonly logs: PartitionLog[];
@@ -21,8 +22,18 @@ export class Topics {
   #createdCount = 0;
   /** The nodes that are not running. */
   readonly nodeStates = new Map<number, NodeState>();
-  /** The highest replica count that any topic has had. Nodes are numbered from 1. */
-  nodeCount = 1;
+  /** The highest replica count that any topic has had. */
+  #nodeCount = 1;
+
+  constructor(
+    readonly firstNode: number,
+    /** The topic defaults that come from the broker's settings. */
+    readonly inherited: TopicOverrides,
+  ) {}
+
+  get nodeIds(): number[] {
+    return Array.from({ length: this.#nodeCount }, (_, index) => this.firstNode + index);
+  }
 
   all(): Topic[] {
     return [...this.#byName.values()];
@@ -56,7 +67,7 @@ export class Topics {
 
   create(name: string, partitions: number, setup: TopicSetup, now: Instant, replicas: number | null = null): Topic {
     const topic = { name, id: generateTopicId(++this.#createdCount, now), setup, replicas, logs: [] };
-    this.nodeCount = Math.max(this.nodeCount, replicas ?? 1);
+    this.#nodeCount = Math.max(this.#nodeCount, replicas ?? 1);
     this.#byName.set(name, topic);
     this.#byId.set(topic.id, topic);
     this.#byMetricName.set(toMetricName(name), topic);
@@ -67,9 +78,14 @@ export class Topics {
   grow({ name, setup, replicas, logs }: Topic, total: number, now: Instant): void {
     while (logs.length < total) {
       const log = new PartitionLog(name, logs.length, setup.config, now);
-      if (replicas !== null) log.replicas = new ReplicaSet(log, replicas, this.nodeStates, now);
+      if (replicas !== null) log.replicas = new ReplicaSet(log, this.nodeIds.slice(0, replicas), this.nodeStates, now);
       logs.push(log);
     }
+  }
+
+  reconfigure(topic: Topic, setup: TopicSetup): void {
+    topic.setup = setup;
+    for (const log of topic.logs) log.config = setup.config;
   }
 
   delete({ name, id, logs }: Topic): void {

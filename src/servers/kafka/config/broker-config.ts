@@ -109,6 +109,10 @@ const brokerTable = {
   'auto.create.topics.enable': { type: 'bool', default: true, needs: ['real-clients'] },
   /** The default partition count for topics that real clients create. */
   'num.partitions': { type: 'int', default: 1, min: 1, max: limits.partitions, needs: ['real-clients'] },
+  /** The default replica count for topics that real clients create. */
+  'default.replication.factor': { type: 'int', default: 1, min: 1, max: limits.replicas, needs: ['real-clients'] },
+  /** The id of the first node, as real clients see it. The other nodes have the following ids. */
+  'node.id': { type: 'int', default: 1, min: 0, max: maxInt32 - limits.replicas, needs: ['real-node-ids'] },
   /** How long the first rebalance of an empty group waits for more members (rule G2). */
   'group.initial.rebalance.delay.ms': {
     type: 'duration-ms',
@@ -148,6 +152,16 @@ const brokerTable = {
     max: unlimited,
     needs: ['some-group'],
     trigger: 'unused-offsets',
+  },
+  /** The default `retention.ms` of every topic. */
+  'log.retention.ms': {
+    type: 'duration-ms',
+    default: topicTable['retention.ms'].default,
+    min: -1,
+    max: unlimited,
+    needs: ['some-deleting-topic'],
+    offValue: -1,
+    trigger: 'old-segment',
   },
   'log.retention.check.interval.ms': {
     type: 'duration-ms',
@@ -217,7 +231,6 @@ export const brokerSettings: Settings<typeof brokerTable> = {
     'group.max.size': 'no-size-limit',
     'log.retention.bytes': 'of-topic',
     'log.retention.hours': 'of-topic',
-    'log.retention.ms': 'of-topic',
     'log.segment.bytes': 'of-topic',
     'min.insync.replicas': 'of-topic',
     'offset.metadata.max.bytes': 'default-only',
@@ -226,3 +239,8 @@ export const brokerSettings: Settings<typeof brokerTable> = {
 };
 export type BrokerConfig = ResolvedConfig<typeof brokerTable>;
 export type BrokerOverrides = Overrides<typeof brokerTable>;
+
+/** The topic settings for which the broker's settings replace Kafka's default. */
+export function inheritedTopicSettings({ 'log.retention.ms': retention }: BrokerOverrides): TopicOverrides {
+  return retention === undefined ? {} : { 'retention.ms': retention };
+}

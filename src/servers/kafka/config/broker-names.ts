@@ -1,6 +1,6 @@
 /**
  * The broker setting that provides each topic setting's default. DescribeConfigs reports it as a synonym. Kafka reports
- * none for the other settings, whose broker setting is missing or has no default, like `log.retention.ms`.
+ * none for the other settings, whose broker setting is missing or has no default.
  */
 export const brokerNames: Readonly<Record<string, string>> = {
   'cleanup.policy': 'log.cleanup.policy',
@@ -31,3 +31,6 @@ export const brokerNames: Readonly<Record<string, string>> = {
   'segment.index.bytes': 'log.index.size.max.bytes',
   'unclean.leader.election.enable': 'unclean.leader.election.enable',
 };
+
+/** These have no default in Kafka, so they are reported only if they are set. */
+export const optionalBrokerNames: Readonly<Record<string, string>> = { 'retention.ms': 'log.retention.ms' };

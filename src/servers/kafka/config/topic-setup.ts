@@ -3,12 +3,14 @@
 import { KafkaRejection } from '../errors.js';
 import { type ConfigSynonym, configSources, configTypes, type DescribedSetting } from '../protocol/describe-configs.js';
 import { type TopicConfig, type TopicOverrides, topicSettings } from './broker-config.js';
-import { brokerNames } from './broker-names.js';
+import { brokerNames, optionalBrokerNames } from './broker-names.js';
 import { configure } from './settings.js';
 
 export interface TopicSetup {
   /** The settings that were set explicitly. */
   readonly explicitSettings: ReadonlyMap<string, string>;
+  /** The defaults that come from the broker's settings. */
+  readonly inherited: TopicOverrides;
   readonly config: TopicConfig;
   /** `max.message.bytes`. */
   readonly maxBatchBytes: number;
@@ -55,7 +57,7 @@ function oneOf(defaultValue: string, values: readonly string[]): KafkaSetting {
   return { type: 'string', default: defaultValue, accepts: (value) => values.includes(value) };
 }
 
-const splitList = (list: string) => (list === '' ? [] : list.split(',').map((item) => item.trim()));
+export const splitList = (list: string) => (list === '' ? [] : list.split(',').map((item) => item.trim()));
 const booleanSetting: KafkaSetting = {
   type: 'boolean',
   default: 'false',
@@ -146,30 +148,43 @@ export const clientOnlySettings: readonly string[] = [...kafkaSettings.keys()].f
  * `requestedSetup`.
  * @throws KafkaRejection ConfigException
  */
-export function declaredSetup(overrides: TopicOverrides): TopicSetup {
+export function declaredSetup(overrides: TopicOverrides, inherited: TopicOverrides): TopicSetup {
   const entries = Object.entries(overrides);
-  const explicitSettings = new Map(entries.map(([name, value]) => [name, String(value)]));
+  const explicitSettings = toStrings(overrides);
   const simulated = Object.fromEntries(entries.filter(([name]) => !clientOnlySettings.includes(name)));
-  return { ...buildSetup(explicitSettings), config: configure(topicSettings, simulated) };
+  const config = configure(topicSettings, { ...inherited, ...simulated });
+  return { ...buildSetup(explicitSettings, inherited), config };
 }
 
 /**
- * The setup that a client asks for.
+ * The setup that a client asks for. `keptSettings` are not checked again, because a scenario may use values that Kafka
+ * rejects.
  * @throws KafkaRejection INVALID_CONFIG
  */
-export function requestedSetup(configs: readonly { name: string; value: string | null }[]): TopicSetup {
-  const explicitSettings = new Map<string, string>();
+export function requestedSetup(
+  configs: readonly { name: string; value: string | null }[],
+  inherited: TopicOverrides = {},
+  keptSettings: Iterable<readonly [string, string]> = [],
+): TopicSetup {
+  const explicitSettings = new Map(keptSettings);
   for (const { name, value } of configs) {
     const setting = findSetting(name);
     if (!setting)
-      throw new KafkaRejection('INVALID_CONFIG', `a topic has no setting ${name.slice(0, maxQuotedLength)}`);
-    if (value === null || !setting.accepts(value.trim()))
-      throw new KafkaRejection('INVALID_CONFIG', `${name} cannot be ${value?.slice(0, maxQuotedLength) ?? null}`);
+      throw new KafkaRejection('INVALID_CONFIG', `Unknown topic config name: ${name.slice(0, maxQuotedLength)}`);
+    if (value === null || !setting.accepts(value.trim())) {
+      const message = `Invalid value ${value?.slice(0, maxQuotedLength) ?? null} for configuration ${name}`;
+      throw new KafkaRejection('INVALID_CONFIG', message);
+    }
     explicitSettings.set(name, value.trim());
   }
   if (getNumber(explicitSettings, 'min.compaction.lag.ms') > getNumber(explicitSettings, 'max.compaction.lag.ms'))
     throw new KafkaRejection('INVALID_CONFIG', 'min.compaction.lag.ms cannot exceed max.compaction.lag.ms');
-  return buildSetup(explicitSettings);
+  return buildSetup(explicitSettings, inherited);
+}
+
+/** Returns the items of a list setting, or null for any other name. */
+export function readListSetting({ explicitSettings }: TopicSetup, name: string): string[] | null {
+  return findSetting(name)?.type === 'list' ? splitList(getString(explicitSettings, name)) : null;
 }
 
 /** Returns the name of a setting that enables behavior that is not simulated, or null. */
@@ -181,12 +196,13 @@ export function findUnsimulatedSetting({ explicitSettings }: TopicSetup): string
 }
 
 /** Describes every setting, sorted by name. */
-export function describeSetup({ explicitSettings }: TopicSetup): DescribedSetting[] {
+export function describeSetup({ explicitSettings, inherited }: TopicSetup): DescribedSetting[] {
+  const inheritedSettings = toStrings(inherited);
   return [...new Set([...kafkaSettings.keys(), ...explicitSettings.keys()])].sort().map((name) => {
-    const synonyms = listSynonyms(name, explicitSettings.get(name));
+    const synonyms = listSynonyms(name, explicitSettings.get(name), inheritedSettings.get(name));
     return {
       name,
-      value: getString(explicitSettings, name),
+      value: synonyms[0]?.value ?? getString(explicitSettings, name),
       readOnly: false,
       configSource: synonyms[0]?.source ?? configSources.default,
       configType: configTypes[findSetting(name)?.type ?? 'string'],
@@ -195,49 +211,60 @@ export function describeSetup({ explicitSettings }: TopicSetup): DescribedSettin
   });
 }
 
-function listSynonyms(name: string, explicitValue: string | undefined): ConfigSynonym[] {
+function listSynonyms(
+  name: string,
+  explicitValue: string | undefined,
+  inheritedValue: string | undefined,
+): ConfigSynonym[] {
   const synonyms: ConfigSynonym[] = [];
   const value = findSetting(name)?.default ?? '';
   const brokerName = brokerNames[name];
   if (explicitValue !== undefined) synonyms.push({ name, value: explicitValue, source: configSources.topic });
+  if (inheritedValue !== undefined)
+    synonyms.push({ name: optionalBrokerNames[name] ?? name, value: inheritedValue, source: configSources.brokerFile });
   // A new cluster sets this for all its brokers (KIP-966).
   if (name === 'min.insync.replicas') synonyms.push({ name, value, source: configSources.allBrokers });
   if (brokerName !== undefined) synonyms.push({ name: brokerName, value, source: configSources.default });
   return synonyms;
 }
 
-function buildSetup(explicitSettings: ReadonlyMap<string, string>): TopicSetup {
-  const policies = splitList(getString(explicitSettings, 'cleanup.policy'));
+function buildSetup(explicitSettings: ReadonlyMap<string, string>, inherited: TopicOverrides): TopicSetup {
+  const settings = new Map([...toStrings(inherited), ...explicitSettings]);
+  const policies = splitList(getString(settings, 'cleanup.policy'));
   const isCompacted = policies.includes('compact');
   const hasDeletePolicy = policies.includes('delete');
   const compactPolicy = hasDeletePolicy ? 'compact,delete' : 'compact';
   return {
     explicitSettings,
+    inherited,
     config: {
       'cleanup.policy': isCompacted ? compactPolicy : 'delete',
-      'retention.ms': hasDeletePolicy ? getNumber(explicitSettings, 'retention.ms') : -1,
-      'retention.bytes': hasDeletePolicy ? getNumber(explicitSettings, 'retention.bytes') : -1,
+      'retention.ms': hasDeletePolicy ? getNumber(settings, 'retention.ms') : -1,
+      'retention.bytes': hasDeletePolicy ? getNumber(settings, 'retention.bytes') : -1,
       'segment.bytes': getNumber(
-        explicitSettings,
-        explicitSettings.has(internalSegmentBytes.name) ? internalSegmentBytes.name : 'segment.bytes',
+        settings,
+        settings.has(internalSegmentBytes.name) ? internalSegmentBytes.name : 'segment.bytes',
       ),
-      'segment.ms': getNumber(explicitSettings, 'segment.ms'),
+      'segment.ms': getNumber(settings, 'segment.ms'),
       'message.timestamp.type':
-        explicitSettings.get('message.timestamp.type') === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',
-      'message.timestamp.after.max.ms': getNumber(explicitSettings, 'message.timestamp.after.max.ms'),
-      'delete.retention.ms': getNumber(explicitSettings, 'delete.retention.ms'),
-      'min.cleanable.dirty.ratio': getNumber(explicitSettings, 'min.cleanable.dirty.ratio'),
-      'min.compaction.lag.ms': getNumber(explicitSettings, 'min.compaction.lag.ms'),
-      'max.compaction.lag.ms': Math.min(getNumber(explicitSettings, 'max.compaction.lag.ms'), Number.MAX_SAFE_INTEGER),
-      'min.insync.replicas': getNumber(explicitSettings, 'min.insync.replicas'),
-      'unclean.leader.election.enable':
-        getString(explicitSettings, 'unclean.leader.election.enable').toLowerCase() === 'true',
+        settings.get('message.timestamp.type') === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',
+      'message.timestamp.after.max.ms': getNumber(settings, 'message.timestamp.after.max.ms'),
+      'delete.retention.ms': getNumber(settings, 'delete.retention.ms'),
+      'min.cleanable.dirty.ratio': getNumber(settings, 'min.cleanable.dirty.ratio'),
+      'min.compaction.lag.ms': getNumber(settings, 'min.compaction.lag.ms'),
+      'max.compaction.lag.ms': Math.min(getNumber(settings, 'max.compaction.lag.ms'), Number.MAX_SAFE_INTEGER),
+      'min.insync.replicas': getNumber(settings, 'min.insync.replicas'),
+      'unclean.leader.election.enable': getString(settings, 'unclean.leader.election.enable').toLowerCase() === 'true',
     },
-    maxBatchBytes: getNumber(explicitSettings, 'max.message.bytes'),
-    maxRecordAge: getNumber(explicitSettings, 'message.timestamp.before.max.ms'),
+    maxBatchBytes: getNumber(settings, 'max.message.bytes'),
+    maxRecordAge: getNumber(settings, 'message.timestamp.before.max.ms'),
     isCompacted,
     hasDeletePolicy,
   };
+}
+
+function toStrings(settings: TopicOverrides): Map<string, string> {
+  return new Map(Object.entries(settings).map(([name, value]) => [name, String(value)]));
 }
 
 function getString(explicitSettings: ReadonlyMap<string, string>, name: string): string {

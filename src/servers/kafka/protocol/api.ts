@@ -3,6 +3,7 @@
 // is its name, or null for NONE; record batches are parsed; fields about nodes, racks and throttling are left out.
 
 import type { Instant } from '../../../common/base/time.js';
+import type { AlterConfigsReply, AlterConfigsRequest } from './alter-configs.js';
 import type { CreatePartitionsReply, CreatePartitionsRequest } from './create-partitions.js';
 import type { CreateTopicsReply, CreateTopicsRequest } from './create-topics.js';
 import type { DeleteGroupsReply, DeleteGroupsRequest } from './delete-groups.js';
@@ -38,6 +39,7 @@ import type {
 interface Messages {
   AddOffsetsToTxn: { request: AddOffsetsToTxnRequest; reply: AddOffsetsToTxnReply };
   AddPartitionsToTxn: { request: AddPartitionsToTxnRequest; reply: AddPartitionsToTxnReply };
+  AlterConfigs: { request: AlterConfigsRequest; reply: AlterConfigsReply };
   CreatePartitions: { request: CreatePartitionsRequest; reply: CreatePartitionsReply };
   CreateTopics: { request: CreateTopicsRequest; reply: CreateTopicsReply };
   DeleteGroups: { request: DeleteGroupsRequest; reply: DeleteGroupsReply };
@@ -49,6 +51,7 @@ interface Messages {
   Fetch: { request: FetchRequest; reply: FetchReply };
   Heartbeat: { request: HeartbeatRequest; reply: HeartbeatReply };
   ImpliedHeartbeats: { request: ImpliedHeartbeatsRequest; reply: HeartbeatReply };
+  IncrementalAlterConfigs: { request: AlterConfigsRequest; reply: AlterConfigsReply };
   InitProducerId: { request: InitProducerIdRequest; reply: InitProducerIdReply };
   JoinGroup: { request: JoinGroupRequest; reply: JoinGroupReply };
   LeaveGroup: { request: LeaveGroupRequest; reply: LeaveGroupReply };

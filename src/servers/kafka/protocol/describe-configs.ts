@@ -1,13 +1,10 @@
 import type { ErrorCode } from '../errors.js';
 
-/** The broker's node id, which is also its name as a resource. */
-export const nodeId = 1;
-
 export const resourceTypes = { topic: 2, broker: 4 } as const;
 export const configSources = { topic: 1, allBrokers: 3, brokerFile: 4, default: 5 } as const;
 export const configTypes = { boolean: 1, string: 2, int: 3, long: 5, double: 6, list: 7 } as const;
 
-interface Resource {
+export interface Resource {
   readonly resourceType: number;
   readonly resourceName: string;
 }

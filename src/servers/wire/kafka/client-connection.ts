@@ -8,6 +8,8 @@ import { findFirstError } from './faults/broker-side.js';
 import type { KafkaFaults } from './faults/fault-rule.js';
 import { expectsReply, sendWithFault } from './faults/send-with-fault.js';
 import type { PortRejection } from './port-event.js';
+import type { Credentials } from './sasl/credentials.js';
+import { type SaslAnswer, SaslSession } from './sasl/sasl-session.js';
 import { rejectUnsupportedFeature } from './unsupported-features.js';
 import { supportsRequest, versionsReply, versionsRetryReply } from './versions.js';
 
@@ -21,6 +23,7 @@ export interface ConnectionHost extends PortHost {
   readonly cluster: Cluster;
   readonly faults: KafkaFaults;
   readonly budget: ByteBudget;
+  readonly credentials: Credentials;
   readonly onRequest: ((request: WireRequest) => void) | undefined;
 }
 
@@ -31,6 +34,7 @@ export interface ConnectionHost extends PortHost {
 export class ClientConnection {
   readonly #client: ClientSocket;
   readonly #upstream: ClusterConnection;
+  readonly #sasl: SaslSession;
   #clientId: string | null = null;
   /** Cancels the wait for the cluster's reply. */
   #cancelWait: (() => void) | null = null;
@@ -42,9 +46,12 @@ export class ClientConnection {
     nodeId: number | null,
     readonly host: ConnectionHost,
   ) {
+    this.#sasl = new SaslSession(host.credentials);
     this.#client = new ClientSocket(socket, {
       limits: host.limits,
       budget: host.budget,
+      expectsRequest: () => !this.#sasl.expectsBareMessage,
+      onBug: (error) => host.report({ kind: 'bug', error }),
       onRefused: (rejection) => this.#report(rejection),
       onClosed: () => this.#startLinger(),
     });
@@ -77,6 +84,7 @@ export class ClientConnection {
   /** Returns the encoded reply, or null if Kafka would send none. */
   async #handleFrame(frame: Uint8Array): Promise<Uint8Array | null> {
     const { cluster, faults, report } = this.host;
+    if (this.#sasl.expectsBareMessage) return this.#authenticate(this.#sasl.answerBareMessage(frame));
     let request: WireRequest;
     try {
       request = decodeRequest(frame);
@@ -86,6 +94,7 @@ export class ClientConnection {
       return this.#rejectRequest(error.clientId, error.name, error.version);
     }
     this.#clientId = request.clientId;
+    if (this.#sasl.handles(request)) return this.#authenticate(await this.#sasl.answer(request));
     if (request.api === 'ApiVersions') return encodeReply(request, versionsReply(cluster));
     const unsupported = rejectUnsupportedFeature(request);
     if (unsupported) {
@@ -105,6 +114,13 @@ export class ClientConnection {
     // With acks=0, Kafka can signal an error to the producer only by closing the connection.
     if (findFirstError(reply)) throw new ConnectionLost();
     return null;
+  }
+
+  async #authenticate({ reply, rejection }: SaslAnswer): Promise<Uint8Array | null> {
+    if (!rejection) return reply;
+    this.#report(rejection);
+    if (reply) await this.#client.write(reply);
+    throw new ConnectionLost();
   }
 
   /** Caps the size of a fetch. A broker is allowed to return less than `fetch.max.bytes`. */

@@ -1,12 +1,10 @@
 import type { Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { acceptTls, startsWithTls } from '../tls/handshake.js';
 import type { ByteBudget } from './byte-budget.js';
 import { FrameSplitter } from './frame-splitter.js';
 import type { PortRejection } from './port-event.js';
 import type { PortLimits } from './port-limits.js';
-
-/** The fatal TLS alert `handshake_failure`. A client that only sees the connection close would try again. */
-const tlsAlert = Uint8Array.of(0x15, 0x03, 0x03, 0x00, 0x02, 0x02, 0x28);
 
 /**
  * Reading pauses once this many requests or bytes are queued. Until then it continues, so that a disconnect is
@@ -22,13 +20,18 @@ const printableAscii = /^[ -~]+$/;
 export interface SocketOwner {
   readonly limits: PortLimits;
   readonly budget: ByteBudget;
+  /** False while the next frame is a bare SASL message, which has no minimum size. */
+  expectsRequest(): boolean;
   onRefused(rejection: PortRejection): void;
+  onBug(error: unknown): void;
   /** Called when either side closes the socket. */
   onClosed(): void;
 }
 
-/** Reads a client socket as a sequence of frames, and enforces the port limits. */
+/** Reads a client socket as a sequence of frames, with or without TLS, and enforces the port limits. */
 export class ClientSocket {
+  /** The TCP socket at first, and the TLS socket after a handshake. */
+  #socket: Socket;
   readonly #frames: Buffer[] = [];
   readonly #splitter: FrameSplitter<PortRejection>;
   #waitingBytes = 0;
@@ -41,17 +44,32 @@ export class ClientSocket {
   #isFirstFrame = true;
 
   constructor(
-    readonly socket: Socket,
+    tcp: Socket,
     readonly owner: SocketOwner,
   ) {
+    this.#socket = tcp;
     this.#splitter = new FrameSplitter(
       (size, sizeField) => this.#checkFrameSize(size, sizeField),
       (frame) => this.#add(frame),
     );
-    socket.on('data', (chunk: Buffer) => this.#read(chunk));
     // Connection resets are normal, and are followed by a 'close' event.
-    socket.on('error', () => {});
-    socket.on('close', () => this.#stop());
+    tcp.on('error', () => {});
+    this.#open(tcp).catch((error: unknown) => {
+      owner.onBug(error);
+      this.close();
+    });
+  }
+
+  async #open(tcp: Socket): Promise<void> {
+    if (await startsWithTls(tcp)) {
+      this.#startRequestTimer();
+      const outcome = await acceptTls(tcp);
+      this.#clearRequestTimer();
+      if (outcome.socket) this.#socket = outcome.socket;
+      else return outcome.rejection && this.#isOpen ? this.refuse(outcome.rejection) : this.close();
+    }
+    if (this.#socket.destroyed) return this.close();
+    this.#socket.on('data', (chunk: Buffer) => this.#read(chunk)).on('close', () => this.#stop());
   }
 
   get isOpen(): boolean {
@@ -63,7 +81,7 @@ export class ClientSocket {
     // Only the second turn of the event loop is certain to poll the socket.
     await nextTurn();
     await nextTurn();
-    return this.#isOpen && this.socket.readable;
+    return this.#isOpen && this.#socket.readable;
   }
 
   /** Resolves to true when `work` succeeds, or to false as soon as it fails or the socket closes. */
@@ -95,11 +113,11 @@ export class ClientSocket {
   async write(reply: Uint8Array): Promise<void> {
     if (!this.#isOpen) return;
     let isWritten = false;
-    this.socket.write(reply, () => {
+    this.#socket.write(reply, () => {
       isWritten = true;
       this.#wake();
     });
-    if (this.socket.writableLength === 0) return;
+    if (this.#socket.writableLength === 0) return;
     if (!this.#reserve(reply.length)) this.refuse({ reason: 'limit', limit: 'bufferedBytes' });
     while (!isWritten && this.#isOpen) await this.#waitForChange();
     this.#release(reply.length);
@@ -107,14 +125,13 @@ export class ClientSocket {
 
   refuse(rejection: PortRejection): void {
     this.owner.onRefused(rejection);
-    if (rejection.reason === 'tls') this.socket.write(tlsAlert);
     this.close();
   }
 
   /** Closes the socket and discards queued requests. */
   close(): void {
     this.#frames.length = 0;
-    this.socket.destroy();
+    this.#socket.destroy();
     this.#stop();
   }
 
@@ -132,8 +149,8 @@ export class ClientSocket {
 
   #checkFrameSize(size: number, sizeField: Buffer): PortRejection | null {
     const { requestBytes } = this.owner.limits;
-    if (size < minRequestBytes || size > requestBytes) {
-      if (this.#isFirstFrame && startsTlsHandshake(sizeField)) return { reason: 'tls' };
+    const minBytes = this.owner.expectsRequest() ? minRequestBytes : 0;
+    if (size < minBytes || size > requestBytes) {
       if (this.#isFirstFrame && printableAscii.test(sizeField.toString('latin1'))) return { reason: 'not-kafka' };
       if (size > requestBytes) return { reason: 'limit', limit: 'requestBytes' };
       return { reason: 'broken-request', detail: `a request cannot have ${size} bytes` };
@@ -153,14 +170,17 @@ export class ClientSocket {
   #applyBackpressure(): void {
     if (!this.#isOpen) return;
     const isFull = this.#frames.length >= maxBacklog.frames || this.#waitingBytes >= maxBacklog.bytes;
-    if (isFull) this.socket.pause();
-    else this.socket.resume();
+    if (isFull) this.#socket.pause();
+    else this.#socket.resume();
     if (isFull || !this.#splitter.isInsideFrame) this.#clearRequestTimer();
-    else
-      this.#requestTimer ??= setTimeout(
-        () => this.refuse({ reason: 'limit', limit: 'requestMilliseconds' }),
-        this.owner.limits.requestMilliseconds,
-      );
+    else this.#startRequestTimer();
+  }
+
+  #startRequestTimer(): void {
+    this.#requestTimer ??= setTimeout(
+      () => this.refuse({ reason: 'limit', limit: 'requestMilliseconds' }),
+      this.owner.limits.requestMilliseconds,
+    );
   }
 
   #stop(): void {
@@ -191,9 +211,4 @@ export class ClientSocket {
     this.#reservedBytes -= bytes;
     this.owner.budget.release(bytes);
   }
-}
-
-/** A TLS handshake record starts with the content type 22 and the major version 3. */
-function startsTlsHandshake(bytes: Buffer): boolean {
-  return bytes[0] === 0x16 && bytes[1] === 0x03;
 }

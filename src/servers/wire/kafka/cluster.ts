@@ -45,9 +45,9 @@ export interface OpenTransaction {
   readonly clientId: string;
 }
 
-/** The nodes that hold replicas, numbered from 1. */
+/** The nodes that hold replicas. */
 export interface Nodes {
-  count(): number;
+  ids(): readonly number[];
   set(node: number, state: NodeState): void;
   state(node: number): NodeState;
 }

@@ -1,17 +1,24 @@
 import type { BrokerEvent } from '../../kafka/broker/broker-event.js';
+import type { TlsRejection } from '../tls/tls-rejection.js';
 import type { FaultRule, RequestSummary } from './faults/fault-rule.js';
 import type { PortLimits } from './port-limits.js';
+import type { SaslRejection } from './sasl/mechanism.js';
 
 /** Why the port or its backing cluster rejected a client. */
 export type PortRejection =
-  | { readonly reason: 'tls' | 'sasl' | 'consumer-protocol' | 'share-groups' }
+  | TlsRejection
+  | SaslRejection
+  | { readonly reason: 'consumer-protocol' | 'share-groups' }
   /** The client uses another protocol, such as HTTP. */
   | { readonly reason: 'not-kafka' }
   | { readonly reason: 'unsupported-request'; readonly api: string; readonly version: number }
+  | { readonly reason: 'unsupported-api'; readonly api: string }
+  /** The client wants to change the settings of a broker, a group or anything else that is not a topic. */
+  | { readonly reason: 'other-settings' }
   /** `detail` is in English. */
   | { readonly reason: 'broken-request' | 'broken-batch'; readonly detail: string }
   | { readonly reason: 'limit'; readonly limit: keyof PortLimits }
-  /** A new topic has a setting that the simulated broker does not support. */
+  /** A topic would get a setting that the simulated broker does not support. */
   | { readonly reason: 'topic-setting'; readonly topic: string; readonly setting: string }
   /** The request references a topic or group in the real cluster that this run did not create. */
   | { readonly reason: 'foreign'; readonly what: 'topic' | 'group'; readonly name: string };

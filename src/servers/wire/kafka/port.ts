@@ -7,8 +7,9 @@ import { type Address, type CleanupResult, type Cluster, ConnectionLost } from '
 import { type KafkaFaults, matchesRule } from './faults/fault-rule.js';
 import type { PortEvent } from './port-event.js';
 import { type PortLimits, portLimits } from './port-limits.js';
+import { type Credentials, defaultCredentials } from './sasl/credentials.js';
 
-/** The port has no authentication, so it never listens on another address. */
+/** Authentication is optional, so the port never listens on another address. */
 const loopback = '127.0.0.1';
 
 export interface PortOptions {
@@ -18,6 +19,8 @@ export interface PortOptions {
   onEvent(event: PortEvent): void;
   /** Sees each request for the cluster before any fault does. */
   readonly onRequest?: ConnectionHost['onRequest'];
+  /** What a SCRAM client must log in with. */
+  readonly credentials?: Credentials | undefined;
   readonly limits?: Partial<PortLimits>;
 }
 
@@ -35,7 +38,7 @@ export interface KafkaPort {
  * @throws Node's error if it cannot listen. The cluster is left open in that case.
  */
 export async function openKafkaPort(options: PortOptions): Promise<KafkaPort> {
-  const { port, cluster, onEvent, onRequest, limits: limitOverrides } = options;
+  const { port, cluster, onEvent, onRequest, limits: limitOverrides, credentials = defaultCredentials } = options;
   const limits = { ...portLimits, ...limitOverrides };
   const servers: Server[] = [];
   const connections = new Set<ClientConnection>();
@@ -77,7 +80,17 @@ export async function openKafkaPort(options: PortOptions): Promise<KafkaPort> {
   const address = await listen(port, null);
   const faults = new ArmedFaults(matchesRule);
   const budget = new ByteBudget(limits.bufferedBytes);
-  const host: ConnectionHost = { address, limits, listenerFor, report: onEvent, cluster, faults, budget, onRequest };
+  const host: ConnectionHost = {
+    address,
+    limits,
+    listenerFor,
+    report: onEvent,
+    cluster,
+    faults,
+    budget,
+    onRequest,
+    credentials,
+  };
   cluster.attach(host);
 
   function close(): Promise<CleanupResult | null> {

@@ -1,8 +1,51 @@
 import type { AnyReply } from './cluster.js';
-import type { ErrorName } from './codec/error-codes.js';
 import { errorReply } from './codec/error-reply.js';
 import type { WireRequest } from './codec/frames.js';
+import type { ApiName } from './codec/messages.js';
 import type { PortRejection } from './port-event.js';
+
+/**
+ * These are advertised only so that they can be rejected and reported; otherwise a client would give up without sending
+ * a request. Do not add one that clients replace with an older request if it is missing, like DescribeTopicPartitions.
+ */
+export const unsupportedApis = [
+  'AddRaftVoter',
+  'AlterClientQuotas',
+  'AlterPartitionReassignments',
+  'AlterReplicaLogDirs',
+  'AlterShareGroupOffsets',
+  'AlterUserScramCredentials',
+  'ConsumerGroupHeartbeat',
+  'CreateAcls',
+  'CreateDelegationToken',
+  'DeleteAcls',
+  'DeleteShareGroupOffsets',
+  'DescribeAcls',
+  'DescribeClientQuotas',
+  'DescribeDelegationToken',
+  'DescribeLogDirs',
+  'DescribeProducers',
+  'DescribeQuorum',
+  'DescribeShareGroupOffsets',
+  'DescribeTransactions',
+  'DescribeUserScramCredentials',
+  'ElectLeaders',
+  'ExpireDelegationToken',
+  'ListConfigResources',
+  'ListPartitionReassignments',
+  'ListTransactions',
+  'OffsetDelete',
+  'RemoveRaftVoter',
+  'RenewDelegationToken',
+  'ShareGroupDescribe',
+  'ShareGroupHeartbeat',
+  'StreamsGroupDescribe',
+  'StreamsGroupHeartbeat',
+  'UnregisterBroker',
+  'UnregisterController',
+  'UpdateFeatures',
+  'WriteTxnMarkers',
+] as const satisfies readonly ApiName[];
 
 /**
  * Rejects a request for an unsupported feature with a non-retriable error. If we closed the connection instead, clients
@@ -11,19 +54,16 @@ import type { PortRejection } from './port-event.js';
 export function rejectUnsupportedFeature(
   request: WireRequest,
 ): { readonly rejection: PortRejection; readonly reply: AnyReply } | null {
-  const refuse = (reason: 'sasl' | 'consumer-protocol' | 'share-groups', error: ErrorName, message: string) => ({
-    rejection: { reason },
-    reply: errorReply(request, error, message),
+  const { api } = request;
+  const refuse = (rejection: PortRejection, message: string) => ({
+    rejection,
+    reply: errorReply(request, 'UNSUPPORTED_VERSION', message),
   });
-  if (request.api === 'SaslHandshake')
-    return refuse('sasl', 'UNSUPPORTED_SASL_MECHANISM', 'inbox-sim has no SASL; use PLAINTEXT');
-  if (request.api === 'ConsumerGroupHeartbeat')
-    return refuse('consumer-protocol', 'UNSUPPORTED_VERSION', 'inbox-sim supports only group.protocol=classic');
-  if (request.api === 'ShareGroupHeartbeat')
-    return refuse(
-      'share-groups',
-      'UNSUPPORTED_VERSION',
-      'inbox-sim does not support share groups; use a consumer group',
-    );
+  if (api === 'ConsumerGroupHeartbeat' || api === 'StreamsGroupHeartbeat')
+    return refuse({ reason: 'consumer-protocol' }, 'inbox-sim supports only group.protocol=classic');
+  if (api === 'ShareGroupHeartbeat')
+    return refuse({ reason: 'share-groups' }, 'inbox-sim does not support share groups; use a consumer group');
+  if (unsupportedApis.some((name) => name === api))
+    return refuse({ reason: 'unsupported-api', api }, `inbox-sim does not support ${api}`);
   return null;
 }

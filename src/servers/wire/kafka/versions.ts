@@ -2,17 +2,14 @@ import type { Cluster } from './cluster.js';
 import { errorNumber } from './codec/error-codes.js';
 import { encodeReply, type RequestHead } from './codec/frames.js';
 import { type ApiName, apiNames, apis, type Draft, type ReplyBody } from './codec/messages.js';
+import { unsupportedApis } from './unsupported-features.js';
 
-/**
- * The port answers these APIs itself. The last three are advertised only so that they can be rejected and reported;
- * otherwise a client would give up without sending a request.
- */
-const locallyHandledApis: readonly ApiName[] = [
-  'ApiVersions',
-  'SaslHandshake',
-  'ConsumerGroupHeartbeat',
-  'ShareGroupHeartbeat',
-];
+/** The port answers these APIs itself. */
+const portApis = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate', ...unsupportedApis] as const;
+
+export type ClusterApi = Exclude<ApiName, (typeof portApis)[number]>;
+
+export const isClusterApi = (api: ApiName): api is ClusterApi => !portApis.some((name) => name === api);
 
 export const transactionFeature = 'transaction.version';
 
@@ -27,7 +24,7 @@ export function versionsReply({
 }: Pick<Cluster, 'versions' | 'transactionVersion'>): Draft<ReplyBody<'ApiVersions'>> {
   const apiKeys = apiNames.flatMap((api) => {
     const { key: apiKey, minVersion, maxVersion, offeredMinVersion } = apis[api];
-    const range = locallyHandledApis.includes(api) ? { min: minVersion, max: maxVersion } : versions.get(api);
+    const range = isClusterApi(api) ? versions.get(api) : { min: minVersion, max: maxVersion };
     if (!range) return [];
     const supportsOldestVersion = range.min <= minVersion;
     return [{ apiKey, minVersion: supportsOldestVersion ? offeredMinVersion : range.min, maxVersion: range.max }];

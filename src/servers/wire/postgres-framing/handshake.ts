@@ -14,6 +14,7 @@ const cancelRequest = 80877102;
 const sslRequest = 80877103;
 const gssRequest = 80877104;
 const encryptionDeclined = Buffer.from('N');
+const tlsAccepted = Buffer.from('S');
 const versionFieldBytes = 4;
 const falseValue = /^(?:false|off|no|0)$/i;
 
@@ -24,12 +25,13 @@ export type FirstRequest =
   | { readonly kind: 'session'; readonly version: number; readonly parameters: Buffer };
 
 /**
- * Declines encryption, and reads up to the startup message or a cancel request. Returns null if the client disconnects
- * first.
+ * Reads up to the startup message or a cancel request. Returns null if the client disconnects first. Encryption is
+ * declined, unless `startTls` is given: that performs the handshake, and returns a reader for the decrypted messages.
  */
 export async function readFirstRequest(
   reader: MessageReader,
   write: (reply: Buffer) => void,
+  startTls?: () => Promise<MessageReader | null>,
 ): Promise<FirstRequest | null> {
   // A client may ask for each kind of encryption only once.
   const encryptionRequests = new Set([sslRequest, gssRequest]);
@@ -45,6 +47,11 @@ export async function readFirstRequest(
         sqlState.featureNotSupported,
         `unsupported frontend protocol ${requested}: server supports 3.0 to 3.0`,
       );
+    }
+    if (version === sslRequest && startTls) {
+      write(tlsAccepted);
+      const decrypted = await startTls();
+      return decrypted && readFirstRequest(decrypted, write);
     }
     write(encryptionDeclined);
   }

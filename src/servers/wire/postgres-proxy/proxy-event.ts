@@ -1,4 +1,5 @@
 import { sqlState } from '../postgres-framing/sql-state.js';
+import type { TlsRejection } from '../tls/tls-rejection.js';
 import type { Commit, CommitRule } from './commit-rule.js';
 import type { ProxyLimits } from './proxy-limits.js';
 import type { ConfirmRule } from './replication/confirm-rule.js';
@@ -6,9 +7,10 @@ import type { SlotState } from './replication/slot.js';
 
 /** Why the proxy closed a connection. `detail` is in English. */
 export type ProxyRejection =
+  | TlsRejection
   /** Replication is rejected on the user's server, where a leftover slot would fill the disk. */
   | { readonly reason: 'replication' | 'physical-replication' | 'slot-name' }
-  /** The client uses another protocol, such as HTTP or TLS. */
+  /** The client uses another protocol, such as HTTP. */
   | { readonly reason: 'not-postgres' }
   | { readonly reason: 'broken-message'; readonly detail: string }
   | { readonly reason: 'limit'; readonly limit: keyof ProxyLimits }

@@ -8,7 +8,8 @@ import { sqlState } from '../postgres-framing/sql-state.js';
 import { type CommitFaults, matchesRule } from './commit-rule.js';
 import { keySetting } from './gate-sql.js';
 import { Gatekeeper } from './gatekeeper.js';
-import { createReader, errorMessage } from './messages.js';
+import { errorMessage } from './messages.js';
+import { ProxyClient } from './proxy-client.js';
 import { ConnectionRejected, limitExceeded, noReplication, type ProxyEvent } from './proxy-event.js';
 import { type ProxyLimits, proxyLimits } from './proxy-limits.js';
 import { serverErrors } from './real-errors.js';
@@ -81,12 +82,10 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
   let isInOutage = false;
   let closing: Promise<void> | null = null;
 
-  async function serve(client: Socket): Promise<void> {
-    const reader = createReader(client, limits.messageBytes);
-    const onStartupTimeout = () => fail(client, limitExceeded('startupMilliseconds', limits.startupMilliseconds));
-    const timer = setTimeout(onStartupTimeout, limits.startupMilliseconds);
+  async function serve(connection: ProxyClient): Promise<void> {
     const isOverConnectionLimit = clients.size > limits.connections;
-    const startup = await readStartup(client, reader).finally(() => clearTimeout(timer));
+    const startup = await readStartupInTime(connection, limits.startupMilliseconds, fail);
+    const client = connection.socket;
     if (startup?.kind !== 'session') {
       if (startup) await Promise.all([...sessions].map((session) => session.cancel(startup.key)));
       return client.destroySoon();
@@ -108,7 +107,7 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     const clientPort = client.remotePort;
     const reportWithPort = (event: ProxyEvent) =>
       host.report(event.kind === 'committed' ? { ...event, clientPort } : event);
-    const session = new Session(client, reader, server, { ...host, report: reportWithPort }, startup);
+    const session = new Session(connection, server, { ...host, report: reportWithPort }, startup);
     sessions.add(session);
     const ended = session.run().finally(() => sessions.delete(session));
     host.report({ kind: 'login', clientPort });
@@ -118,8 +117,9 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
   const listener = createServer({ noDelay: true }, (client) => {
     clients.add(client);
     client.on('error', () => {}).on('close', () => clients.delete(client));
-    const handler = serve(client)
-      .catch((error) => fail(client, error))
+    const connection = new ProxyClient(client, limits.messageBytes);
+    const handler = serve(connection)
+      .catch((error) => fail(connection.socket, error))
       .finally(() => activeHandlers.delete(handler));
     activeHandlers.add(handler);
   });
@@ -150,6 +150,14 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     },
     close: () => (closing ??= close()),
   };
+}
+
+function readStartupInTime(client: ProxyClient, milliseconds: number, fail: SessionHost['fail']) {
+  const timer = setTimeout(() => {
+    client.abortHandshake();
+    fail(client.socket, limitExceeded('startupMilliseconds', milliseconds));
+  }, milliseconds);
+  return readStartup(client).finally(() => clearTimeout(timer));
 }
 
 /** Node reads the end of a connection one turn of the event loop after the data that arrived with it. */

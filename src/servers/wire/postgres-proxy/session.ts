@@ -1,12 +1,12 @@
 import type { Socket } from 'node:net';
 import { headerBytes, messageType } from '../../postgres/framing.js';
-import type { MessageReader } from '../postgres-framing/message-reader.js';
 import { replyType, requestType } from '../postgres-framing/message-types.js';
 import { type CommitHost, CommitInterceptor } from './commits.js';
 import { gateCodes } from './gate-sql.js';
 import { errorMessage, parseErrorFields, send } from './messages.js';
 import { PreparedTexts } from './prepared-texts.js';
 import { buildFailingRequest, parsePreparedName } from './prepared-transactions.js';
+import type { ProxyClient } from './proxy-client.js';
 import type { CommitContext, InjectedError } from './real-errors.js';
 import { chooseShownDatabase } from './replication/database-name.js';
 import { type SlotHost, SlotSession } from './replication/slot-session.js';
@@ -69,14 +69,13 @@ export class Session {
   #timer: NodeJS.Timeout | undefined;
 
   constructor(
-    client: Socket,
-    private readonly requests: MessageReader,
+    private readonly connection: ProxyClient,
     private readonly server: ServerSide,
     private readonly host: SessionHost,
     { parameters, isReplication }: Startup & { readonly kind: 'session' },
   ) {
     this.#shownDatabase = chooseShownDatabase(parameters);
-    this.#client = new ReplyBuffer(client);
+    this.#client = new ReplyBuffer(connection.socket);
     this.#writtenRows = new WrittenRows(host.upstream);
     const control = {
       cut: () => this.cut(),
@@ -192,8 +191,9 @@ export class Session {
   }
 
   async #forwardRequests(): Promise<void> {
-    for (let batch = await this.requests.messages(); batch; batch = await this.requests.messages()) {
-      if (this.#isSilent) return void this.#client.socket.resetAndDestroy();
+    const { reader } = this.connection;
+    for (let batch = await reader.messages(); batch; batch = await reader.messages()) {
+      if (this.#isSilent) return this.connection.reset();
       this.#sentTerminate ||= batch.some((request) => messageType(request) === requestType.terminate);
       const messages: Buffer[] = [];
       for (const request of batch) {

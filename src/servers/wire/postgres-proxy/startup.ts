@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
-import { asksForReplication, negotiateVersion, readFirstRequest } from '../postgres-framing/handshake.js';
-import type { MessageReader } from '../postgres-framing/message-reader.js';
+import { asksForReplication, negotiateVersion } from '../postgres-framing/handshake.js';
 import { sqlState } from '../postgres-framing/sql-state.js';
+import type { ProxyClient } from './proxy-client.js';
 import { brokenMessage, ConnectionRejected } from './proxy-event.js';
 
 export type Startup =
@@ -13,10 +13,10 @@ export type Startup =
  * Reads a new connection up to its startup message. Returns null if the client disconnects first.
  * @throws ConnectionRejected
  */
-export async function readStartup(client: Socket, reader: MessageReader): Promise<Startup | null> {
-  const request = await readFirstRequest(reader, (reply) => client.write(reply));
+export async function readStartup(client: ProxyClient): Promise<Startup | null> {
+  const request = await client.readFirstRequest();
   return request?.kind === 'session'
-    ? parseSessionStartup(client, request.version, request.parameters.toString('latin1'))
+    ? parseSessionStartup(client.socket, request.version, request.parameters.toString('latin1'))
     : request;
 }
 

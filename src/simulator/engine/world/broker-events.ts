@@ -108,6 +108,7 @@ function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | Trac
     case 'batch-repeated':
     case 'member-joined':
     case 'topic-created':
+    case 'topic-altered':
     case 'topic-deleted':
       return [];
     case 'member-removed': {

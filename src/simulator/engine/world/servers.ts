@@ -68,7 +68,10 @@ export class Servers implements ProcessWorld {
   protected constructor(setup: ServerSetup) {
     this.#setup = setup;
     this.recorder = setup.recorder;
-    this.broker = new Broker(setup.broker ?? {}, this.#clock, (record) => this.recorder.eventIdOf(record));
+    // Steps and reports number the brokers from 1.
+    this.broker = new Broker({ ...setup.broker, 'node.id': 1 }, this.#clock, (record) =>
+      this.recorder.eventIdOf(record),
+    );
     this.network = new Network(this.broker, this.#clock);
     this.replication = new Replication(
       () => this.#clock,

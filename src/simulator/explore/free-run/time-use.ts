@@ -1,7 +1,7 @@
 // Determines what the passage of time can affect in a scenario. The analysis is conservative: a false positive only
 // makes the search longer.
 
-import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
+import { brokerSettings, inheritedTopicSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
 import { configure } from '../../../servers/kafka/config/settings.js';
 import { hasBuiltInClock, mayReadClock } from '../../scenario/clock-use.js';
 import { usesAutoCommit } from '../../scenario/consumer-defaults.js';
@@ -83,9 +83,13 @@ export function analyzeTimeDependence(
 /**
  * Returns the shortest retention time, in milliseconds. Size-based retention can delete records at any retention check.
  */
-function shortestRetention({ topics }: Scenario): number {
+function shortestRetention({ topics, broker }: Scenario): number {
+  const inherited = inheritedTopicSettings(broker);
   const limits = topics.flatMap(({ config }) => {
-    const { 'retention.ms': milliseconds, 'retention.bytes': bytes } = configure(topicSettings, config);
+    const { 'retention.ms': milliseconds, 'retention.bytes': bytes } = configure(topicSettings, {
+      ...inherited,
+      ...config,
+    });
     if (bytes >= 0) return 0;
     return milliseconds < 0 ? [] : milliseconds;
   });

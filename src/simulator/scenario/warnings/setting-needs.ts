@@ -131,6 +131,13 @@ export const settingNeeds: Readonly<Record<SettingNeed, Need>> = {
     },
     isMet: () => false,
   },
+  'real-node-ids': {
+    text: {
+      en: 'only real clients see it, as with "serve"; in a scenario, the brokers are numbered from 1',
+      ru: 'её видят только настоящие клиенты, например в "serve"; в сценарии брокеры нумеруются с 1',
+    },
+    isMet: () => false,
+  },
   'some-group': {
     text: { en: 'it needs a consumer group', ru: 'нужна группа консьюмеров' },
     isMet: ({ setup }) => setup.branches.some(({ groups }) => groups.length > 0),

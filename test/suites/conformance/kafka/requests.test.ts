@@ -7,6 +7,7 @@ import { simulatedCluster } from '../../../../src/servers/wire/kafka/simulated/s
 import { rawClient } from '../../../support/kafka/scripted-cluster.js';
 import { differingReplies } from './differs.js';
 import { compaction } from './requests/compaction.js';
+import { configs } from './requests/configs.js';
 import { groups } from './requests/groups.js';
 import { Interview } from './requests/interview.js';
 import { logs } from './requests/logs.js';
@@ -15,7 +16,7 @@ import { transactions } from './requests/transactions.js';
 
 /** `npm run generate:kafka-recordings` gives the address of the Kafka that it has started, and the test then records it. */
 const realKafka = process.env.INBOX_SIM_RECORDED_KAFKA;
-const interviews = { topics, logs, groups, transactions, compaction };
+const interviews = { topics, configs, logs, groups, transactions, compaction };
 const fileOf = (name: string) => new URL(`./requests/${name}.txt`, import.meta.url);
 
 const withoutWaits = {

@@ -120,6 +120,7 @@ export const recordingsOf: Readonly<Record<string, readonly string[] | string>> 
   T2: ['admin', 'requests/topics', 'requests/logs'],
   T3: ['admin', 'requests/topics', 'requests/groups'],
   T4: ['admin', 'requests/topics'],
+  T5: ['requests/configs'],
   X1: ['transaction-wrong-calls', 'transaction-record-outside', 'requests/transactions'],
   X2: ['transaction-commit', 'transaction-abort', 'transaction-empty', 'replica-transaction', 'requests/transactions'],
   X3: ['transaction-without-answer', 'requests/transactions'],

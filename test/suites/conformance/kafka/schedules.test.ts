@@ -40,7 +40,7 @@ it('records without a key stay in a partition as long as with the Java client', 
 /** The rules of Kafka as `test/support/kafka/rules` numbers them, also those that the simulated log does not follow. */
 const allRules = [
   '1.3',
-  ...Object.entries({ L: 12, C: 15, G: 18, R: 11, P: 10, T: 4, X: 9, N: 4 }).flatMap(([letter, count]) =>
+  ...Object.entries({ L: 12, C: 15, G: 18, R: 11, P: 10, T: 5, X: 9, N: 4 }).flatMap(([letter, count]) =>
     Array.from({ length: count }, (_, index) => `${letter}${index + 1}`),
   ),
 ];

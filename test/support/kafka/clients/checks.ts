@@ -170,9 +170,19 @@ export async function loseReplies(stage: Stage, { command, isIdempotent }: Subje
   );
 }
 
+/** Needs `serve --tls`. The lost reply makes the consumer authenticate again. */
+export async function authenticate(stage: Stage, { command }: Subject, feature: 'sasl' | 'scram'): Promise<void> {
+  const client = stage.start(command, 'secure', feature);
+  const sent = await stage.produce(client, [record(0, 'order-1', 'paid', commit)]);
+  await stage.order('commit-offset: lost-reply', /armed/);
+  await stage.join(client);
+  await expectCommitted(stage, [1, -1, -1]);
+  await expect.poll(() => client.received.slice(0, 1), pollOptions).toEqual(sent);
+  expect(stage.serve!.lines.filter((line) => line.includes('is rejected'))).toEqual([]);
+}
+
 const reasons: Record<Refused, RegExp> = {
-  tls: /is rejected: it uses TLS/,
-  sasl: /is rejected: it authenticates with SASL/,
+  tls: /is rejected: it .*does not trust the .*certificate\. Give it the file/,
   'consumer-protocol': /is rejected: it uses the new group protocol/,
 };
 

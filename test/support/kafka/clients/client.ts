@@ -2,8 +2,8 @@ import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
 import { Running } from './running.js';
 
-export type Refused = 'tls' | 'sasl' | 'consumer-protocol';
-export type Feature = Refused | 'transactions' | 'read-committed' | 'cooperative';
+export type Refused = 'tls' | 'consumer-protocol';
+export type Feature = Refused | 'sasl' | 'scram' | 'transactions' | 'read-committed' | 'cooperative';
 
 /** The one program that needs no build. */
 export const kafkajsCommand = [process.execPath, fileURLToPath(new URL('programs/node/kafkajs.mjs', import.meta.url))];
@@ -40,8 +40,9 @@ export class Client extends Running {
     brokers: string,
     readonly id: string,
     feature: Feature | 'plain' = 'plain',
+    env: NodeJS.ProcessEnv = {},
   ) {
-    super(id, [...command, brokers, id, feature]);
+    super(id, [...command, brokers, id, feature], env);
   }
 
   /** Sends a command, and returns the line of its answer. */

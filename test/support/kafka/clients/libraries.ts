@@ -19,7 +19,6 @@ const compressions = ['gzip', 'snappy', 'lz4', 'zstd'];
 
 const java = {
   tls: /^failed .*SSL handshake failed/,
-  sasl: /^failed .*SASL mechanism 'PLAIN' not enabled in the server/,
 };
 
 export const libraries = {
@@ -39,8 +38,7 @@ export const libraries = {
     compressions,
     isIdempotent: true,
     rejections: {
-      tls: /^warning .*tls: handshake failure/,
-      sasl: /^warning .*UNSUPPORTED_SASL_MECHANISM/,
+      tls: /^warning .*unknown authority/,
       'consumer-protocol': /^record 0 /,
     },
   },
@@ -49,14 +47,13 @@ export const libraries = {
     compressions,
     isIdempotent: false,
     readsEmptyAsNull: true,
-    rejections: { tls: /^failed .*tls: handshake failure/, sasl: /^failed .*Unsupported SASL Mechanism/ },
+    rejections: { tls: /^failed .*unknown authority/ },
   },
   sarama: {
     compressions,
     isIdempotent: true,
     rejections: {
-      tls: /^failed .*tls: handshake failure/,
-      sasl: /^failed .*has run out of available brokers/,
+      tls: /^failed .*unknown authority/,
     },
   },
   'confluent-kafka': {
@@ -64,8 +61,7 @@ export const libraries = {
     compressions,
     isIdempotent: true,
     rejections: {
-      tls: /^warning .*alert handshake failure/,
-      sasl: /^warning .*Unsupported SASL mechanism/,
+      tls: /^warning .*certificate verify failed/,
       'consumer-protocol': /^stopped .*ConsumerGroupHeartbeat fatal error/,
     },
   },
@@ -74,15 +70,13 @@ export const libraries = {
     isIdempotent: true,
     rejections: {
       tls: /^failed .*Unable to bootstrap/,
-      sasl: /^failed .*Unable to bootstrap/,
     },
   },
   kafkajs: {
     compressions: ['gzip'],
     isIdempotent: true,
     rejections: {
-      tls: /^failed .*alert handshake failure/,
-      sasl: /^failed The broker does not support the requested SASL mechanism/,
+      tls: /^failed .*unable to verify/,
     },
   },
   platformatic: {
@@ -90,8 +84,7 @@ export const libraries = {
     compressions: ['gzip', 'snappy', 'lz4'],
     isIdempotent: true,
     rejections: {
-      tls: /^failed .*alert handshake failure/,
-      sasl: /^failed .*SASL mechanism/,
+      tls: /^failed .*unable to verify/,
       'consumer-protocol': /^stopped .*ConsumerGroupHeartbeat.*not supported/,
     },
   },

@@ -15,8 +15,8 @@ export class Running {
   readonly #child: ChildProcessWithoutNullStreams;
   readonly #closed: Promise<unknown[]>;
 
-  constructor(name: string, [command, ...args]: readonly string[]) {
-    this.#child = spawn(command!, args);
+  constructor(name: string, [command, ...args]: readonly string[], env: NodeJS.ProcessEnv = {}) {
+    this.#child = spawn(command!, args, { env: { ...process.env, ...env } });
     this.#closed = once(this.#child, 'close');
     const transcript: string[] = [];
     createInterface({ input: this.#child.stdout }).on('line', (line) => this.lines.push(line) && transcript.push(line));

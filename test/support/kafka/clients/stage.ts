@@ -33,8 +33,8 @@ export class Stage {
     readonly group: string,
   ) {}
 
-  static async open(broker: Broker): Promise<Stage> {
-    const command = [process.execPath, bin, 'serve', '--lang', 'en'];
+  static async open(broker: Broker, ...flags: readonly string[]): Promise<Stage> {
+    const command = [process.execPath, bin, 'serve', '--lang', 'en', ...flags];
     if (broker.kind === 'forwarded') command.push('--kafka', broker.address);
     if (broker.kind === 'simulated' && broker.scenario) command.push(broker.scenario);
     const serve = broker.kind === 'real' ? null : new Running('serve', command);
@@ -54,7 +54,8 @@ export class Stage {
   }
 
   start(command: readonly string[], id: string, feature?: Feature): Client {
-    return new Client(command, this.brokers, id, feature);
+    const caFile = this.serve?.lines.find((line) => line.startsWith('TLS_CA='))?.slice('TLS_CA='.length);
+    return new Client(command, this.brokers, id, feature, { TLS_CA: caFile });
   }
 
   /** Returns the records with their expected offsets. */

@@ -45,6 +45,9 @@ test("the defaults are Kafka's", () => {
   expect(configure(brokerSettings, {})).toEqual({
     'auto.create.topics.enable': true,
     'num.partitions': 1,
+    'default.replication.factor': 1,
+    'node.id': 1,
+    'log.retention.ms': 604_800_000,
     'group.initial.rebalance.delay.ms': 3000,
     'group.min.session.timeout.ms': 6000,
     'group.max.session.timeout.ms': 1_800_000,

@@ -37,7 +37,7 @@ test.each([
 });
 
 test("a command's templates resolve to its database", () => {
-  const values = addressValues(addresses, new Map(), ['shop', 'billing']);
+  const values = addressValues(addresses, new Map(), { databases: ['shop', 'billing'], kafka: { port: null } });
   expect([
     valueFor('postgres.jdbc', 'billing', values),
     valueFor('databases.shop.database', 'billing', values),

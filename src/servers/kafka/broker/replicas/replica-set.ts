@@ -57,12 +57,12 @@ export class ReplicaSet {
   /** Preferred leaders are assigned round-robin across a topic's partitions. */
   constructor(
     readonly log: LeaderLog,
-    count: number,
+    nodes: readonly number[],
     readonly nodeStates: ReadonlyMap<number, NodeState>,
     now: Instant,
   ) {
-    this.all = Array.from({ length: count }, (_, index) => {
-      const node = ((log.partition + index) % count) + 1;
+    const leaderIndex = log.partition % nodes.length;
+    this.all = [...nodes.slice(leaderIndex), ...nodes.slice(0, leaderIndex)].map((node) => {
       const state = nodeStates.get(node) ?? 'running';
       return { node, state, end: null, divergedBatches: [], caughtUpAt: null, isInSync: true, isEligible: false };
     });

@@ -29,7 +29,7 @@ export function createPartitions(
     if (assignments && assignments.length !== addedCount)
       return failure('INVALID_REPLICA_ASSIGNMENT', `${addedCount} new partitions need as many assignments`);
     const problem = assignments
-      ?.map(({ brokerIds }) => validateReplicas(brokerIds, topic.replicas ?? 1, topics.nodeCount))
+      ?.map(({ brokerIds }) => validateReplicas(brokerIds, topic.replicas ?? 1, topics.nodeIds))
       .find((text) => text !== null);
     if (problem) return failure('INVALID_REPLICA_ASSIGNMENT', problem);
     if (totalAdded + addedCount > maxPartitionsPerRequest) return failure('POLICY_VIOLATION', tooManyPartitionsMessage);
@@ -46,8 +46,8 @@ export function createPartitions(
 }
 
 /** Returns why a new partition cannot be placed on these brokers, or null. */
-function validateReplicas(brokerIds: readonly number[], replicas: number, nodeCount: number): string | null {
-  const unknownId = brokerIds.find((id) => id < 1 || id > nodeCount);
+function validateReplicas(brokerIds: readonly number[], replicas: number, nodeIds: readonly number[]): string | null {
+  const unknownId = brokerIds.find((id) => !nodeIds.includes(id));
   if (unknownId !== undefined) return `there is no broker ${unknownId}`;
   if (new Set(brokerIds).size < brokerIds.length) return 'an assignment names a broker twice';
   return brokerIds.length === replicas ? null : `the topic's replication factor is ${replicas}`;

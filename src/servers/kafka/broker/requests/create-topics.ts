@@ -34,7 +34,7 @@ export function createTopics(state: BrokerState, request: Request<'CreateTopics'
 function create(state: BrokerState, { body, clientId, now }: Request<'CreateTopics'>, topic: NewTopic): CreatedTopic {
   const { name } = topic;
   checkName(state, name);
-  const setup = requestedSetup(topic.configs);
+  const setup = requestedSetup(topic.configs, state.topics.inherited);
   checkPartitions(topic);
   const notSimulated = findUnsimulatedSetting(setup);
   if (notSimulated !== null) {
@@ -42,7 +42,7 @@ function create(state: BrokerState, { body, clientId, now }: Request<'CreateTopi
     return { ...failure(topic, 'INVALID_CONFIG', message), notSimulated };
   }
   const numPartitions = resolvePartitionCount(state, topic);
-  const replicationFactor = resolveReplicaCount(topic);
+  const replicationFactor = resolveReplicaCount(state, topic);
   const replicas = replicationFactor > 1 ? replicationFactor : null;
   const result = {
     name,
@@ -97,8 +97,9 @@ function resolvePartitionCount({ config }: BrokerState, { numPartitions, assignm
 }
 
 /** Returns the requested replica count, capped at the limit. */
-function resolveReplicaCount({ replicationFactor, assignments }: NewTopic): number {
+function resolveReplicaCount({ config }: BrokerState, { replicationFactor, assignments }: NewTopic): number {
   const requestedCount = assignments[0]?.brokerIds?.length ?? replicationFactor;
+  if (requestedCount === unspecified) return config['default.replication.factor'];
   return Math.min(Math.max(requestedCount, 1), limits.replicas);
 }
 

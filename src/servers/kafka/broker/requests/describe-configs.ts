@@ -1,4 +1,4 @@
-import { brokerSettings } from '../../config/broker-config.js';
+import { type BrokerConfig, brokerSettings } from '../../config/broker-config.js';
 import { defaultBatchBytes, describeSetup } from '../../config/topic-setup.js';
 import type { ErrorCode } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
@@ -7,7 +7,6 @@ import { topicNamePattern } from '../../protocol/topic-name.js';
 import type { BrokerState } from '../broker-state.js';
 import { distinct } from './distinct.js';
 
-const positiveInteger = /^[1-9]\d*$/;
 const maxInt32 = 2 ** 31 - 1;
 
 /** Describes all settings of a topic, or the simulated settings of the broker (rule T2, `ConfigHelper`). */
@@ -29,8 +28,10 @@ export function describeConfigs(state: BrokerState, { body }: Request<'DescribeC
     if (resourceType === resourceTypes.broker) {
       // An empty name requests the dynamic cluster-wide defaults.
       if (resourceName === '') return success([]);
-      const isNodeId = positiveInteger.test(resourceName) && Number(resourceName) <= state.topics.nodeCount;
-      return isNodeId ? success(describeBroker(state)) : failure('INVALID_REQUEST', 'there is no such broker');
+      const isNodeId = state.topics.nodeIds.map(String).includes(resourceName);
+      return isNodeId
+        ? success(describeBroker({ ...state.config, 'node.id': Number(resourceName) }))
+        : failure('INVALID_REQUEST', 'there is no such broker');
     }
     if (resourceType !== resourceTypes.topic)
       return failure('INVALID_REQUEST', 'only topics and the broker have settings');
@@ -43,7 +44,7 @@ export function describeConfigs(state: BrokerState, { body }: Request<'DescribeC
   return { results };
 }
 
-function describeBroker({ config }: BrokerState): DescribedSetting[] {
+function describeBroker(config: BrokerConfig): DescribedSetting[] {
   const settings = Object.entries(brokerSettings.simulated).map(([name, setting]) => {
     const isLong = setting.type !== 'bool' && setting.max > maxInt32;
     const numberType = isLong ? configTypes.long : configTypes.int;

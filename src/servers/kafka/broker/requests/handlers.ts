@@ -1,6 +1,7 @@
 import type { Api, Reply, Request, Respond } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
 import { addOffsetsToTxn, addPartitionsToTxn } from './add-to-txn.js';
+import { alterConfigs } from './alter-configs.js';
 import { createPartitions } from './create-partitions.js';
 import { createTopics } from './create-topics.js';
 import { deleteGroups } from './delete-groups.js';
@@ -34,6 +35,7 @@ function respondImmediately<A extends Api>(replyTo: (state: BrokerState, request
 export const handlers: { readonly [A in Api]: Handler<A> } = {
   AddOffsetsToTxn: respondImmediately(addOffsetsToTxn),
   AddPartitionsToTxn: respondImmediately(addPartitionsToTxn),
+  AlterConfigs: respondImmediately<'AlterConfigs'>(alterConfigs),
   CreatePartitions: respondImmediately(createPartitions),
   CreateTopics: respondImmediately(createTopics),
   DeleteGroups: respondImmediately(deleteGroups),
@@ -45,6 +47,7 @@ export const handlers: { readonly [A in Api]: Handler<A> } = {
   Fetch: fetch,
   Heartbeat: respondImmediately(heartbeat),
   ImpliedHeartbeats: respondImmediately(impliedHeartbeats),
+  IncrementalAlterConfigs: respondImmediately<'IncrementalAlterConfigs'>(alterConfigs),
   InitProducerId: respondImmediately(initProducerId),
   JoinGroup: joinGroup,
   LeaveGroup: respondImmediately(leaveGroup),

@@ -40,6 +40,10 @@ export class ByteReader {
     return this.#bytes.readInt16BE(this.skip(2));
   }
 
+  uint16(): number {
+    return this.#bytes.readUInt16BE(this.skip(2));
+  }
+
   int32(): number {
     return this.#bytes.readInt32BE(this.skip(4));
   }
@@ -49,6 +53,10 @@ export class ByteReader {
     const unsignedLow = this.int32() >>> 0;
     const value = high * 2 ** 32 + unsignedLow;
     return Math.max(Number.MIN_SAFE_INTEGER, Math.min(value, Number.MAX_SAFE_INTEGER));
+  }
+
+  float64(): number {
+    return this.#bytes.readDoubleBE(this.skip(8));
   }
 
   /** Reads a little-endian unsigned integer of up to six bytes, as used by compression formats. */

@@ -24,6 +24,11 @@ export class ByteWriter {
     this.#bytes.writeInt16BE(value, offset);
   }
 
+  uint16(value: number): void {
+    const offset = this.#reserve(2);
+    this.#bytes.writeUInt16BE(value, offset);
+  }
+
   int32(value: number): void {
     this.setInt32(this.#reserve(4), value);
   }
@@ -43,6 +48,11 @@ export class ByteWriter {
       this.int32(high);
       this.int32(low);
     }
+  }
+
+  float64(value: number): void {
+    const offset = this.#reserve(8);
+    this.#bytes.writeDoubleBE(value, offset);
   }
 
   unsignedVarint(value: number): void {

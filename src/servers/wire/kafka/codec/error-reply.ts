@@ -22,6 +22,17 @@ const errorPerOffset = ({ topics }: RequestBody<'OffsetCommit' | 'TxnOffsetCommi
     partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
   })),
 });
+const errorPerResource = (
+  { resources }: RequestBody<'AlterConfigs' | 'IncrementalAlterConfigs'>,
+  failure: Failure,
+) => ({
+  responses: resources.map(({ resourceType, resourceName }) => ({ resourceType, resourceName, ...failure })),
+});
+const errorPerGroup = ({ groupIds }: RequestBody<'ShareGroupDescribe' | 'StreamsGroupDescribe'>, failure: Failure) => ({
+  groups: groupIds.map((groupId) => ({ groupId, ...failure })),
+});
+const errorPerPartition = (indexes: readonly number[], failure: Failure) =>
+  indexes.map((partitionIndex) => ({ partitionIndex, ...failure }));
 
 // Extra fields are harmless: the codec drops `errorMessage` if the reply has no such field.
 const errorReplyBuilders: { readonly [A in ApiName]: ErrorReplyBuilder<A> } = {
@@ -113,6 +124,74 @@ const errorReplyBuilders: { readonly [A in ApiName]: ErrorReplyBuilder<A> } = {
   AddOffsetsToTxn: topLevelError,
   EndTxn: topLevelError,
   TxnOffsetCommit: errorPerOffset,
+  SaslAuthenticate: topLevelError,
+  AlterConfigs: errorPerResource,
+  IncrementalAlterConfigs: errorPerResource,
+  AlterClientQuotas: ({ entries }, failure) => ({ entries: entries.map(({ entity }) => ({ entity, ...failure })) }),
+  AlterReplicaLogDirs: ({ dirs }, failure) => ({
+    results: dirs
+      .flatMap(({ topics }) => topics)
+      .map(({ name, partitions }) => ({ topicName: name, partitions: errorPerPartition(partitions, failure) })),
+  }),
+  AlterUserScramCredentials: ({ deletions, upsertions }, failure) => {
+    const users = new Set([...deletions, ...upsertions].map(({ name }) => name));
+    return { results: [...users].sort().map((user) => ({ user, ...failure })) };
+  },
+  CreateAcls: ({ creations }, failure) => ({ results: creations.map(() => failure) }),
+  DeleteAcls: ({ filters }, failure) => ({ filterResults: filters.map(() => failure) }),
+  // Version 3 added the top-level error code.
+  DescribeLogDirs: (_body, failure, version) => (version < 3 ? { results: [failure] } : failure),
+  DescribeProducers: ({ topics }, failure) => ({
+    topics: topics.map(({ name, partitionIndexes }) => ({
+      name,
+      partitions: errorPerPartition(partitionIndexes, failure),
+    })),
+  }),
+  DescribeShareGroupOffsets: ({ groups }, failure) => ({
+    groups: groups.map(({ groupId }) => ({ groupId, ...failure })),
+  }),
+  DescribeTransactions: ({ transactionalIds }, failure) => ({
+    transactionStates: transactionalIds.map((transactionalId) => ({ transactionalId, ...failure })),
+  }),
+  ElectLeaders: ({ topicPartitions }, failure) => ({
+    ...failure,
+    replicaElectionResults: (topicPartitions ?? []).map(({ topic, partitions }) => ({
+      topic,
+      partitionResult: partitions.map((partitionId) => ({ partitionId, ...failure })),
+    })),
+  }),
+  ShareGroupDescribe: errorPerGroup,
+  StreamsGroupDescribe: errorPerGroup,
+  WriteTxnMarkers: ({ markers }, failure) => ({
+    markers: markers.map(({ producerId, topics }) => ({
+      producerId,
+      topics: topics.map(({ name, partitionIndexes }) => ({
+        name,
+        partitions: errorPerPartition(partitionIndexes, failure),
+      })),
+    })),
+  }),
+  AddRaftVoter: topLevelError,
+  AlterPartitionReassignments: topLevelError,
+  AlterShareGroupOffsets: topLevelError,
+  CreateDelegationToken: topLevelError,
+  DeleteShareGroupOffsets: topLevelError,
+  DescribeAcls: topLevelError,
+  DescribeClientQuotas: topLevelError,
+  DescribeDelegationToken: topLevelError,
+  DescribeQuorum: topLevelError,
+  DescribeUserScramCredentials: topLevelError,
+  ExpireDelegationToken: topLevelError,
+  ListConfigResources: topLevelError,
+  ListPartitionReassignments: topLevelError,
+  ListTransactions: topLevelError,
+  OffsetDelete: topLevelError,
+  RemoveRaftVoter: topLevelError,
+  RenewDelegationToken: topLevelError,
+  StreamsGroupHeartbeat: topLevelError,
+  UnregisterBroker: topLevelError,
+  UnregisterController: topLevelError,
+  UpdateFeatures: topLevelError,
 };
 
 /** Builds a reply in which every part of the request fails, like Kafka's `getErrorResponse`. */

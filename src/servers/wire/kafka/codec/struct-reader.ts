@@ -55,8 +55,10 @@ export class StructReader extends ByteReader {
         return this.int8() !== 0;
       case 'int8':
       case 'int16':
+      case 'uint16':
       case 'int32':
       case 'int64':
+      case 'float64':
         return this[field.type]();
       case 'uuid':
         return this.text(uuidBytes, 'base64url');

@@ -1,6 +1,7 @@
 // The types of the tables in `generated`.
 
-export type ScalarType = 'bool' | 'int8' | 'int16' | 'int32' | 'int64' | 'string' | 'uuid' | 'bytes' | 'records';
+export type ScalarType =
+  'bool' | 'int8' | 'int16' | 'uint16' | 'int32' | 'int64' | 'float64' | 'string' | 'uuid' | 'bytes' | 'records';
 export type ItemType = ScalarType | 'struct';
 
 /** A version range in Kafka's notation: `3+`, `0-12` or `5`. */

@@ -1,6 +1,6 @@
 import { type ErrorName, errorName, errorNumber } from '../codec/error-codes.js';
 import type { WireRequest } from '../codec/frames.js';
-import { noUuid } from '../codec/messages.js';
+import { noUuid, type ReplyBody, type RequestBody } from '../codec/messages.js';
 import { type AccessDecision, sendAllowed } from './access-decision.js';
 import { internalVersions } from './brokers.js';
 import { type ForwardContext, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
@@ -13,7 +13,14 @@ const metadataWithIdsVersion = 10;
 const isTopicAbsent = ({ error }: AccessDecision) => error === 'UNKNOWN_TOPIC_OR_PARTITION';
 
 export const adminRequests: Handlers<
-  'Metadata' | 'DescribeCluster' | 'CreateTopics' | 'CreatePartitions' | 'DeleteTopics' | 'DescribeConfigs'
+  | 'Metadata'
+  | 'DescribeCluster'
+  | 'CreateTopics'
+  | 'CreatePartitions'
+  | 'DeleteTopics'
+  | 'DescribeConfigs'
+  | 'AlterConfigs'
+  | 'IncrementalAlterConfigs'
 > = {
   async Metadata(request, context) {
     const { version, body } = request;
@@ -107,7 +114,50 @@ export const adminRequests: Handlers<
       (resources) => context.send({ resources }),
     );
   },
+
+  async AlterConfigs(request, context) {
+    const decisions = await authorizeChanges(request.body.resources, context);
+    return sendAllowed(request, { list: 'resources', replyList: 'responses' }, decisions, async (resources) =>
+      reportChanges(await context.send({ resources }), request, context),
+    );
+  },
+
+  async IncrementalAlterConfigs(request, context) {
+    const decisions = await authorizeChanges(request.body.resources, context);
+    return sendAllowed(request, { list: 'resources', replyList: 'responses' }, decisions, async (resources) =>
+      reportChanges(await context.send({ resources }), request, context),
+    );
+  },
 };
+
+type AlterApi = 'AlterConfigs' | 'IncrementalAlterConfigs';
+
+/** Only the settings of the run's own topics may change. */
+async function authorizeChanges(
+  resources: RequestBody<AlterApi>['resources'],
+  context: Pick<ForwardContext<AlterApi>, 'topics' | 'refuse'>,
+): Promise<readonly AccessDecision[]> {
+  const decisions: AccessDecision[] = [];
+  for (const { resourceType, resourceName } of resources) {
+    if (resourceType === topicResourceType)
+      decisions.push(...(await context.topics.authorize([byName(resourceName)], { maxAgeMilliseconds: 0 })));
+    else {
+      context.refuse({ reason: 'other-settings' });
+      decisions.push({ error: 'CLUSTER_AUTHORIZATION_FAILED' });
+    }
+  }
+  return reportForeignAccess(context, decisions);
+}
+
+function reportChanges(
+  reply: ReplyBody<AlterApi>,
+  { clientId, body }: WireRequest<AlterApi>,
+  { emit }: Pick<ForwardContext<AlterApi>, 'emit'>,
+): ReplyBody<AlterApi> {
+  for (const { resourceName: topic, errorCode } of body.validateOnly ? [] : reply.responses)
+    if (errorCode === 0) emit({ kind: 'topic-altered', clientId, topic, settings: null });
+  return reply;
+}
 
 /** Auto-creates topics explicitly. If the cluster auto-created them, we could not prove that this run owns them. */
 async function createOnFirstUse(

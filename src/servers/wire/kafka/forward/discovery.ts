@@ -2,7 +2,7 @@ import { connect } from 'node:tls';
 import type { Address, Cluster } from '../cluster.js';
 import { errorName } from '../codec/error-codes.js';
 import { type ApiName, apiNames, apis, type ReplyBody } from '../codec/messages.js';
-import { transactionFeature } from '../versions.js';
+import { isClusterApi, transactionFeature } from '../versions.js';
 import { addressText, SocketFailure } from './broker-socket.js';
 import { type Brokers, type InternalApi, internalVersions } from './brokers.js';
 import { ClusterUnavailable } from './cluster-unavailable.js';
@@ -18,9 +18,6 @@ const clientSoftware = { clientSoftwareName: 'inbox-sim', clientSoftwareVersion:
 const newestTransactionVersion = 2;
 const tlsProbeMilliseconds = 2000;
 const tlsErrorCode = /ALERT|CERT|UNABLE_TO_/;
-
-/** The port rejects these requests itself. */
-const neverForwardedApis: readonly ApiName[] = ['SaslHandshake', 'ConsumerGroupHeartbeat', 'ShareGroupHeartbeat'];
 
 /**
  * APIs that the cluster may lack. Without DeleteGroups, the run's groups are left behind and reported during cleanup.
@@ -81,7 +78,7 @@ async function negotiateVersions(brokers: Brokers, address: Address): Promise<vo
 }
 
 function codecVersions(): Cluster['versions'] {
-  const names = apiNames.filter((api) => !neverForwardedApis.includes(api));
+  const names = apiNames.filter((api) => api === 'ApiVersions' || isClusterApi(api));
   return new Map(names.map((api) => [api, { min: apis[api].acceptedMinVersion, max: apis[api].maxVersion }]));
 }
 

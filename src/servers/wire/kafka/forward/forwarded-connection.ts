@@ -2,6 +2,7 @@ import { type ClusterConnection, ConnectionLost, type PortHost } from '../cluste
 import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { ApiName, Draft, ReplyBody } from '../codec/messages.js';
+import { type ClusterApi, isClusterApi } from '../versions.js';
 import { adminRequests } from './admin-requests.js';
 import type { BrokerSocket } from './broker-socket.js';
 import type { ForwardingState, Handler, Handlers } from './exchange.js';
@@ -10,20 +11,12 @@ import { groupRequests } from './group-requests.js';
 import { recordRequests } from './record-requests.js';
 import { transactionRequests } from './transaction-requests.js';
 
-async function notForwarded<A extends ApiName>(request: WireRequest<A>): Promise<Draft<ReplyBody<A>>> {
-  return errorReply(request, 'UNSUPPORTED_VERSION');
-}
-
 /** There is no default: a new API reaches a real cluster only when it has a handler that guards it. */
-const handlers: Handlers<ApiName> = {
+const handlers: Handlers<ClusterApi> = {
   ...recordRequests,
   ...adminRequests,
   ...groupRequests,
   ...transactionRequests,
-  ApiVersions: notForwarded,
-  SaslHandshake: notForwarded,
-  ConsumerGroupHeartbeat: notForwarded,
-  ShareGroupHeartbeat: notForwarded,
 };
 
 /** Forwards one client connection over a dedicated connection to a real broker. */
@@ -41,16 +34,17 @@ export class ForwardedConnection implements ClusterConnection {
 
   async send(request: WireRequest): Promise<Draft<ReplyBody<ApiName>>> {
     if (this.#isClosed) throw new ConnectionLost('the connection is closed');
+    if (!isClusterApi(request.api)) return errorReply(request, 'UNSUPPORTED_VERSION');
     this.#inFlightApi = request.api;
     try {
-      return await this.#handle(request);
+      return await this.#handle(request as WireRequest<ClusterApi>);
     } finally {
       this.#inFlightApi = null;
       if (this.#isClosed) this.#socket?.close();
     }
   }
 
-  #handle<A extends ApiName>(request: WireRequest<A>): Promise<Draft<ReplyBody<A>>> {
+  #handle<A extends ClusterApi>(request: WireRequest<A>): Promise<Draft<ReplyBody<A>>> {
     const { api, clientId, body } = request;
     const handler: Handler<A> = handlers[api];
     return handler(request, {

@@ -11,7 +11,7 @@ import type { PortRejection } from '../port-event.js';
 export interface RequestContext {
   readonly version: number;
   readonly host: Pick<PortHost, 'address' | 'limits' | 'listenerFor'>;
-  readonly topics: Pick<Broker, 'topicId' | 'topicName' | 'nodeCount'>;
+  readonly topics: Pick<Broker, 'topicId' | 'topicName' | 'nodeIds' | 'firstNode'>;
   /** Passes a request to the simulated broker. */
   callBroker<A extends Api>(api: A, body: Body<A>): Promise<Reply<A>>;
   reportRejection(rejection: PortRejection): void;

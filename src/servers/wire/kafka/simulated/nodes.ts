@@ -1,7 +1,6 @@
 // The first node is the coordinator for everything, and the leader of unreplicated topics. Every node answers every
 // request, and stopped nodes are still listed, so clients never lose a connection.
 
-import { nodeId } from '../../../kafka/protocol/describe-configs.js';
 import { errorNumber } from '../codec/error-codes.js';
 import { coordinatorTypes, noUuid } from '../codec/messages.js';
 import { type Converter, type RequestContext, withErrorNumber } from './exchange.js';
@@ -48,6 +47,7 @@ export function authorizedOperations(resource: keyof typeof operations, isReques
 
 export const metadata: Converter<'Metadata'> = async (body, context) => {
   const { version } = context;
+  const nodeId = context.topics.firstNode;
   // Null requests all topics, and so does an empty list in version 0.
   const requestedTopics = version === 0 && body.topics?.length === 0 ? null : body.topics;
   const { names, unknownIds } = resolveTopicNames(requestedTopics ?? [], context);
@@ -84,10 +84,8 @@ export const metadata: Converter<'Metadata'> = async (body, context) => {
  * Lists the nodes. Each needs its own address: kafkajs treats nodes with the same address as one, and drops records.
  */
 function listNodes({ topics, host }: RequestContext) {
-  const ids = Array.from({ length: topics.nodeCount }, (_, index) => nodeId + index);
-  return Promise.all(
-    ids.map(async (id) => ({ nodeId: id, ...(id === nodeId ? host.address : await host.listenerFor(id)) })),
-  );
+  const addressOf = (nodeId: number) => (nodeId === topics.firstNode ? host.address : host.listenerFor(nodeId));
+  return Promise.all(topics.nodeIds.map(async (nodeId) => ({ nodeId, ...(await addressOf(nodeId)) })));
 }
 
 /** If a request has any id, Kafka ignores its names (`KafkaApis.handleTopicMetadataRequest`). */
@@ -101,10 +99,10 @@ function resolveTopicNames(
   return { names, unknownIds: ids.filter((id) => topics.topicName(id) === null) };
 }
 
-export const findCoordinator: Converter<'FindCoordinator'> = async ({ keyType, coordinatorKeys }, { host }) => {
+export const findCoordinator: Converter<'FindCoordinator'> = async ({ keyType, coordinatorKeys }, { host, topics }) => {
   const coordinator =
     keyType === coordinatorTypes.group || keyType === coordinatorTypes.transaction
-      ? { errorCode: 0, errorMessage: null, nodeId, ...host.address }
+      ? { errorCode: 0, errorMessage: null, nodeId: topics.firstNode, ...host.address }
       : {
           errorCode: errorNumber('INVALID_REQUEST'),
           errorMessage: 'only groups and transactions have a coordinator',
@@ -122,7 +120,7 @@ export const describeCluster: Converter<'DescribeCluster'> = async (body, contex
   }
   return {
     clusterId,
-    controllerId: nodeId,
+    controllerId: context.topics.firstNode,
     brokers: (await listNodes(context)).map(({ nodeId: brokerId, ...address }) => ({ brokerId, ...address })),
     clusterAuthorizedOperations: authorizedOperations('cluster', body.includeClusterAuthorizedOperations),
   };

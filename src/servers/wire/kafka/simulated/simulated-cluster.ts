@@ -21,12 +21,13 @@ import { describeCluster, findCoordinator, metadata } from './nodes.js';
 import { offsetCommit, offsetFetch } from './offsets.js';
 import { produce } from './produce.js';
 import { RealTimeTicker } from './real-time.js';
-import { createPartitions, createTopics, deleteTopics, describeConfigs } from './topics.js';
+import { alterConfigs, createPartitions, createTopics, deleteTopics, describeConfigs } from './topics.js';
 import { addPartitionsToTxn, txnOffsetCommit } from './transactions.js';
 
 const converters: { readonly [A in ApiName]?: Converter<A> } = {
   AddOffsetsToTxn: async (body, { callBroker }) => withErrorNumber(await callBroker('AddOffsetsToTxn', body)),
   AddPartitionsToTxn: addPartitionsToTxn,
+  AlterConfigs: (body, context) => alterConfigs('AlterConfigs', body, context),
   CreatePartitions: createPartitions,
   CreateTopics: createTopics,
   DeleteGroups: deleteGroups,
@@ -39,6 +40,7 @@ const converters: { readonly [A in ApiName]?: Converter<A> } = {
   Fetch: fetch,
   FindCoordinator: findCoordinator,
   Heartbeat: async (body, { callBroker }) => withErrorNumber(await callBroker('Heartbeat', body)),
+  IncrementalAlterConfigs: (body, context) => alterConfigs('IncrementalAlterConfigs', body, context),
   InitProducerId: async (body, { callBroker }) => withErrorNumber(await callBroker('InitProducerId', body)),
   JoinGroup: joinGroup,
   LeaveGroup: leaveGroup,
@@ -69,7 +71,7 @@ class SimulatedCluster implements Cluster {
   );
   readonly transactionVersion = 2;
   readonly nodes: Nodes = {
-    count: () => this.#broker.nodeCount,
+    ids: () => this.#broker.nodeIds,
     state: (node) => this.#broker.nodeState(node),
     set: (node, state) => this.#ticker.run((now) => this.#broker.setNode(node, state, now)),
   };

@@ -1,7 +1,9 @@
 // Converters for topic administration requests.
 
+import type { AlterConfigsRequest } from '../../../kafka/protocol/alter-configs.js';
+import { resourceTypes } from '../../../kafka/protocol/describe-configs.js';
 import { noUuid } from '../codec/messages.js';
-import { type Converter, withErrorNumber } from './exchange.js';
+import { type Converter, type RequestContext, withErrorNumber } from './exchange.js';
 
 export const createTopics: Converter<'CreateTopics'> = async (body, { callBroker, reportRejection }) => {
   const { topics } = await callBroker('CreateTopics', body);
@@ -30,6 +32,19 @@ export const deleteTopics: Converter<'DeleteTopics'> = async ({ topics, topicNam
 export const createPartitions: Converter<'CreatePartitions'> = async (body, { callBroker }) => ({
   results: (await callBroker('CreatePartitions', body)).results.map(withErrorNumber),
 });
+
+export async function alterConfigs(
+  api: 'AlterConfigs' | 'IncrementalAlterConfigs',
+  body: AlterConfigsRequest,
+  { callBroker, reportRejection }: RequestContext,
+) {
+  const { responses } = await callBroker(api, body);
+  for (const { resourceType, resourceName: topic, notSimulated } of responses) {
+    if (resourceType !== resourceTypes.topic) reportRejection({ reason: 'other-settings' });
+    if (notSimulated !== null) reportRejection({ reason: 'topic-setting', topic, setting: notSimulated });
+  }
+  return { responses: responses.map(withErrorNumber) };
+}
 
 export const describeConfigs: Converter<'DescribeConfigs'> = async (body, { callBroker }) => ({
   results: (await callBroker('DescribeConfigs', body)).results.map((result) => ({

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, test } from 'vitest';
 import {
   administer,
+  authenticate,
   beRefused,
   compress,
   loseReplies,
@@ -25,5 +26,7 @@ describe('kafkajs on serve', () => {
   test('administers topics and describes a group', async () => administer(await open(), subject));
   test('commits a transaction', async () => commitOnce(await open(), subject));
   test('continues when leaders change', async () => surviveElections(await open(), subject));
-  test('is refused sasl', async () => beRefused(await open(), subject, 'sasl'));
+  test('produces and consumes with SCRAM over TLS', async () =>
+    authenticate(await Stage.open({ kind: 'simulated', scenario }, '--tls'), subject, 'scram'));
+  test('is told which certificate to trust', { tags: 'slow' }, async () => beRefused(await open(), subject, 'tls'));
 });

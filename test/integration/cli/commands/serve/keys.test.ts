@@ -56,7 +56,10 @@ test('keys arm, release, disarm and expire in both keyboard layouts, and q leave
   expect(await terminal.ended).toBe(0);
   expect(screenOf(terminal.raw)).toEqual([
     'KAFKA_BROKERS=127.0.0.1:PORT',
-    'A simulated Kafka broker is listening at this address, without TLS or SASL.',
+    'KAFKA_USERNAME=inbox_sim',
+    'KAFKA_PASSWORD=inbox_sim',
+    'A simulated Kafka broker is listening at this address. SASL and TLS are',
+    'optional. For a certificate file to trust, add --tls.',
     '+ topic t is created, with 1 partition',
     '» armed: produce: delay',
     '… produce by app (t [0]): the request is delayed in the network until',

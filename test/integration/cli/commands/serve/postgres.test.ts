@@ -46,7 +46,9 @@ test("serve --postgres creates the scenario's tables, logs commits and their fau
     [
       "KAFKA_BROKERS=127.0.0.1:PORT",
       "DATABASE_URL=postgres://app:app@127.0.0.1:PORT/app?sslmode=disable",
-      "A simulated Kafka broker is listening at this address, without TLS or SASL. Ctrl-C stops it.",
+      "KAFKA_USERNAME=inbox_sim",
+      "KAFKA_PASSWORD=inbox_sim",
+      "A simulated Kafka broker is listening at this address. SASL and TLS are optional. For a certificate file to trust, add --tls. Ctrl-C stops it.",
       "From duplicate-900: 1 topic, 2 records. Step 5 is not a producer step, so it and all later steps are skipped.",
       "DATABASE_URL points to the new database 127.0.0.1:PORT/NAME, which is dropped on exit. Scenario tables: history is in the schema public.",
       "» armed: commit to payments: lost-reply",

@@ -25,7 +25,9 @@ test('a scenario is loaded into the cluster and cleaned up, and existing data st
     err: '',
     lines: [
       'KAFKA_BROKERS=127.0.0.1:PORT',
-      'Requests are forwarded to the cluster at 127.0.0.1:PORT. Only new topics and groups are allowed, and they are removed on exit. Ctrl-C stops it.',
+      'KAFKA_USERNAME=inbox_sim',
+      'KAFKA_PASSWORD=inbox_sim',
+      'Requests are forwarded to the cluster at 127.0.0.1:PORT. Only new topics and groups are allowed, and they are removed on exit. SASL and TLS are optional. For a certificate file to trust, add --tls. Ctrl-C stops it.',
       'From small, branch two: 1 topic, 2 records, 1 committed offset. Not applied to the real cluster: group.initial.rebalance.delay.ms=0, t: segment.bytes=100.',
       '+ topic t is created, with 1 partition',
       '+ record 0 of t partition 0: key k, value first',

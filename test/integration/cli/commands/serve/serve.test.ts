@@ -12,7 +12,9 @@ import { clientOf, linesOf, served } from '../../../../support/kafka/served.js';
 const small = fileURLToPath(new URL('small.yaml', import.meta.url));
 const opening = [
   'KAFKA_BROKERS=127.0.0.1:PORT',
-  'A simulated Kafka broker is listening at this address, without TLS or SASL. Ctrl-C stops it.',
+  'KAFKA_USERNAME=inbox_sim',
+  'KAFKA_PASSWORD=inbox_sim',
+  'A simulated Kafka broker is listening at this address. SASL and TLS are optional. For a certificate file to trust, add --tls. Ctrl-C stops it.',
 ];
 
 async function listenOn(port: number): Promise<number> {

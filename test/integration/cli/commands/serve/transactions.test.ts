@@ -21,7 +21,7 @@ test('injects a fault at the end of a transaction, and typed commands time it ou
   for (const line of ['time-out copier', 'time-out app', 'stop 1']) await command(line);
   await user.ask('CreateTopics', { topics: [{ name: 'r', numPartitions: 1, replicationFactor: 2 }] });
   for (const line of ['stop 3', 'start 1', 'stall 2', 'stop 1', 'start 1']) await command(line);
-  expect(linesOf((await stop()).out).slice(4)).toEqual([
+  expect(linesOf((await stop()).out).slice(6)).toEqual([
     '· app has the transactional id copier (epoch 0)',
     '+ record 0 of t partition 0 from app, in the transaction of copier: no key, value a',
     '✓ the transaction of copier is committed',

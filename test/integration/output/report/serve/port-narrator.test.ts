@@ -165,6 +165,9 @@ const everyEvent: readonly PortEvent[] = [
   broker({ kind: 'log-start-moved', ...place, from: 0, to: 6, cause: 'delete-records' }),
   broker({ kind: 'log-truncated', ...place, from: 506, to: 500 }),
   broker({ kind: 'offset-expired', group: 'billing', ...place, offset: 2 }),
+  ...[{ 'retention.ms': '1000', 'cleanup.policy': 'compact' }, {}, null].map((settings) =>
+    broker({ kind: 'topic-altered', clientId: 'app', topic: 'audit', settings }),
+  ),
   broker({ kind: 'topic-deleted', clientId: 'app', topic: 'audit' }),
   group('Dead', {}),
   {
@@ -182,9 +185,16 @@ const everyEvent: readonly PortEvent[] = [
   fault(requests.commit, { kind: 'delay', milliseconds: null }, { did: 'applied' }, false),
   fault(requests.fetch, { kind: 'late-reply', milliseconds: 5000 }, { did: 'applied' }),
   fault(requests.fetch, { kind: 'late-reply', milliseconds: 5000 }, { did: 'applied' }, true),
-  refused({ reason: 'tls' }, null),
+  refused({ reason: 'certificate' }, null),
+  refused({ reason: 'tls-abandoned' }, null),
+  refused({ reason: 'tls-failed', detail: 'unsupported protocol' }, null),
+  refused({ reason: 'sasl-mechanism', mechanism: 'OAUTHBEARER' }),
+  refused({ reason: 'sasl-username', username: 'anna' }),
+  refused({ reason: 'sasl-password', username: 'inbox_sim' }),
+  refused({ reason: 'sasl-exchange', detail: 'the first SCRAM message is malformed' }),
+  refused({ reason: 'unsupported-api', api: 'CreateAcls' }),
   refused({ reason: 'not-kafka' }, null),
-  ...(['sasl', 'consumer-protocol', 'share-groups'] as const).map((reason) => refused({ reason })),
+  ...(['other-settings', 'consumer-protocol', 'share-groups'] as const).map((reason) => refused({ reason })),
   refused({ reason: 'unsupported-request', api: 'DescribeAcls', version: 3 }),
   refused({ reason: 'broken-request', detail: 'the message ends too early' }),
   refused({ reason: 'broken-batch', detail: 'the CRC of a batch is wrong' }),
@@ -206,6 +216,15 @@ function narrate(lang: Language, now = () => noon) {
 
 test.each(LANGUAGES)('every kind of line, in %s', async (lang) => {
   await expect(`${narrate(lang)(...everyEvent).join('\n')}\n`).toMatchFileSnapshot(`lines.${lang}.txt`);
+});
+
+test('logs each unsupported request once, whichever client sends it', () => {
+  let now = noon;
+  const tell = narrate('en', () => now);
+  const count = (clientId: string, api: string) => tell(refused({ reason: 'unsupported-api', api }, clientId)).length;
+  const first = [count('a', 'CreateAcls'), count('b', 'CreateAcls'), count('b', 'DeleteAcls')];
+  now += 3_600_000;
+  expect([...first, count('a', 'CreateAcls')]).toEqual([1, 0, 1, 0]);
 });
 
 test('logs a rejection once a minute per client, regardless of its details', () => {

@@ -1,4 +1,3 @@
-import { connect as connectTls } from 'node:tls';
 import { describe, expect, test, vi } from 'vitest';
 import { seededRandom } from '../../../../../src/common/base/random.js';
 import { errorName, errorNumber } from '../../../../../src/servers/wire/kafka/codec/error-codes.js';
@@ -101,8 +100,8 @@ describe('the server rejects', () => {
     ],
     [
       'a request that it lacks',
-      Buffer.from('0000000b001d000100000001000161', 'hex'),
-      refused({ reason: 'unsupported-request', api: 'DescribeAcls', version: 1 }, 'a'),
+      Buffer.from('0000000b004b000000000001000161', 'hex'),
+      refused({ reason: 'unsupported-request', api: 'DescribeTopicPartitions', version: 0 }, 'a'),
     ],
   ])('%s, and keeps serving other clients', async (_, bytes, event) => {
     const { client, events, received } = await scriptedPort();
@@ -113,23 +112,30 @@ describe('the server rejects', () => {
     expect(await other.ask('Heartbeat', {})).not.toBeNull();
   });
 
-  test('TLS with an alert', async () => {
-    const { port, events } = await scriptedPort();
-    const error = await new Promise((resolve) => connectTls(port.address).on('error', resolve));
-    expect([error, events]).toMatchObject([
-      { message: expect.stringMatching(/handshake failure/) },
-      [refused({ reason: 'tls' })],
-    ]);
-  });
-
   test.each([
-    ['SaslHandshake', { mechanism: 'PLAIN' }, 'sasl', 'UNSUPPORTED_SASL_MECHANISM'],
+    ['StreamsGroupHeartbeat', {}, 'consumer-protocol', 'UNSUPPORTED_VERSION'],
     ['ConsumerGroupHeartbeat', {}, 'consumer-protocol', 'UNSUPPORTED_VERSION'],
     ['ShareGroupHeartbeat', {}, 'share-groups', 'UNSUPPORTED_VERSION'],
   ] as const)('%s with an error that clients do not retry', async (api, body, reason, error) => {
     const { client, events, received } = await scriptedPort();
     const reply = await (await client()).ask(api, body);
     expect([findFirstError(reply), events, received]).toEqual([error, [refused({ reason }, 'app')], []]);
+  });
+
+  test('an admin request that it only advertises, and keeps the connection', async () => {
+    const { client, events, received } = await scriptedPort();
+    const app = await client();
+    const advertised = (await app.ask('ApiVersions', {}))?.apiKeys.map(({ apiKey }) => apiKey);
+    const errors = [
+      findFirstError(await app.ask('CreateAcls', { creations: [{}] })),
+      findFirstError(await app.ask('ListTransactions', {})),
+    ];
+    expect(advertised).toEqual(expect.arrayContaining([apis.CreateAcls.key, apis.ListTransactions.key]));
+    expect([errors, events, received]).toEqual([
+      ['UNSUPPORTED_VERSION', 'UNSUPPORTED_VERSION'],
+      ['CreateAcls', 'ListTransactions'].map((api) => refused({ reason: 'unsupported-api', api }, 'app')),
+      [],
+    ]);
   });
 
   test('a connection over the limit, until another has ended', async () => {

@@ -34,10 +34,6 @@ describe('the login', () => {
     expect(bench.proxy.sessions()).toBe(1);
   });
 
-  it('declines TLS', async () => {
-    await expect(bench.client({ ssl: true })).rejects.toThrow('The server does not support SSL connections');
-  });
-
   it('offers protocol 3.0 to a newer client', async () => {
     const client = connect().send(code(0x30002, Buffer.from('user\0anna\0_pq_.new\0on\0\0')));
     expect(await client.take()).toEqual(['v', 'R', 'K', 'Z I']);

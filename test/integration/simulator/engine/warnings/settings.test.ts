@@ -187,6 +187,8 @@ const rows: Record<Owner, Record<string, Row>> = {
   broker: {
     'auto.create.topics.enable': { value: false },
     'num.partitions': { value: 3 },
+    'default.replication.factor': { value: 3 },
+    'node.id': { value: 0 },
     'group.initial.rebalance.delay.ms': { value: 0, changes: member('read') },
     // They decide whether a scenario is valid.
     'group.min.session.timeout.ms': { value: '1s' },
@@ -203,6 +205,7 @@ const rows: Record<Owner, Record<string, Row>> = {
       changes: { broker: 'offsets.retention.minutes: 1', steps: `${committed}; advance: 5m` },
       lacks: { steps: publish },
     },
+    'log.retention.ms': { value: '1m', changes: { steps: `${publish}; advance: 10m` }, lacks: compacted() },
     'log.retention.check.interval.ms': {
       value: '1m',
       changes: { topic: 'retention.ms: 1s', steps: `${publish}; advance: 2m` },

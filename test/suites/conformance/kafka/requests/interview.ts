@@ -25,7 +25,14 @@ const ignored = new Set(['errorMessage', 'recordErrors', 'throttleTimeMs', 'clus
 /** A recording leaves out the tagged fields that only a cluster of several brokers fills. */
 const ofReplicas = new Set(['divergingEpoch', 'currentLeader', 'snapshotId', 'nodeEndpoints']);
 /** A broker learns of these changes a moment after the controller has answered. */
-const changesTopics: readonly ApiName[] = ['CreateTopics', 'CreatePartitions', 'DeleteTopics', 'Metadata'];
+const changesTopics: readonly ApiName[] = [
+  'CreateTopics',
+  'CreatePartitions',
+  'DeleteTopics',
+  'Metadata',
+  'AlterConfigs',
+  'IncrementalAlterConfigs',
+];
 /** The coordinator writes the markers a moment after it has answered. */
 const endsTransactions: readonly ApiName[] = ['EndTxn', 'InitProducerId'];
 

@@ -332,6 +332,379 @@ export interface Requests {
       }[];
     }[];
   };
+  readonly SaslAuthenticate: {
+    readonly authBytes: Uint8Array;
+  };
+  readonly AlterConfigs: {
+    readonly resources: readonly {
+      readonly resourceType: number;
+      readonly resourceName: string;
+      readonly configs: readonly {
+        readonly name: string;
+        readonly value: string | null;
+      }[];
+    }[];
+    readonly validateOnly: boolean;
+  };
+  readonly IncrementalAlterConfigs: {
+    readonly resources: readonly {
+      readonly resourceType: number;
+      readonly resourceName: string;
+      readonly configs: readonly {
+        readonly name: string;
+        readonly configOperation: number;
+        readonly value: string | null;
+      }[];
+    }[];
+    readonly validateOnly: boolean;
+  };
+  readonly AddRaftVoter: {
+    readonly clusterId: string | null;
+    readonly timeoutMs: number;
+    readonly voterId: number;
+    readonly voterDirectoryId: string;
+    readonly listeners: readonly {
+      readonly name: string;
+      readonly host: string;
+      readonly port: number;
+    }[];
+    readonly ackWhenCommitted: boolean;
+  };
+  readonly AlterClientQuotas: {
+    readonly entries: readonly {
+      readonly entity: readonly {
+        readonly entityType: string;
+        readonly entityName: string | null;
+      }[];
+      readonly ops: readonly {
+        readonly key: string;
+        readonly value: number;
+        readonly remove: boolean;
+      }[];
+    }[];
+    readonly validateOnly: boolean;
+  };
+  readonly AlterPartitionReassignments: {
+    readonly timeoutMs: number;
+    readonly allowReplicationFactorChange: boolean;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly replicas: readonly number[] | null;
+      }[];
+    }[];
+  };
+  readonly AlterReplicaLogDirs: {
+    readonly dirs: readonly {
+      readonly path: string;
+      readonly topics: readonly {
+        readonly name: string;
+        readonly partitions: readonly number[];
+      }[];
+    }[];
+  };
+  readonly AlterShareGroupOffsets: {
+    readonly groupId: string;
+    readonly topics: readonly {
+      readonly topicName: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly startOffset: number;
+      }[];
+    }[];
+  };
+  readonly AlterUserScramCredentials: {
+    readonly deletions: readonly {
+      readonly name: string;
+      readonly mechanism: number;
+    }[];
+    readonly upsertions: readonly {
+      readonly name: string;
+      readonly mechanism: number;
+      readonly iterations: number;
+      readonly salt: Uint8Array;
+      readonly saltedPassword: Uint8Array;
+    }[];
+  };
+  readonly CreateAcls: {
+    readonly creations: readonly {
+      readonly resourceType: number;
+      readonly resourceName: string;
+      readonly resourcePatternType: number;
+      readonly principal: string;
+      readonly host: string;
+      readonly operation: number;
+      readonly permissionType: number;
+    }[];
+  };
+  readonly CreateDelegationToken: {
+    readonly ownerPrincipalType: string | null;
+    readonly ownerPrincipalName: string | null;
+    readonly renewers: readonly {
+      readonly principalType: string;
+      readonly principalName: string;
+    }[];
+    readonly maxLifetimeMs: number;
+  };
+  readonly DeleteAcls: {
+    readonly filters: readonly {
+      readonly resourceTypeFilter: number;
+      readonly resourceNameFilter: string | null;
+      readonly patternTypeFilter: number;
+      readonly principalFilter: string | null;
+      readonly hostFilter: string | null;
+      readonly operation: number;
+      readonly permissionType: number;
+    }[];
+  };
+  readonly DeleteShareGroupOffsets: {
+    readonly groupId: string;
+    readonly topics: readonly {
+      readonly topicName: string;
+    }[];
+  };
+  readonly DescribeAcls: {
+    readonly resourceTypeFilter: number;
+    readonly resourceNameFilter: string | null;
+    readonly patternTypeFilter: number;
+    readonly principalFilter: string | null;
+    readonly hostFilter: string | null;
+    readonly operation: number;
+    readonly permissionType: number;
+  };
+  readonly DescribeClientQuotas: {
+    readonly components: readonly {
+      readonly entityType: string;
+      readonly matchType: number;
+      readonly match: string | null;
+    }[];
+    readonly strict: boolean;
+  };
+  readonly DescribeDelegationToken: {
+    readonly owners:
+      | readonly {
+          readonly principalType: string;
+          readonly principalName: string;
+        }[]
+      | null;
+  };
+  readonly DescribeLogDirs: {
+    readonly topics:
+      | readonly {
+          readonly topic: string;
+          readonly partitions: readonly number[];
+        }[]
+      | null;
+  };
+  readonly DescribeProducers: {
+    readonly topics: readonly {
+      readonly name: string;
+      readonly partitionIndexes: readonly number[];
+    }[];
+  };
+  readonly DescribeQuorum: {
+    readonly topics: readonly {
+      readonly topicName: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+      }[];
+    }[];
+  };
+  readonly DescribeShareGroupOffsets: {
+    readonly groups: readonly {
+      readonly groupId: string;
+      readonly topics:
+        | readonly {
+            readonly topicName: string;
+            readonly partitions: readonly number[];
+          }[]
+        | null;
+    }[];
+  };
+  readonly DescribeTransactions: {
+    readonly transactionalIds: readonly string[];
+  };
+  readonly DescribeUserScramCredentials: {
+    readonly users:
+      | readonly {
+          readonly name: string;
+        }[]
+      | null;
+  };
+  readonly ElectLeaders: {
+    readonly electionType: number;
+    readonly topicPartitions:
+      | readonly {
+          readonly topic: string;
+          readonly partitions: readonly number[];
+        }[]
+      | null;
+    readonly timeoutMs: number;
+  };
+  readonly ExpireDelegationToken: {
+    readonly hmac: Uint8Array;
+    readonly expiryTimePeriodMs: number;
+  };
+  readonly ListConfigResources: {
+    readonly resourceTypes: readonly number[];
+  };
+  readonly ListPartitionReassignments: {
+    readonly timeoutMs: number;
+    readonly topics:
+      | readonly {
+          readonly name: string;
+          readonly partitionIndexes: readonly number[];
+        }[]
+      | null;
+  };
+  readonly ListTransactions: {
+    readonly stateFilters: readonly string[];
+    readonly producerIdFilters: readonly number[];
+    readonly durationFilter: number;
+    readonly transactionalIdPattern: string | null;
+  };
+  readonly OffsetDelete: {
+    readonly groupId: string;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+      }[];
+    }[];
+  };
+  readonly RemoveRaftVoter: {
+    readonly clusterId: string | null;
+    readonly voterId: number;
+    readonly voterDirectoryId: string;
+  };
+  readonly RenewDelegationToken: {
+    readonly hmac: Uint8Array;
+    readonly renewPeriodMs: number;
+  };
+  readonly ShareGroupDescribe: {
+    readonly groupIds: readonly string[];
+    readonly includeAuthorizedOperations: boolean;
+  };
+  readonly StreamsGroupDescribe: {
+    readonly groupIds: readonly string[];
+    readonly includeAuthorizedOperations: boolean;
+    readonly includeTopologyDescription: boolean;
+  };
+  readonly StreamsGroupHeartbeat: {
+    readonly groupId: string;
+    readonly memberId: string;
+    readonly memberEpoch: number;
+    readonly endpointInformationEpoch: number;
+    readonly instanceId: string | null;
+    readonly rackId: string | null;
+    readonly rebalanceTimeoutMs: number;
+    readonly topology: {
+      readonly epoch: number;
+      readonly subtopologies: readonly {
+        readonly subtopologyId: string;
+        readonly sourceTopics: readonly string[];
+        readonly sourceTopicRegex: readonly string[];
+        readonly stateChangelogTopics: readonly {
+          readonly name: string;
+          readonly partitions: number;
+          readonly replicationFactor: number;
+          readonly topicConfigs: readonly {
+            readonly key: string;
+            readonly value: string;
+          }[];
+        }[];
+        readonly repartitionSinkTopics: readonly string[];
+        readonly repartitionSourceTopics: readonly {
+          readonly name: string;
+          readonly partitions: number;
+          readonly replicationFactor: number;
+          readonly topicConfigs: readonly {
+            readonly key: string;
+            readonly value: string;
+          }[];
+        }[];
+        readonly copartitionGroups: readonly {
+          readonly sourceTopics: readonly number[];
+          readonly sourceTopicRegex: readonly number[];
+          readonly repartitionSourceTopics: readonly number[];
+        }[];
+      }[];
+    } | null;
+    readonly activeTasks:
+      | readonly {
+          readonly subtopologyId: string;
+          readonly partitions: readonly number[];
+        }[]
+      | null;
+    readonly standbyTasks:
+      | readonly {
+          readonly subtopologyId: string;
+          readonly partitions: readonly number[];
+        }[]
+      | null;
+    readonly warmupTasks:
+      | readonly {
+          readonly subtopologyId: string;
+          readonly partitions: readonly number[];
+        }[]
+      | null;
+    readonly processId: string | null;
+    readonly userEndpoint: {
+      readonly host: string;
+      readonly port: number;
+    } | null;
+    readonly clientTags:
+      | readonly {
+          readonly key: string;
+          readonly value: string;
+        }[]
+      | null;
+    readonly taskOffsets:
+      | readonly {
+          readonly subtopologyId: string;
+          readonly partition: number;
+          readonly offset: number;
+        }[]
+      | null;
+    readonly taskEndOffsets:
+      | readonly {
+          readonly subtopologyId: string;
+          readonly partition: number;
+          readonly offset: number;
+        }[]
+      | null;
+    readonly shutdownApplication: boolean;
+  };
+  readonly UnregisterBroker: {
+    readonly brokerId: number;
+  };
+  readonly UnregisterController: {
+    readonly controllerId: number;
+  };
+  readonly UpdateFeatures: {
+    readonly timeoutMs: number;
+    readonly featureUpdates: readonly {
+      readonly feature: string;
+      readonly maxVersionLevel: number;
+      readonly allowDowngrade: boolean;
+      readonly upgradeType: number;
+    }[];
+    readonly validateOnly: boolean;
+  };
+  readonly WriteTxnMarkers: {
+    readonly markers: readonly {
+      readonly producerId: number;
+      readonly producerEpoch: number;
+      readonly transactionResult: boolean;
+      readonly topics: readonly {
+        readonly name: string;
+        readonly partitionIndexes: readonly number[];
+      }[];
+      readonly coordinatorEpoch: number;
+      readonly transactionVersion: number;
+    }[];
+  };
 }
 
 export interface Replies {
@@ -777,6 +1150,632 @@ export interface Replies {
       readonly partitions: readonly {
         readonly partitionIndex: number;
         readonly errorCode: number;
+      }[];
+    }[];
+  };
+  readonly SaslAuthenticate: {
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly authBytes: Uint8Array;
+    readonly sessionLifetimeMs: number;
+  };
+  readonly AlterConfigs: {
+    readonly throttleTimeMs: number;
+    readonly responses: readonly {
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+      readonly resourceType: number;
+      readonly resourceName: string;
+    }[];
+  };
+  readonly IncrementalAlterConfigs: {
+    readonly throttleTimeMs: number;
+    readonly responses: readonly {
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+      readonly resourceType: number;
+      readonly resourceName: string;
+    }[];
+  };
+  readonly AddRaftVoter: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+  };
+  readonly AlterClientQuotas: {
+    readonly throttleTimeMs: number;
+    readonly entries: readonly {
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+      readonly entity: readonly {
+        readonly entityType: string;
+        readonly entityName: string | null;
+      }[];
+    }[];
+  };
+  readonly AlterPartitionReassignments: {
+    readonly throttleTimeMs: number;
+    readonly allowReplicationFactorChange: boolean;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly responses: readonly {
+      readonly name: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly errorCode: number;
+        readonly errorMessage: string | null;
+      }[];
+    }[];
+  };
+  readonly AlterReplicaLogDirs: {
+    readonly throttleTimeMs: number;
+    readonly results: readonly {
+      readonly topicName: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly errorCode: number;
+      }[];
+    }[];
+  };
+  readonly AlterShareGroupOffsets: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly responses: readonly {
+      readonly topicName: string;
+      readonly topicId: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly errorCode: number;
+        readonly errorMessage: string | null;
+      }[];
+    }[];
+  };
+  readonly AlterUserScramCredentials: {
+    readonly throttleTimeMs: number;
+    readonly results: readonly {
+      readonly user: string;
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+    }[];
+  };
+  readonly CreateAcls: {
+    readonly throttleTimeMs: number;
+    readonly results: readonly {
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+    }[];
+  };
+  readonly CreateDelegationToken: {
+    readonly errorCode: number;
+    readonly principalType: string;
+    readonly principalName: string;
+    readonly tokenRequesterPrincipalType: string;
+    readonly tokenRequesterPrincipalName: string;
+    readonly issueTimestampMs: number;
+    readonly expiryTimestampMs: number;
+    readonly maxTimestampMs: number;
+    readonly tokenId: string;
+    readonly hmac: Uint8Array;
+    readonly throttleTimeMs: number;
+  };
+  readonly DeleteAcls: {
+    readonly throttleTimeMs: number;
+    readonly filterResults: readonly {
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+      readonly matchingAcls: readonly {
+        readonly errorCode: number;
+        readonly errorMessage: string | null;
+        readonly resourceType: number;
+        readonly resourceName: string;
+        readonly patternType: number;
+        readonly principal: string;
+        readonly host: string;
+        readonly operation: number;
+        readonly permissionType: number;
+      }[];
+    }[];
+  };
+  readonly DeleteShareGroupOffsets: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly responses: readonly {
+      readonly topicName: string;
+      readonly topicId: string;
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+    }[];
+  };
+  readonly DescribeAcls: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly resources: readonly {
+      readonly resourceType: number;
+      readonly resourceName: string;
+      readonly patternType: number;
+      readonly acls: readonly {
+        readonly principal: string;
+        readonly host: string;
+        readonly operation: number;
+        readonly permissionType: number;
+      }[];
+    }[];
+  };
+  readonly DescribeClientQuotas: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly entries:
+      | readonly {
+          readonly entity: readonly {
+            readonly entityType: string;
+            readonly entityName: string | null;
+          }[];
+          readonly values: readonly {
+            readonly key: string;
+            readonly value: number;
+          }[];
+        }[]
+      | null;
+  };
+  readonly DescribeDelegationToken: {
+    readonly errorCode: number;
+    readonly tokens: readonly {
+      readonly principalType: string;
+      readonly principalName: string;
+      readonly tokenRequesterPrincipalType: string;
+      readonly tokenRequesterPrincipalName: string;
+      readonly issueTimestamp: number;
+      readonly expiryTimestamp: number;
+      readonly maxTimestamp: number;
+      readonly tokenId: string;
+      readonly hmac: Uint8Array;
+      readonly renewers: readonly {
+        readonly principalType: string;
+        readonly principalName: string;
+      }[];
+    }[];
+    readonly throttleTimeMs: number;
+  };
+  readonly DescribeLogDirs: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly results: readonly {
+      readonly errorCode: number;
+      readonly logDir: string;
+      readonly topics: readonly {
+        readonly name: string;
+        readonly partitions: readonly {
+          readonly partitionIndex: number;
+          readonly partitionSize: number;
+          readonly offsetLag: number;
+          readonly isFutureKey: boolean;
+        }[];
+      }[];
+      readonly totalBytes: number;
+      readonly usableBytes: number;
+      readonly isCordoned: boolean;
+    }[];
+  };
+  readonly DescribeProducers: {
+    readonly throttleTimeMs: number;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly errorCode: number;
+        readonly errorMessage: string | null;
+        readonly activeProducers: readonly {
+          readonly producerId: number;
+          readonly producerEpoch: number;
+          readonly lastSequence: number;
+          readonly lastTimestamp: number;
+          readonly coordinatorEpoch: number;
+          readonly currentTxnStartOffset: number;
+        }[];
+      }[];
+    }[];
+  };
+  readonly DescribeQuorum: {
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly topics: readonly {
+      readonly topicName: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly errorCode: number;
+        readonly errorMessage: string | null;
+        readonly leaderId: number;
+        readonly leaderEpoch: number;
+        readonly highWatermark: number;
+        readonly currentVoters: readonly {
+          readonly replicaId: number;
+          readonly replicaDirectoryId: string;
+          readonly logEndOffset: number;
+          readonly lastFetchTimestamp: number;
+          readonly lastCaughtUpTimestamp: number;
+        }[];
+        readonly observers: readonly {
+          readonly replicaId: number;
+          readonly replicaDirectoryId: string;
+          readonly logEndOffset: number;
+          readonly lastFetchTimestamp: number;
+          readonly lastCaughtUpTimestamp: number;
+        }[];
+      }[];
+    }[];
+    readonly nodes: readonly {
+      readonly nodeId: number;
+      readonly listeners: readonly {
+        readonly name: string;
+        readonly host: string;
+        readonly port: number;
+      }[];
+    }[];
+  };
+  readonly DescribeShareGroupOffsets: {
+    readonly throttleTimeMs: number;
+    readonly groups: readonly {
+      readonly groupId: string;
+      readonly topics: readonly {
+        readonly topicName: string;
+        readonly topicId: string;
+        readonly partitions: readonly {
+          readonly partitionIndex: number;
+          readonly startOffset: number;
+          readonly leaderEpoch: number;
+          readonly lag: number;
+          readonly errorCode: number;
+          readonly errorMessage: string | null;
+        }[];
+      }[];
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+    }[];
+  };
+  readonly DescribeTransactions: {
+    readonly throttleTimeMs: number;
+    readonly transactionStates: readonly {
+      readonly errorCode: number;
+      readonly transactionalId: string;
+      readonly transactionState: string;
+      readonly transactionTimeoutMs: number;
+      readonly transactionStartTimeMs: number;
+      readonly producerId: number;
+      readonly producerEpoch: number;
+      readonly topics: readonly {
+        readonly topic: string;
+        readonly partitions: readonly number[];
+      }[];
+    }[];
+  };
+  readonly DescribeUserScramCredentials: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly results: readonly {
+      readonly user: string;
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+      readonly credentialInfos: readonly {
+        readonly mechanism: number;
+        readonly iterations: number;
+      }[];
+    }[];
+  };
+  readonly ElectLeaders: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly replicaElectionResults: readonly {
+      readonly topic: string;
+      readonly partitionResult: readonly {
+        readonly partitionId: number;
+        readonly errorCode: number;
+        readonly errorMessage: string | null;
+      }[];
+    }[];
+  };
+  readonly ExpireDelegationToken: {
+    readonly errorCode: number;
+    readonly expiryTimestampMs: number;
+    readonly throttleTimeMs: number;
+  };
+  readonly ListConfigResources: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly configResources: readonly {
+      readonly resourceName: string;
+      readonly resourceType: number;
+    }[];
+  };
+  readonly ListPartitionReassignments: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly replicas: readonly number[];
+        readonly addingReplicas: readonly number[];
+        readonly removingReplicas: readonly number[];
+      }[];
+    }[];
+  };
+  readonly ListTransactions: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly unknownStateFilters: readonly string[];
+    readonly transactionStates: readonly {
+      readonly transactionalId: string;
+      readonly producerId: number;
+      readonly transactionState: string;
+    }[];
+  };
+  readonly OffsetDelete: {
+    readonly errorCode: number;
+    readonly throttleTimeMs: number;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly errorCode: number;
+      }[];
+    }[];
+  };
+  readonly RemoveRaftVoter: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+  };
+  readonly RenewDelegationToken: {
+    readonly errorCode: number;
+    readonly expiryTimestampMs: number;
+    readonly throttleTimeMs: number;
+  };
+  readonly ShareGroupDescribe: {
+    readonly throttleTimeMs: number;
+    readonly groups: readonly {
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+      readonly groupId: string;
+      readonly groupState: string;
+      readonly groupEpoch: number;
+      readonly assignmentEpoch: number;
+      readonly assignorName: string;
+      readonly members: readonly {
+        readonly memberId: string;
+        readonly rackId: string | null;
+        readonly memberEpoch: number;
+        readonly clientId: string;
+        readonly clientHost: string;
+        readonly subscribedTopicNames: readonly string[];
+        readonly assignment: {
+          readonly topicPartitions: readonly {
+            readonly topicId: string;
+            readonly topicName: string;
+            readonly partitions: readonly number[];
+          }[];
+        };
+      }[];
+      readonly authorizedOperations: number;
+    }[];
+  };
+  readonly StreamsGroupDescribe: {
+    readonly throttleTimeMs: number;
+    readonly groups: readonly {
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+      readonly groupId: string;
+      readonly groupState: string;
+      readonly groupEpoch: number;
+      readonly assignmentEpoch: number;
+      readonly topology: {
+        readonly epoch: number;
+        readonly subtopologies:
+          | readonly {
+              readonly subtopologyId: string;
+              readonly sourceTopics: readonly string[];
+              readonly repartitionSinkTopics: readonly string[];
+              readonly stateChangelogTopics: readonly {
+                readonly name: string;
+                readonly partitions: number;
+                readonly replicationFactor: number;
+                readonly topicConfigs: readonly {
+                  readonly key: string;
+                  readonly value: string;
+                }[];
+              }[];
+              readonly repartitionSourceTopics: readonly {
+                readonly name: string;
+                readonly partitions: number;
+                readonly replicationFactor: number;
+                readonly topicConfigs: readonly {
+                  readonly key: string;
+                  readonly value: string;
+                }[];
+              }[];
+            }[]
+          | null;
+      } | null;
+      readonly members: readonly {
+        readonly memberId: string;
+        readonly memberEpoch: number;
+        readonly instanceId: string | null;
+        readonly rackId: string | null;
+        readonly clientId: string;
+        readonly clientHost: string;
+        readonly topologyEpoch: number;
+        readonly processId: string;
+        readonly userEndpoint: {
+          readonly host: string;
+          readonly port: number;
+        } | null;
+        readonly clientTags: readonly {
+          readonly key: string;
+          readonly value: string;
+        }[];
+        readonly taskOffsets: readonly {
+          readonly subtopologyId: string;
+          readonly partition: number;
+          readonly offset: number;
+        }[];
+        readonly taskEndOffsets: readonly {
+          readonly subtopologyId: string;
+          readonly partition: number;
+          readonly offset: number;
+        }[];
+        readonly assignment: {
+          readonly activeTasks: readonly {
+            readonly subtopologyId: string;
+            readonly partitions: readonly number[];
+          }[];
+          readonly standbyTasks: readonly {
+            readonly subtopologyId: string;
+            readonly partitions: readonly number[];
+          }[];
+          readonly warmupTasks: readonly {
+            readonly subtopologyId: string;
+            readonly partitions: readonly number[];
+          }[];
+        };
+        readonly targetAssignment: {
+          readonly activeTasks: readonly {
+            readonly subtopologyId: string;
+            readonly partitions: readonly number[];
+          }[];
+          readonly standbyTasks: readonly {
+            readonly subtopologyId: string;
+            readonly partitions: readonly number[];
+          }[];
+          readonly warmupTasks: readonly {
+            readonly subtopologyId: string;
+            readonly partitions: readonly number[];
+          }[];
+        };
+        readonly isClassic: boolean;
+      }[];
+      readonly authorizedOperations: number;
+      readonly topologyDescription: {
+        readonly subtopologies: readonly {
+          readonly subtopologyId: string;
+          readonly nodes: readonly {
+            readonly name: string;
+            readonly nodeType: number;
+            readonly sourceTopics: readonly string[];
+            readonly sinkTopic: string | null;
+            readonly stores: readonly string[];
+            readonly successors: readonly string[];
+          }[];
+        }[];
+        readonly globalStores: readonly {
+          readonly source: {
+            readonly name: string;
+            readonly nodeType: number;
+            readonly sourceTopics: readonly string[];
+            readonly sinkTopic: string | null;
+            readonly stores: readonly string[];
+            readonly successors: readonly string[];
+          };
+          readonly processor: {
+            readonly name: string;
+            readonly nodeType: number;
+            readonly sourceTopics: readonly string[];
+            readonly sinkTopic: string | null;
+            readonly stores: readonly string[];
+            readonly successors: readonly string[];
+          };
+        }[];
+      } | null;
+      readonly topologyDescriptionStatus: number;
+      readonly assignorName: string | null;
+    }[];
+  };
+  readonly StreamsGroupHeartbeat: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly memberId: string;
+    readonly memberEpoch: number;
+    readonly heartbeatIntervalMs: number;
+    readonly acceptableRecoveryLagLegacy: number;
+    readonly taskOffsetIntervalMs: number;
+    readonly acceptableRecoveryLag: number;
+    readonly status:
+      | readonly {
+          readonly statusCode: number;
+          readonly statusDetail: string;
+        }[]
+      | null;
+    readonly activeTasks:
+      | readonly {
+          readonly subtopologyId: string;
+          readonly partitions: readonly number[];
+        }[]
+      | null;
+    readonly standbyTasks:
+      | readonly {
+          readonly subtopologyId: string;
+          readonly partitions: readonly number[];
+        }[]
+      | null;
+    readonly warmupTasks:
+      | readonly {
+          readonly subtopologyId: string;
+          readonly partitions: readonly number[];
+        }[]
+      | null;
+    readonly topologyDescriptionRequired: boolean;
+    readonly endpointInformationEpoch: number;
+    readonly partitionsByUserEndpoint:
+      | readonly {
+          readonly userEndpoint: {
+            readonly host: string;
+            readonly port: number;
+          };
+          readonly activePartitions: readonly {
+            readonly topic: string;
+            readonly partitions: readonly number[];
+          }[];
+          readonly standbyPartitions: readonly {
+            readonly topic: string;
+            readonly partitions: readonly number[];
+          }[];
+        }[]
+      | null;
+  };
+  readonly UnregisterBroker: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+  };
+  readonly UnregisterController: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+  };
+  readonly UpdateFeatures: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly results: readonly {
+      readonly feature: string;
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+    }[];
+  };
+  readonly WriteTxnMarkers: {
+    readonly markers: readonly {
+      readonly producerId: number;
+      readonly topics: readonly {
+        readonly name: string;
+        readonly partitions: readonly {
+          readonly partitionIndex: number;
+          readonly errorCode: number;
+        }[];
       }[];
     }[];
   };

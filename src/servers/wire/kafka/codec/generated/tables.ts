@@ -947,4 +947,1187 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ] }],
     ],
   },
+  SaslAuthenticate: {
+    key: 36,
+    minVersion: 0,
+    maxVersion: 2,
+    firstFlexibleVersion: 2,
+    request: [
+      ['authBytes', 'bytes', '0+'],
+    ],
+    reply: [
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+' }],
+      ['authBytes', 'bytes', '0+'],
+      ['sessionLifetimeMs', 'int64', '1+'],
+    ],
+  },
+  AlterConfigs: {
+    key: 33,
+    minVersion: 0,
+    maxVersion: 2,
+    firstFlexibleVersion: 2,
+    request: [
+      ['resources', 'struct[]', '0+', { fields: [
+        ['resourceType', 'int8', '0+'],
+        ['resourceName', 'string', '0+'],
+        ['configs', 'struct[]', '0+', { fields: [
+          ['name', 'string', '0+'],
+          ['value', 'string', '0+', { nullable: '0+' }],
+        ] }],
+      ] }],
+      ['validateOnly', 'bool', '0+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['responses', 'struct[]', '0+', { fields: [
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+' }],
+        ['resourceType', 'int8', '0+'],
+        ['resourceName', 'string', '0+'],
+      ] }],
+    ],
+  },
+  IncrementalAlterConfigs: {
+    key: 44,
+    minVersion: 0,
+    maxVersion: 1,
+    firstFlexibleVersion: 1,
+    request: [
+      ['resources', 'struct[]', '0+', { fields: [
+        ['resourceType', 'int8', '0+'],
+        ['resourceName', 'string', '0+'],
+        ['configs', 'struct[]', '0+', { fields: [
+          ['name', 'string', '0+'],
+          ['configOperation', 'int8', '0+'],
+          ['value', 'string', '0+', { nullable: '0+' }],
+        ] }],
+      ] }],
+      ['validateOnly', 'bool', '0+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['responses', 'struct[]', '0+', { fields: [
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+' }],
+        ['resourceType', 'int8', '0+'],
+        ['resourceName', 'string', '0+'],
+      ] }],
+    ],
+  },
+  AddRaftVoter: {
+    key: 80,
+    minVersion: 0,
+    maxVersion: 1,
+    firstFlexibleVersion: 0,
+    request: [
+      ['clusterId', 'string', '0+', { nullable: '0+' }],
+      ['timeoutMs', 'int32', '0+'],
+      ['voterId', 'int32', '0+'],
+      ['voterDirectoryId', 'uuid', '0+'],
+      ['listeners', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['host', 'string', '0+'],
+        ['port', 'uint16', '0+'],
+      ] }],
+      ['ackWhenCommitted', 'bool', '1+', { default: true }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+' }],
+    ],
+  },
+  AlterClientQuotas: {
+    key: 49,
+    minVersion: 0,
+    maxVersion: 1,
+    firstFlexibleVersion: 1,
+    request: [
+      ['entries', 'struct[]', '0+', { fields: [
+        ['entity', 'struct[]', '0+', { fields: [
+          ['entityType', 'string', '0+'],
+          ['entityName', 'string', '0+', { nullable: '0+' }],
+        ] }],
+        ['ops', 'struct[]', '0+', { fields: [
+          ['key', 'string', '0+'],
+          ['value', 'float64', '0+'],
+          ['remove', 'bool', '0+'],
+        ] }],
+      ] }],
+      ['validateOnly', 'bool', '0+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['entries', 'struct[]', '0+', { fields: [
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+' }],
+        ['entity', 'struct[]', '0+', { fields: [
+          ['entityType', 'string', '0+'],
+          ['entityName', 'string', '0+', { nullable: '0+' }],
+        ] }],
+      ] }],
+    ],
+  },
+  AlterPartitionReassignments: {
+    key: 45,
+    minVersion: 0,
+    maxVersion: 1,
+    firstFlexibleVersion: 0,
+    request: [
+      ['timeoutMs', 'int32', '0+', { default: 60000 }],
+      ['allowReplicationFactorChange', 'bool', '1+', { default: true }],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['replicas', 'int32[]', '0+', { nullable: '0+', default: null }],
+        ] }],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['allowReplicationFactorChange', 'bool', '1+', { default: true }],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+' }],
+      ['responses', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['errorCode', 'int16', '0+'],
+          ['errorMessage', 'string', '0+', { nullable: '0+' }],
+        ] }],
+      ] }],
+    ],
+  },
+  AlterReplicaLogDirs: {
+    key: 34,
+    minVersion: 1,
+    maxVersion: 2,
+    firstFlexibleVersion: 2,
+    request: [
+      ['dirs', 'struct[]', '0+', { fields: [
+        ['path', 'string', '0+'],
+        ['topics', 'struct[]', '0+', { fields: [
+          ['name', 'string', '0+'],
+          ['partitions', 'int32[]', '0+'],
+        ] }],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['results', 'struct[]', '0+', { fields: [
+        ['topicName', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['errorCode', 'int16', '0+'],
+        ] }],
+      ] }],
+    ],
+  },
+  AlterShareGroupOffsets: {
+    key: 91,
+    minVersion: 0,
+    maxVersion: 0,
+    firstFlexibleVersion: 0,
+    request: [
+      ['groupId', 'string', '0+'],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['topicName', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['startOffset', 'int64', '0+'],
+        ] }],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
+      ['responses', 'struct[]', '0+', { fields: [
+        ['topicName', 'string', '0+'],
+        ['topicId', 'uuid', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['errorCode', 'int16', '0+'],
+          ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
+        ] }],
+      ] }],
+    ],
+  },
+  AlterUserScramCredentials: {
+    key: 51,
+    minVersion: 0,
+    maxVersion: 0,
+    firstFlexibleVersion: 0,
+    request: [
+      ['deletions', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['mechanism', 'int8', '0+'],
+      ] }],
+      ['upsertions', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['mechanism', 'int8', '0+'],
+        ['iterations', 'int32', '0+'],
+        ['salt', 'bytes', '0+'],
+        ['saltedPassword', 'bytes', '0+'],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['results', 'struct[]', '0+', { fields: [
+        ['user', 'string', '0+'],
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+' }],
+      ] }],
+    ],
+  },
+  CreateAcls: {
+    key: 30,
+    minVersion: 1,
+    maxVersion: 3,
+    firstFlexibleVersion: 2,
+    request: [
+      ['creations', 'struct[]', '0+', { fields: [
+        ['resourceType', 'int8', '0+'],
+        ['resourceName', 'string', '0+'],
+        ['resourcePatternType', 'int8', '1+', { default: 3 }],
+        ['principal', 'string', '0+'],
+        ['host', 'string', '0+'],
+        ['operation', 'int8', '0+'],
+        ['permissionType', 'int8', '0+'],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['results', 'struct[]', '0+', { fields: [
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+' }],
+      ] }],
+    ],
+  },
+  CreateDelegationToken: {
+    key: 38,
+    minVersion: 1,
+    maxVersion: 3,
+    firstFlexibleVersion: 2,
+    request: [
+      ['ownerPrincipalType', 'string', '3+', { nullable: '3+' }],
+      ['ownerPrincipalName', 'string', '3+', { nullable: '3+' }],
+      ['renewers', 'struct[]', '0+', { fields: [
+        ['principalType', 'string', '0+'],
+        ['principalName', 'string', '0+'],
+      ] }],
+      ['maxLifetimeMs', 'int64', '0+'],
+    ],
+    reply: [
+      ['errorCode', 'int16', '0+'],
+      ['principalType', 'string', '0+'],
+      ['principalName', 'string', '0+'],
+      ['tokenRequesterPrincipalType', 'string', '3+'],
+      ['tokenRequesterPrincipalName', 'string', '3+'],
+      ['issueTimestampMs', 'int64', '0+'],
+      ['expiryTimestampMs', 'int64', '0+'],
+      ['maxTimestampMs', 'int64', '0+'],
+      ['tokenId', 'string', '0+'],
+      ['hmac', 'bytes', '0+'],
+      ['throttleTimeMs', 'int32', '0+'],
+    ],
+  },
+  DeleteAcls: {
+    key: 31,
+    minVersion: 1,
+    maxVersion: 3,
+    firstFlexibleVersion: 2,
+    request: [
+      ['filters', 'struct[]', '0+', { fields: [
+        ['resourceTypeFilter', 'int8', '0+'],
+        ['resourceNameFilter', 'string', '0+', { nullable: '0+' }],
+        ['patternTypeFilter', 'int8', '1+', { default: 3 }],
+        ['principalFilter', 'string', '0+', { nullable: '0+' }],
+        ['hostFilter', 'string', '0+', { nullable: '0+' }],
+        ['operation', 'int8', '0+'],
+        ['permissionType', 'int8', '0+'],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['filterResults', 'struct[]', '0+', { fields: [
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+' }],
+        ['matchingAcls', 'struct[]', '0+', { fields: [
+          ['errorCode', 'int16', '0+'],
+          ['errorMessage', 'string', '0+', { nullable: '0+' }],
+          ['resourceType', 'int8', '0+'],
+          ['resourceName', 'string', '0+'],
+          ['patternType', 'int8', '1+', { default: 3 }],
+          ['principal', 'string', '0+'],
+          ['host', 'string', '0+'],
+          ['operation', 'int8', '0+'],
+          ['permissionType', 'int8', '0+'],
+        ] }],
+      ] }],
+    ],
+  },
+  DeleteShareGroupOffsets: {
+    key: 92,
+    minVersion: 0,
+    maxVersion: 0,
+    firstFlexibleVersion: 0,
+    request: [
+      ['groupId', 'string', '0+'],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['topicName', 'string', '0+'],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
+      ['responses', 'struct[]', '0+', { fields: [
+        ['topicName', 'string', '0+'],
+        ['topicId', 'uuid', '0+'],
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
+      ] }],
+    ],
+  },
+  DescribeAcls: {
+    key: 29,
+    minVersion: 1,
+    maxVersion: 3,
+    firstFlexibleVersion: 2,
+    request: [
+      ['resourceTypeFilter', 'int8', '0+'],
+      ['resourceNameFilter', 'string', '0+', { nullable: '0+' }],
+      ['patternTypeFilter', 'int8', '1+', { default: 3 }],
+      ['principalFilter', 'string', '0+', { nullable: '0+' }],
+      ['hostFilter', 'string', '0+', { nullable: '0+' }],
+      ['operation', 'int8', '0+'],
+      ['permissionType', 'int8', '0+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+' }],
+      ['resources', 'struct[]', '0+', { fields: [
+        ['resourceType', 'int8', '0+'],
+        ['resourceName', 'string', '0+'],
+        ['patternType', 'int8', '1+', { default: 3 }],
+        ['acls', 'struct[]', '0+', { fields: [
+          ['principal', 'string', '0+'],
+          ['host', 'string', '0+'],
+          ['operation', 'int8', '0+'],
+          ['permissionType', 'int8', '0+'],
+        ] }],
+      ] }],
+    ],
+  },
+  DescribeClientQuotas: {
+    key: 48,
+    minVersion: 0,
+    maxVersion: 1,
+    firstFlexibleVersion: 1,
+    request: [
+      ['components', 'struct[]', '0+', { fields: [
+        ['entityType', 'string', '0+'],
+        ['matchType', 'int8', '0+'],
+        ['match', 'string', '0+', { nullable: '0+' }],
+      ] }],
+      ['strict', 'bool', '0+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+' }],
+      ['entries', 'struct[]', '0+', { nullable: '0+', fields: [
+        ['entity', 'struct[]', '0+', { fields: [
+          ['entityType', 'string', '0+'],
+          ['entityName', 'string', '0+', { nullable: '0+' }],
+        ] }],
+        ['values', 'struct[]', '0+', { fields: [
+          ['key', 'string', '0+'],
+          ['value', 'float64', '0+'],
+        ] }],
+      ] }],
+    ],
+  },
+  DescribeDelegationToken: {
+    key: 41,
+    minVersion: 1,
+    maxVersion: 3,
+    firstFlexibleVersion: 2,
+    request: [
+      ['owners', 'struct[]', '0+', { nullable: '0+', fields: [
+        ['principalType', 'string', '0+'],
+        ['principalName', 'string', '0+'],
+      ] }],
+    ],
+    reply: [
+      ['errorCode', 'int16', '0+'],
+      ['tokens', 'struct[]', '0+', { fields: [
+        ['principalType', 'string', '0+'],
+        ['principalName', 'string', '0+'],
+        ['tokenRequesterPrincipalType', 'string', '3+'],
+        ['tokenRequesterPrincipalName', 'string', '3+'],
+        ['issueTimestamp', 'int64', '0+'],
+        ['expiryTimestamp', 'int64', '0+'],
+        ['maxTimestamp', 'int64', '0+'],
+        ['tokenId', 'string', '0+'],
+        ['hmac', 'bytes', '0+'],
+        ['renewers', 'struct[]', '0+', { fields: [
+          ['principalType', 'string', '0+'],
+          ['principalName', 'string', '0+'],
+        ] }],
+      ] }],
+      ['throttleTimeMs', 'int32', '0+'],
+    ],
+  },
+  DescribeLogDirs: {
+    key: 35,
+    minVersion: 1,
+    maxVersion: 5,
+    firstFlexibleVersion: 2,
+    request: [
+      ['topics', 'struct[]', '0+', { nullable: '0+', fields: [
+        ['topic', 'string', '0+'],
+        ['partitions', 'int32[]', '0+'],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '3+'],
+      ['results', 'struct[]', '0+', { fields: [
+        ['errorCode', 'int16', '0+'],
+        ['logDir', 'string', '0+'],
+        ['topics', 'struct[]', '0+', { fields: [
+          ['name', 'string', '0+'],
+          ['partitions', 'struct[]', '0+', { fields: [
+            ['partitionIndex', 'int32', '0+'],
+            ['partitionSize', 'int64', '0+'],
+            ['offsetLag', 'int64', '0+'],
+            ['isFutureKey', 'bool', '0+'],
+          ] }],
+        ] }],
+        ['totalBytes', 'int64', '4+', { default: -1 }],
+        ['usableBytes', 'int64', '4+', { default: -1 }],
+        ['isCordoned', 'bool', '5+'],
+      ] }],
+    ],
+  },
+  DescribeProducers: {
+    key: 61,
+    minVersion: 0,
+    maxVersion: 0,
+    firstFlexibleVersion: 0,
+    request: [
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['partitionIndexes', 'int32[]', '0+'],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['errorCode', 'int16', '0+'],
+          ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
+          ['activeProducers', 'struct[]', '0+', { fields: [
+            ['producerId', 'int64', '0+'],
+            ['producerEpoch', 'int32', '0+'],
+            ['lastSequence', 'int32', '0+', { default: -1 }],
+            ['lastTimestamp', 'int64', '0+', { default: -1 }],
+            ['coordinatorEpoch', 'int32', '0+'],
+            ['currentTxnStartOffset', 'int64', '0+', { default: -1 }],
+          ] }],
+        ] }],
+      ] }],
+    ],
+  },
+  DescribeQuorum: {
+    key: 55,
+    minVersion: 0,
+    maxVersion: 2,
+    firstFlexibleVersion: 0,
+    request: [
+      ['topics', 'struct[]', '0+', { fields: [
+        ['topicName', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+        ] }],
+      ] }],
+    ],
+    reply: [
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '2+', { nullable: '2+' }],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['topicName', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['errorCode', 'int16', '0+'],
+          ['errorMessage', 'string', '2+', { nullable: '2+' }],
+          ['leaderId', 'int32', '0+'],
+          ['leaderEpoch', 'int32', '0+'],
+          ['highWatermark', 'int64', '0+'],
+          ['currentVoters', 'struct[]', '0+', { fields: [
+            ['replicaId', 'int32', '0+'],
+            ['replicaDirectoryId', 'uuid', '2+'],
+            ['logEndOffset', 'int64', '0+'],
+            ['lastFetchTimestamp', 'int64', '1+', { default: -1 }],
+            ['lastCaughtUpTimestamp', 'int64', '1+', { default: -1 }],
+          ] }],
+          ['observers', 'struct[]', '0+', { fields: [
+            ['replicaId', 'int32', '0+'],
+            ['replicaDirectoryId', 'uuid', '2+'],
+            ['logEndOffset', 'int64', '0+'],
+            ['lastFetchTimestamp', 'int64', '1+', { default: -1 }],
+            ['lastCaughtUpTimestamp', 'int64', '1+', { default: -1 }],
+          ] }],
+        ] }],
+      ] }],
+      ['nodes', 'struct[]', '2+', { fields: [
+        ['nodeId', 'int32', '2+'],
+        ['listeners', 'struct[]', '2+', { fields: [
+          ['name', 'string', '2+'],
+          ['host', 'string', '2+'],
+          ['port', 'uint16', '2+'],
+        ] }],
+      ] }],
+    ],
+  },
+  DescribeShareGroupOffsets: {
+    key: 90,
+    minVersion: 0,
+    maxVersion: 1,
+    firstFlexibleVersion: 0,
+    request: [
+      ['groups', 'struct[]', '0+', { fields: [
+        ['groupId', 'string', '0+'],
+        ['topics', 'struct[]', '0+', { nullable: '0+', fields: [
+          ['topicName', 'string', '0+'],
+          ['partitions', 'int32[]', '0+'],
+        ] }],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['groups', 'struct[]', '0+', { fields: [
+        ['groupId', 'string', '0+'],
+        ['topics', 'struct[]', '0+', { fields: [
+          ['topicName', 'string', '0+'],
+          ['topicId', 'uuid', '0+'],
+          ['partitions', 'struct[]', '0+', { fields: [
+            ['partitionIndex', 'int32', '0+'],
+            ['startOffset', 'int64', '0+'],
+            ['leaderEpoch', 'int32', '0+'],
+            ['lag', 'int64', '1+', { default: -1 }],
+            ['errorCode', 'int16', '0+'],
+            ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
+          ] }],
+        ] }],
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
+      ] }],
+    ],
+  },
+  DescribeTransactions: {
+    key: 65,
+    minVersion: 0,
+    maxVersion: 0,
+    firstFlexibleVersion: 0,
+    request: [
+      ['transactionalIds', 'string[]', '0+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['transactionStates', 'struct[]', '0+', { fields: [
+        ['errorCode', 'int16', '0+'],
+        ['transactionalId', 'string', '0+'],
+        ['transactionState', 'string', '0+'],
+        ['transactionTimeoutMs', 'int32', '0+'],
+        ['transactionStartTimeMs', 'int64', '0+'],
+        ['producerId', 'int64', '0+'],
+        ['producerEpoch', 'int16', '0+'],
+        ['topics', 'struct[]', '0+', { fields: [
+          ['topic', 'string', '0+'],
+          ['partitions', 'int32[]', '0+'],
+        ] }],
+      ] }],
+    ],
+  },
+  DescribeUserScramCredentials: {
+    key: 50,
+    minVersion: 0,
+    maxVersion: 0,
+    firstFlexibleVersion: 0,
+    request: [
+      ['users', 'struct[]', '0+', { nullable: '0+', fields: [
+        ['name', 'string', '0+'],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+' }],
+      ['results', 'struct[]', '0+', { fields: [
+        ['user', 'string', '0+'],
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+' }],
+        ['credentialInfos', 'struct[]', '0+', { fields: [
+          ['mechanism', 'int8', '0+'],
+          ['iterations', 'int32', '0+'],
+        ] }],
+      ] }],
+    ],
+  },
+  ElectLeaders: {
+    key: 43,
+    minVersion: 0,
+    maxVersion: 2,
+    firstFlexibleVersion: 2,
+    request: [
+      ['electionType', 'int8', '1+'],
+      ['topicPartitions', 'struct[]', '0+', { nullable: '0+', fields: [
+        ['topic', 'string', '0+'],
+        ['partitions', 'int32[]', '0+'],
+      ] }],
+      ['timeoutMs', 'int32', '0+', { default: 60000 }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '1+'],
+      ['replicaElectionResults', 'struct[]', '0+', { fields: [
+        ['topic', 'string', '0+'],
+        ['partitionResult', 'struct[]', '0+', { fields: [
+          ['partitionId', 'int32', '0+'],
+          ['errorCode', 'int16', '0+'],
+          ['errorMessage', 'string', '0+', { nullable: '0+' }],
+        ] }],
+      ] }],
+    ],
+  },
+  ExpireDelegationToken: {
+    key: 40,
+    minVersion: 1,
+    maxVersion: 2,
+    firstFlexibleVersion: 2,
+    request: [
+      ['hmac', 'bytes', '0+'],
+      ['expiryTimePeriodMs', 'int64', '0+'],
+    ],
+    reply: [
+      ['errorCode', 'int16', '0+'],
+      ['expiryTimestampMs', 'int64', '0+'],
+      ['throttleTimeMs', 'int32', '0+'],
+    ],
+  },
+  ListConfigResources: {
+    key: 74,
+    minVersion: 0,
+    maxVersion: 1,
+    firstFlexibleVersion: 0,
+    request: [
+      ['resourceTypes', 'int8[]', '1+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['configResources', 'struct[]', '0+', { fields: [
+        ['resourceName', 'string', '0+'],
+        ['resourceType', 'int8', '1+', { default: 16 }],
+      ] }],
+    ],
+  },
+  ListPartitionReassignments: {
+    key: 46,
+    minVersion: 0,
+    maxVersion: 0,
+    firstFlexibleVersion: 0,
+    request: [
+      ['timeoutMs', 'int32', '0+', { default: 60000 }],
+      ['topics', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
+        ['name', 'string', '0+'],
+        ['partitionIndexes', 'int32[]', '0+'],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+' }],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['replicas', 'int32[]', '0+'],
+          ['addingReplicas', 'int32[]', '0+'],
+          ['removingReplicas', 'int32[]', '0+'],
+        ] }],
+      ] }],
+    ],
+  },
+  ListTransactions: {
+    key: 66,
+    minVersion: 0,
+    maxVersion: 2,
+    firstFlexibleVersion: 0,
+    request: [
+      ['stateFilters', 'string[]', '0+'],
+      ['producerIdFilters', 'int64[]', '0+'],
+      ['durationFilter', 'int64', '1+', { default: -1 }],
+      ['transactionalIdPattern', 'string', '2+', { nullable: '2+', default: null }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['unknownStateFilters', 'string[]', '0+'],
+      ['transactionStates', 'struct[]', '0+', { fields: [
+        ['transactionalId', 'string', '0+'],
+        ['producerId', 'int64', '0+'],
+        ['transactionState', 'string', '0+'],
+      ] }],
+    ],
+  },
+  OffsetDelete: {
+    key: 47,
+    minVersion: 0,
+    maxVersion: 0,
+    firstFlexibleVersion: null,
+    request: [
+      ['groupId', 'string', '0+'],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+        ] }],
+      ] }],
+    ],
+    reply: [
+      ['errorCode', 'int16', '0+'],
+      ['throttleTimeMs', 'int32', '0+'],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['errorCode', 'int16', '0+'],
+        ] }],
+      ] }],
+    ],
+  },
+  RemoveRaftVoter: {
+    key: 81,
+    minVersion: 0,
+    maxVersion: 0,
+    firstFlexibleVersion: 0,
+    request: [
+      ['clusterId', 'string', '0+', { nullable: '0+' }],
+      ['voterId', 'int32', '0+'],
+      ['voterDirectoryId', 'uuid', '0+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+' }],
+    ],
+  },
+  RenewDelegationToken: {
+    key: 39,
+    minVersion: 1,
+    maxVersion: 2,
+    firstFlexibleVersion: 2,
+    request: [
+      ['hmac', 'bytes', '0+'],
+      ['renewPeriodMs', 'int64', '0+'],
+    ],
+    reply: [
+      ['errorCode', 'int16', '0+'],
+      ['expiryTimestampMs', 'int64', '0+'],
+      ['throttleTimeMs', 'int32', '0+'],
+    ],
+  },
+  ShareGroupDescribe: {
+    key: 77,
+    minVersion: 1,
+    maxVersion: 1,
+    firstFlexibleVersion: 0,
+    request: [
+      ['groupIds', 'string[]', '0+'],
+      ['includeAuthorizedOperations', 'bool', '0+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['groups', 'struct[]', '0+', { fields: [
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
+        ['groupId', 'string', '0+'],
+        ['groupState', 'string', '0+'],
+        ['groupEpoch', 'int32', '0+'],
+        ['assignmentEpoch', 'int32', '0+'],
+        ['assignorName', 'string', '0+'],
+        ['members', 'struct[]', '0+', { fields: [
+          ['memberId', 'string', '0+'],
+          ['rackId', 'string', '0+', { nullable: '0+', default: null }],
+          ['memberEpoch', 'int32', '0+'],
+          ['clientId', 'string', '0+'],
+          ['clientHost', 'string', '0+'],
+          ['subscribedTopicNames', 'string[]', '0+'],
+          ['assignment', 'struct', '0+', { fields: [
+            ['topicPartitions', 'struct[]', '0+', { fields: [
+              ['topicId', 'uuid', '0+'],
+              ['topicName', 'string', '0+'],
+              ['partitions', 'int32[]', '0+'],
+            ] }],
+          ] }],
+        ] }],
+        ['authorizedOperations', 'int32', '0+', { default: -2147483648 }],
+      ] }],
+    ],
+  },
+  StreamsGroupDescribe: {
+    key: 89,
+    minVersion: 0,
+    maxVersion: 1,
+    firstFlexibleVersion: 0,
+    request: [
+      ['groupIds', 'string[]', '0+'],
+      ['includeAuthorizedOperations', 'bool', '0+'],
+      ['includeTopologyDescription', 'bool', '1+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['groups', 'struct[]', '0+', { fields: [
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
+        ['groupId', 'string', '0+'],
+        ['groupState', 'string', '0+'],
+        ['groupEpoch', 'int32', '0+'],
+        ['assignmentEpoch', 'int32', '0+'],
+        ['topology', 'struct', '0+', { nullable: '0+', default: null, fields: [
+          ['epoch', 'int32', '0+'],
+          ['subtopologies', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
+            ['subtopologyId', 'string', '0+'],
+            ['sourceTopics', 'string[]', '0+'],
+            ['repartitionSinkTopics', 'string[]', '0+'],
+            ['stateChangelogTopics', 'struct[]', '0+', { fields: [
+              ['name', 'string', '0+'],
+              ['partitions', 'int32', '0+'],
+              ['replicationFactor', 'int16', '0+'],
+              ['topicConfigs', 'struct[]', '0+', { fields: [
+                ['key', 'string', '0+'],
+                ['value', 'string', '0+'],
+              ] }],
+            ] }],
+            ['repartitionSourceTopics', 'struct[]', '0+', { fields: [
+              ['name', 'string', '0+'],
+              ['partitions', 'int32', '0+'],
+              ['replicationFactor', 'int16', '0+'],
+              ['topicConfigs', 'struct[]', '0+', { fields: [
+                ['key', 'string', '0+'],
+                ['value', 'string', '0+'],
+              ] }],
+            ] }],
+          ] }],
+        ] }],
+        ['members', 'struct[]', '0+', { fields: [
+          ['memberId', 'string', '0+'],
+          ['memberEpoch', 'int32', '0+'],
+          ['instanceId', 'string', '0+', { nullable: '0+', default: null }],
+          ['rackId', 'string', '0+', { nullable: '0+', default: null }],
+          ['clientId', 'string', '0+'],
+          ['clientHost', 'string', '0+'],
+          ['topologyEpoch', 'int32', '0+'],
+          ['processId', 'string', '0+'],
+          ['userEndpoint', 'struct', '0+', { nullable: '0+', default: null, fields: [
+            ['host', 'string', '0+'],
+            ['port', 'uint16', '0+'],
+          ] }],
+          ['clientTags', 'struct[]', '0+', { fields: [
+            ['key', 'string', '0+'],
+            ['value', 'string', '0+'],
+          ] }],
+          ['taskOffsets', 'struct[]', '0+', { fields: [
+            ['subtopologyId', 'string', '0+'],
+            ['partition', 'int32', '0+'],
+            ['offset', 'int64', '0+'],
+          ] }],
+          ['taskEndOffsets', 'struct[]', '0+', { fields: [
+            ['subtopologyId', 'string', '0+'],
+            ['partition', 'int32', '0+'],
+            ['offset', 'int64', '0+'],
+          ] }],
+          ['assignment', 'struct', '0+', { fields: [
+            ['activeTasks', 'struct[]', '0+', { fields: [
+              ['subtopologyId', 'string', '0+'],
+              ['partitions', 'int32[]', '0+'],
+            ] }],
+            ['standbyTasks', 'struct[]', '0+', { fields: [
+              ['subtopologyId', 'string', '0+'],
+              ['partitions', 'int32[]', '0+'],
+            ] }],
+            ['warmupTasks', 'struct[]', '0+', { fields: [
+              ['subtopologyId', 'string', '0+'],
+              ['partitions', 'int32[]', '0+'],
+            ] }],
+          ] }],
+          ['targetAssignment', 'struct', '0+', { fields: [
+            ['activeTasks', 'struct[]', '0+', { fields: [
+              ['subtopologyId', 'string', '0+'],
+              ['partitions', 'int32[]', '0+'],
+            ] }],
+            ['standbyTasks', 'struct[]', '0+', { fields: [
+              ['subtopologyId', 'string', '0+'],
+              ['partitions', 'int32[]', '0+'],
+            ] }],
+            ['warmupTasks', 'struct[]', '0+', { fields: [
+              ['subtopologyId', 'string', '0+'],
+              ['partitions', 'int32[]', '0+'],
+            ] }],
+          ] }],
+          ['isClassic', 'bool', '0+'],
+        ] }],
+        ['authorizedOperations', 'int32', '0+', { default: -2147483648 }],
+        ['topologyDescription', 'struct', '1+', { nullable: '1+', default: null, fields: [
+          ['subtopologies', 'struct[]', '1+', { fields: [
+            ['subtopologyId', 'string', '1+'],
+            ['nodes', 'struct[]', '1+', { fields: [
+              ['name', 'string', '1+'],
+              ['nodeType', 'int8', '1+'],
+              ['sourceTopics', 'string[]', '1+'],
+              ['sinkTopic', 'string', '1+', { nullable: '1+', default: null }],
+              ['stores', 'string[]', '1+'],
+              ['successors', 'string[]', '1+'],
+            ] }],
+          ] }],
+          ['globalStores', 'struct[]', '1+', { fields: [
+            ['source', 'struct', '1+', { fields: [
+              ['name', 'string', '1+'],
+              ['nodeType', 'int8', '1+'],
+              ['sourceTopics', 'string[]', '1+'],
+              ['sinkTopic', 'string', '1+', { nullable: '1+', default: null }],
+              ['stores', 'string[]', '1+'],
+              ['successors', 'string[]', '1+'],
+            ] }],
+            ['processor', 'struct', '1+', { fields: [
+              ['name', 'string', '1+'],
+              ['nodeType', 'int8', '1+'],
+              ['sourceTopics', 'string[]', '1+'],
+              ['sinkTopic', 'string', '1+', { nullable: '1+', default: null }],
+              ['stores', 'string[]', '1+'],
+              ['successors', 'string[]', '1+'],
+            ] }],
+          ] }],
+        ] }],
+        ['topologyDescriptionStatus', 'int8', '1+'],
+        ['assignorName', 'string', '1+', { nullable: '1+', default: null }],
+      ] }],
+    ],
+  },
+  StreamsGroupHeartbeat: {
+    key: 88,
+    minVersion: 0,
+    maxVersion: 1,
+    firstFlexibleVersion: 0,
+    request: [
+      ['groupId', 'string', '0+'],
+      ['memberId', 'string', '0+'],
+      ['memberEpoch', 'int32', '0+'],
+      ['endpointInformationEpoch', 'int32', '0+'],
+      ['instanceId', 'string', '0+', { nullable: '0+', default: null }],
+      ['rackId', 'string', '0+', { nullable: '0+', default: null }],
+      ['rebalanceTimeoutMs', 'int32', '0+', { default: -1 }],
+      ['topology', 'struct', '0+', { nullable: '0+', default: null, fields: [
+        ['epoch', 'int32', '0+'],
+        ['subtopologies', 'struct[]', '0+', { fields: [
+          ['subtopologyId', 'string', '0+'],
+          ['sourceTopics', 'string[]', '0+'],
+          ['sourceTopicRegex', 'string[]', '0+'],
+          ['stateChangelogTopics', 'struct[]', '0+', { fields: [
+            ['name', 'string', '0+'],
+            ['partitions', 'int32', '0+'],
+            ['replicationFactor', 'int16', '0+'],
+            ['topicConfigs', 'struct[]', '0+', { fields: [
+              ['key', 'string', '0+'],
+              ['value', 'string', '0+'],
+            ] }],
+          ] }],
+          ['repartitionSinkTopics', 'string[]', '0+'],
+          ['repartitionSourceTopics', 'struct[]', '0+', { fields: [
+            ['name', 'string', '0+'],
+            ['partitions', 'int32', '0+'],
+            ['replicationFactor', 'int16', '0+'],
+            ['topicConfigs', 'struct[]', '0+', { fields: [
+              ['key', 'string', '0+'],
+              ['value', 'string', '0+'],
+            ] }],
+          ] }],
+          ['copartitionGroups', 'struct[]', '0+', { fields: [
+            ['sourceTopics', 'int16[]', '0+'],
+            ['sourceTopicRegex', 'int16[]', '0+'],
+            ['repartitionSourceTopics', 'int16[]', '0+'],
+          ] }],
+        ] }],
+      ] }],
+      ['activeTasks', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
+        ['subtopologyId', 'string', '0+'],
+        ['partitions', 'int32[]', '0+'],
+      ] }],
+      ['standbyTasks', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
+        ['subtopologyId', 'string', '0+'],
+        ['partitions', 'int32[]', '0+'],
+      ] }],
+      ['warmupTasks', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
+        ['subtopologyId', 'string', '0+'],
+        ['partitions', 'int32[]', '0+'],
+      ] }],
+      ['processId', 'string', '0+', { nullable: '0+', default: null }],
+      ['userEndpoint', 'struct', '0+', { nullable: '0+', default: null, fields: [
+        ['host', 'string', '0+'],
+        ['port', 'uint16', '0+'],
+      ] }],
+      ['clientTags', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
+        ['key', 'string', '0+'],
+        ['value', 'string', '0+'],
+      ] }],
+      ['taskOffsets', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
+        ['subtopologyId', 'string', '0+'],
+        ['partition', 'int32', '0+'],
+        ['offset', 'int64', '0+'],
+      ] }],
+      ['taskEndOffsets', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
+        ['subtopologyId', 'string', '0+'],
+        ['partition', 'int32', '0+'],
+        ['offset', 'int64', '0+'],
+      ] }],
+      ['shutdownApplication', 'bool', '0+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
+      ['memberId', 'string', '0+'],
+      ['memberEpoch', 'int32', '0+'],
+      ['heartbeatIntervalMs', 'int32', '0+'],
+      ['acceptableRecoveryLagLegacy', 'int32', '0'],
+      ['taskOffsetIntervalMs', 'int32', '0+'],
+      ['acceptableRecoveryLag', 'int64', '1+', { default: -1 }],
+      ['status', 'struct[]', '0+', { nullable: '0+', fields: [
+        ['statusCode', 'int8', '0+'],
+        ['statusDetail', 'string', '0+'],
+      ] }],
+      ['activeTasks', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
+        ['subtopologyId', 'string', '0+'],
+        ['partitions', 'int32[]', '0+'],
+      ] }],
+      ['standbyTasks', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
+        ['subtopologyId', 'string', '0+'],
+        ['partitions', 'int32[]', '0+'],
+      ] }],
+      ['warmupTasks', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
+        ['subtopologyId', 'string', '0+'],
+        ['partitions', 'int32[]', '0+'],
+      ] }],
+      ['topologyDescriptionRequired', 'bool', '1+'],
+      ['endpointInformationEpoch', 'int32', '0+'],
+      ['partitionsByUserEndpoint', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
+        ['userEndpoint', 'struct', '0+', { fields: [
+          ['host', 'string', '0+'],
+          ['port', 'uint16', '0+'],
+        ] }],
+        ['activePartitions', 'struct[]', '0+', { fields: [
+          ['topic', 'string', '0+'],
+          ['partitions', 'int32[]', '0+'],
+        ] }],
+        ['standbyPartitions', 'struct[]', '0+', { fields: [
+          ['topic', 'string', '0+'],
+          ['partitions', 'int32[]', '0+'],
+        ] }],
+      ] }],
+    ],
+  },
+  UnregisterBroker: {
+    key: 64,
+    minVersion: 0,
+    maxVersion: 0,
+    firstFlexibleVersion: 0,
+    request: [
+      ['brokerId', 'int32', '0+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+' }],
+    ],
+  },
+  UnregisterController: {
+    key: 94,
+    minVersion: 0,
+    maxVersion: 0,
+    firstFlexibleVersion: 0,
+    request: [
+      ['controllerId', 'int32', '0+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+' }],
+    ],
+  },
+  UpdateFeatures: {
+    key: 57,
+    minVersion: 0,
+    maxVersion: 2,
+    firstFlexibleVersion: 0,
+    request: [
+      ['timeoutMs', 'int32', '0+', { default: 60000 }],
+      ['featureUpdates', 'struct[]', '0+', { fields: [
+        ['feature', 'string', '0+'],
+        ['maxVersionLevel', 'int16', '0+'],
+        ['allowDowngrade', 'bool', '0'],
+        ['upgradeType', 'int8', '1+', { default: 1 }],
+      ] }],
+      ['validateOnly', 'bool', '1+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+' }],
+      ['results', 'struct[]', '0-1', { fields: [
+        ['feature', 'string', '0+'],
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+' }],
+      ] }],
+    ],
+  },
+  WriteTxnMarkers: {
+    key: 27,
+    minVersion: 1,
+    maxVersion: 2,
+    firstFlexibleVersion: 1,
+    request: [
+      ['markers', 'struct[]', '0+', { fields: [
+        ['producerId', 'int64', '0+'],
+        ['producerEpoch', 'int16', '0+'],
+        ['transactionResult', 'bool', '0+'],
+        ['topics', 'struct[]', '0+', { fields: [
+          ['name', 'string', '0+'],
+          ['partitionIndexes', 'int32[]', '0+'],
+        ] }],
+        ['coordinatorEpoch', 'int32', '0+'],
+        ['transactionVersion', 'int8', '2+'],
+      ] }],
+    ],
+    reply: [
+      ['markers', 'struct[]', '0+', { fields: [
+        ['producerId', 'int64', '0+'],
+        ['topics', 'struct[]', '0+', { fields: [
+          ['name', 'string', '0+'],
+          ['partitions', 'struct[]', '0+', { fields: [
+            ['partitionIndex', 'int32', '0+'],
+            ['errorCode', 'int16', '0+'],
+          ] }],
+        ] }],
+      ] }],
+    ],
+  },
 };

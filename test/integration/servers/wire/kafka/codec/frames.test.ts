@@ -95,7 +95,7 @@ describe('a request', () => {
   it.each([
     ['0000 0002', 'Produce', 0, 2],
     ['0012 0063', 'ApiVersions', 18, 99],
-    ['001b 0001', 'WriteTxnMarkers', 27, 1],
+    ['0047 0000', 'GetTelemetrySubscriptions', 71, 0],
     ['7fff 0000', 'key 32767', 32767, 0],
   ])('that starts with %s is an unsupported %s', (start, name, apiKey, version) => {
     const error = thrownBy(() => decodeRequest(hex(`${start} 00000007 0001 63`)));

@@ -9,6 +9,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/sasl/plain"
+	"github.com/twmb/franz-go/pkg/sasl/scram"
 )
 
 type franzGo struct{}
@@ -29,6 +30,9 @@ func (franzGo) options(options ...kgo.Opt) []kgo.Opt {
 		options = append(options, kgo.DialTLSConfig(&tls.Config{}))
 	case "sasl":
 		options = append(options, kgo.SASL(plain.Auth{User: "user", Pass: "password"}.AsMechanism()))
+	case "scram":
+		login := scram.Auth{User: credential, Pass: credential}
+		options = append(options, kgo.DialTLSConfig(trustingConfig()), kgo.SASL(login.AsSha512Mechanism()))
 	case "consumer-protocol":
 		options = append(options, kgo.ServerSideBalancer())
 	case "transactions":

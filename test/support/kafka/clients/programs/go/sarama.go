@@ -5,7 +5,19 @@ import (
 	"errors"
 
 	"github.com/IBM/sarama"
+	"github.com/xdg-go/scram"
 )
+
+// sarama leaves SCRAM to the application.
+type scramClient struct{ *scram.ClientConversation }
+
+func (c *scramClient) Begin(user, password, identity string) error {
+	client, err := scram.SHA512.NewClient(user, password, identity)
+	if err == nil {
+		c.ClientConversation = client.NewConversation()
+	}
+	return err
+}
 
 type ibmSarama struct{}
 
@@ -17,6 +29,11 @@ func (ibmSarama) config() *sarama.Config {
 		config.Net.TLS.Enable = true
 	case "sasl":
 		config.Net.SASL.Enable, config.Net.SASL.User, config.Net.SASL.Password = true, "user", "password"
+	case "scram":
+		config.Net.TLS.Enable, config.Net.TLS.Config = true, trustingConfig()
+		config.Net.SASL.Enable, config.Net.SASL.User, config.Net.SASL.Password = true, credential, credential
+		config.Net.SASL.Mechanism = sarama.SASLTypeSCRAMSHA512
+		config.Net.SASL.SCRAMClientGeneratorFunc = func() sarama.SCRAMClient { return &scramClient{} }
 	case "transactions":
 		config.Producer.Transaction.ID = clientID
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/segmentio/kafka-go"
 	"github.com/segmentio/kafka-go/sasl/plain"
+	"github.com/segmentio/kafka-go/sasl/scram"
 )
 
 type kafkaGo struct{}
@@ -17,8 +18,16 @@ func (kafkaGo) transport() *kafka.Transport {
 		transport.TLS = &tls.Config{}
 	case "sasl":
 		transport.SASL = plain.Mechanism{Username: "user", Password: "password"}
+	case "scram":
+		transport.TLS = trustingConfig()
+		transport.SASL, _ = scram.Mechanism(scram.SHA512, credential, credential)
 	}
 	return transport
+}
+
+func (k kafkaGo) dialer() *kafka.Dialer {
+	transport := k.transport()
+	return &kafka.Dialer{ClientID: clientID, TLS: transport.TLS, SASLMechanism: transport.SASL}
 }
 
 func (k kafkaGo) admin() *kafka.Client {
@@ -45,9 +54,9 @@ func (k kafkaGo) produce(topic, compression string, records []record) error {
 	return writer.WriteMessages(background, messages...)
 }
 
-func (kafkaGo) consume(ctx context.Context, topic, group string) error {
+func (k kafkaGo) consume(ctx context.Context, topic, group string) error {
 	reader := kafka.NewReader(kafka.ReaderConfig{
-		Brokers: []string{brokers}, Dialer: &kafka.Dialer{ClientID: clientID}, GroupID: group, Topic: topic,
+		Brokers: []string{brokers}, Dialer: k.dialer(), GroupID: group, Topic: topic,
 		SessionTimeout: session, HeartbeatInterval: tick, MaxWait: 5 * tick,
 	})
 	defer reader.Close()

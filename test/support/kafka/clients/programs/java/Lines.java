@@ -27,6 +27,11 @@ abstract class Lines {
       String login = "org.apache.kafka.common.security.plain.PlainLoginModule required username=user password=password;";
       config.putAll(Map.of("security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN", "sasl.jaas.config", login));
     }
+    if (feature.equals("scram")) {
+      String login = "org.apache.kafka.common.security.scram.ScramLoginModule required username=inbox_sim password=inbox_sim;";
+      config.putAll(Map.of("security.protocol", "SASL_SSL", "sasl.mechanism", "SCRAM-SHA-512", "sasl.jaas.config", login));
+      config.putAll(Map.of("ssl.truststore.type", "PEM", "ssl.truststore.location", System.getenv("TLS_CA")));
+    }
     memberConfig.putAll(Map.of("auto.offset.reset", "earliest", "enable.auto.commit", false, "fetch.max.wait.ms", 100));
     if (feature.equals("read-committed")) memberConfig.put("isolation.level", "read_committed");
     if (feature.equals("cooperative"))

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import kafkajs from 'kafkajs';
 import { answer, brokers, clientId, feature, parse, show, tell } from './lines.mjs';
 
@@ -5,8 +6,12 @@ const kafka = new kafkajs.Kafka({
   brokers: [brokers],
   clientId,
   logLevel: kafkajs.logLevel.NOTHING,
-  ssl: feature === 'tls',
-  sasl: feature === 'sasl' ? { mechanism: 'plain', username: 'user', password: 'password' } : undefined,
+  ...(feature === 'tls' && { ssl: true }),
+  ...(feature === 'sasl' && { sasl: { mechanism: 'plain', username: 'user', password: 'password' } }),
+  ...(feature === 'scram' && {
+    ssl: { ca: readFileSync(process.env.TLS_CA) },
+    sasl: { mechanism: 'scram-sha-512', username: 'inbox_sim', password: 'inbox_sim' },
+  }),
 });
 const admin = kafka.admin({ retry: { retries: 1 } });
 let consumer;

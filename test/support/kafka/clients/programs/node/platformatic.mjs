@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { Admin, Consumer, Producer } from '@platformatic/kafka';
 import { answer, brokers, clientId, feature, parse, show, tell } from './lines.mjs';
 
@@ -5,6 +6,10 @@ const options = {
   bootstrapBrokers: [brokers],
   clientId,
   ...{ tls: { tls: {} }, sasl: { sasl: { mechanism: 'PLAIN', username: 'user', password: 'password' } } }[feature],
+  ...(feature === 'scram' && {
+    tls: { ca: readFileSync(process.env.TLS_CA) },
+    sasl: { mechanism: 'SCRAM-SHA-512', username: 'inbox_sim', password: 'inbox_sim' },
+  }),
 };
 let consumer;
 

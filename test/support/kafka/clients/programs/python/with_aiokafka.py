@@ -1,4 +1,5 @@
 import asyncio
+import os
 from contextlib import asynccontextmanager
 
 from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, TopicPartition
@@ -14,6 +15,13 @@ CONFIG = {
     **{
         "tls": {"security_protocol": "SSL", "ssl_context": create_ssl_context()},
         "sasl": {"security_protocol": "SASL_PLAINTEXT", "sasl_plain_username": "user", "sasl_plain_password": "password"},
+        "scram": {
+            "security_protocol": "SASL_SSL",
+            "ssl_context": create_ssl_context(cafile=os.environ.get("TLS_CA")),
+            "sasl_mechanism": "SCRAM-SHA-512",
+            "sasl_plain_username": "inbox_sim",
+            "sasl_plain_password": "inbox_sim",
+        },
         "transactions": {"transactional_id": CLIENT_ID},
     }.get(FEATURE, {}),
 }

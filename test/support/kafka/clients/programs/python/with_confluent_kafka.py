@@ -1,3 +1,4 @@
+import os
 import threading
 
 from confluent_kafka import Consumer, ConsumerGroupTopicPartitions, KafkaException, Producer, TopicPartition
@@ -16,6 +17,13 @@ CONFIG = {
             "sasl.mechanism": "PLAIN",
             "sasl.username": "user",
             "sasl.password": "password",
+        },
+        "scram": {
+            "security.protocol": "SASL_SSL",
+            "ssl.ca.location": os.environ.get("TLS_CA"),
+            "sasl.mechanism": "SCRAM-SHA-512",
+            "sasl.username": "inbox_sim",
+            "sasl.password": "inbox_sim",
         },
         "transactions": {"transactional.id": CLIENT_ID},
     }.get(FEATURE, {}),

@@ -1,0 +1,60 @@
+import type { Socket } from 'node:net';
+import { type FirstRequest, readFirstRequest } from '../postgres-framing/handshake.js';
+import type { MessageReader } from '../postgres-framing/message-reader.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
+import { acceptTls, startsWithTls } from '../tls/handshake.js';
+import { createReader } from './messages.js';
+import { ConnectionRejected } from './proxy-event.js';
+
+/** The ALPN name, which libpq requires with `sslnegotiation=direct`. */
+const applicationProtocol = 'postgresql';
+
+/** A client's connection to the proxy. `socket` and `reader` change once, if the client starts TLS. */
+export class ProxyClient {
+  socket: Socket;
+  reader: MessageReader;
+  #isInHandshake = false;
+
+  constructor(
+    private readonly tcp: Socket,
+    private readonly maxMessageBytes: number,
+  ) {
+    this.socket = tcp;
+    this.reader = createReader(tcp, maxMessageBytes);
+  }
+
+  /**
+   * A client starts TLS with an SSLRequest or, since PostgreSQL 17, directly. Returns null if it disconnects first.
+   * @throws ConnectionRejected
+   */
+  async readFirstRequest(): Promise<FirstRequest | null> {
+    const write = (reply: Buffer) => this.socket.write(reply);
+    if (!(await startsWithTls(this.tcp))) return readFirstRequest(this.reader, write, () => this.#startTls());
+    const decrypted = await this.#startTls();
+    return decrypted && readFirstRequest(decrypted, write);
+  }
+
+  /** Closes the connection if it is in a TLS handshake, during which no error message can be sent. */
+  abortHandshake(): void {
+    if (this.#isInHandshake) this.tcp.destroy();
+  }
+
+  /** Sends a TCP reset, which a TLS socket cannot do itself. */
+  reset(): void {
+    this.tcp.resetAndDestroy();
+  }
+
+  async #startTls(): Promise<MessageReader | null> {
+    this.#isInHandshake = true;
+    const outcome = await acceptTls(this.tcp, applicationProtocol);
+    this.#isInHandshake = false;
+    if (!outcome.socket) {
+      this.tcp.destroy();
+      if (!outcome.rejection) return null;
+      throw new ConnectionRejected(outcome.rejection, sqlState.protocolViolation, 'could not accept SSL connection');
+    }
+    this.socket = outcome.socket;
+    this.reader = createReader(outcome.socket, this.maxMessageBytes);
+    return this.reader;
+  }
+}
