@@ -58,7 +58,7 @@ export type {
  * All runs in a process share one embedded PostgreSQL. It starts with the first run and does not keep the process
  * alive. Concurrent calls run one after another.
  *
- * @param options the options, or only the name of a variant. An unknown option causes a warning.
+ * @param options the options, or only the name of a variant.
  * @throws {ScenarioError} if the scenario is missing or invalid, lacks the variant, or has SQL that PostgreSQL rejects.
  * @throws {TypeError | RangeError} if an argument is invalid.
  */

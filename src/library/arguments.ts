@@ -47,12 +47,8 @@ export const checkBoolean: Check = (value, name) => {
   if (typeof value !== 'boolean') throw wrongType(name, 'true or false', value);
 };
 
-export function isSignal(value: unknown): boolean {
-  return isObject(value) && typeof value.throwIfAborted === 'function';
-}
-
 export const checkSignal: Check = (value, name) => {
-  if (!isSignal(value)) throw wrongType(name, 'an AbortSignal', value);
+  if (!isObject(value) || typeof value.throwIfAborted !== 'function') throw wrongType(name, 'an AbortSignal', value);
 };
 
 export function stringCheck(expected: string, isValid: (text: string) => boolean = () => true): Check {
@@ -104,15 +100,14 @@ export function shapeCheck(...shapes: readonly Readonly<Record<string, Check>>[]
   };
 }
 
-/** Checks each option that is not `undefined`. By default, an unknown option is a TypeError. */
+/** Checks each option that is not `undefined`. An unknown option is a TypeError. */
 export function checkOptions<Options>(
   options: Options,
   checks: OptionChecks<Options>,
-  onUnknown: (name: string, knownNames: readonly string[]) => void = rejectUnknownOption,
 ): void {
   if (!isRecord(options)) throw wrongType('options', 'an object', options);
   const knownNames = Object.keys(checks);
-  for (const name of Object.keys(options)) if (!knownNames.includes(name)) onUnknown(name, knownNames);
+  for (const name of Object.keys(options)) if (!knownNames.includes(name)) rejectUnknownOption(name, knownNames);
   for (const [name, check] of Object.entries<Check>(checks))
     if (options[name] !== undefined) check(options[name], name);
 }

@@ -34,8 +34,6 @@ export interface Platform {
   inflate(deflated: string, maxBytes: number): string;
   /** The value of an environment variable. */
   getEnv(name: string): string | undefined;
-  /** Shows a warning to the developer who calls the library. */
-  warn(message: string): void;
   concatBytes(chunks: readonly Uint8Array[]): Uint8Array;
 }
 

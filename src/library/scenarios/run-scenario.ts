@@ -7,8 +7,7 @@ import { renderStoredNotes, runLoadedScenario } from '../../app/run-branches.js'
 import { failureMessage, toScenarioResult } from '../../app/scenario-result.js';
 import { checkVariant } from '../../app/variants.js';
 import { enableYielding } from '../../common/base/event-loop.js';
-import { escapeControlChars, escapeMultiline } from '../../common/text/visible.js';
-import { findSimilarNames } from '../../common/yaml/nearest.js';
+import { escapeMultiline } from '../../common/text/visible.js';
 import { describeCrashWarning, listCrashWarnings } from '../../output/report/findings/crash-warnings.js';
 import { evidenceNotes } from '../../output/report/findings/evidence-notes.js';
 import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.js';
@@ -18,7 +17,6 @@ import {
   checkOptions,
   checkPostgres,
   checkSignal,
-  isSignal,
   type OptionChecks,
   stringCheck,
 } from '../arguments.js';
@@ -50,11 +48,8 @@ export async function checkAndRun(
   source: ScenarioSource,
   variantOrOptions: ScenarioOptions | string,
 ): Promise<CompletedRun> {
-  // `ids.map(runScenario)` passes an index as the options, which earlier releases ignored.
-  const options: ScenarioOptions =
-    typeof variantOrOptions === 'string' ? { variant: variantOrOptions } : Object(variantOrOptions);
-  checkOptions({ ...options }, scenarioChecks, warnOfUnknownOption);
-  if (isSignal(variantOrOptions)) platform.warn('The AbortSignal is ignored; pass it as { signal }.');
+  const options = typeof variantOrOptions === 'string' ? { variant: variantOrOptions } : variantOrOptions;
+  checkOptions(options, scenarioChecks);
   // Steps without SQL never yield to the event loop on their own, so an abort would go unnoticed.
   if (options.signal) enableYielding(platform.host);
   const { replay } = options;
@@ -68,16 +63,6 @@ async function applyReplay({ file, scenario }: LoadedScenario, token: string): P
   const applied = applyReplayToken(file.text, scenario, token);
   if ('problem' in applied) throw new UsageError(cliMessages().replay[applied.problem](scenario.id));
   return { ...loadFile({ ...file, text: applied.text }, 'en'), file };
-}
-
-/** Only warns, because earlier releases ignored an unknown option and existing tests must keep passing. */
-function warnOfUnknownOption(name: string, knownNames: readonly string[]): void {
-  const similarNames = findSimilarNames(name, knownNames);
-  const advice =
-    similarNames.length > 0
-      ? `did you mean ${similarNames.join(' or ')}?`
-      : `the options are ${knownNames.join(', ')}.`;
-  platform.warn(`The unknown option "${escapeControlChars(name)}" is ignored; ${advice}`);
 }
 
 async function run(loaded: LoadedScenario, options: ScenarioOptions): Promise<CompletedRun> {

@@ -245,26 +245,22 @@ describe('the second argument', () => {
     ['statement-timeout', 'did you mean statementTimeout?'],
     [
       'kafka',
-      'the options are variant, statementTimeout, scenarioTimeout, memoryLimit, maxRows, postgres, signal, programs, entries, replay.',
+      'the options are variant, statementTimeout, scenarioTimeout, memoryLimit, maxRows, postgres, signal, programs, entries, replay',
     ],
-  ])('with the unknown option %s gives a warning', async (name, advice) => {
-    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-    try {
-      expect((await assertScenario('duplicate-900', { [name]: 'no-inbox' })).variant).toBeNull();
-      expect(warn.mock.calls).toEqual([[`The unknown option "${name}" is ignored; ${advice}`, 'InboxSimWarning']]);
-    } finally {
-      warn.mockRestore();
-    }
+  ])('with the unknown option %s rejects', async (name, advice) => {
+    const result = assertScenario('duplicate-900', { [name]: 'no-inbox' });
+    await expect(result).rejects.toThrow(TypeError);
+    await expect(result).rejects.toThrow(`there is no option "${name}"`);
+    await expect(result).rejects.toThrow(advice);
   });
 
-  test('with a signal in place of the options gives a warning', async () => {
-    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-    try {
-      await assertScenario('duplicate-900', AbortSignal.abort() as never);
-      expect(warn.mock.calls).toEqual([['The AbortSignal is ignored; pass it as { signal }.', 'InboxSimWarning']]);
-    } finally {
-      warn.mockRestore();
-    }
+  test.each([
+    [AbortSignal.abort(), 'an instance of AbortSignal'],
+    [0, '0'],
+  ])('with %s in place of the options rejects', async (options, found) => {
+    await expect(assertScenario('duplicate-900', options as never)).rejects.toThrow(
+      new TypeError(`options must be an object, but it is ${found}`),
+    );
   });
 });
 

@@ -26,7 +26,6 @@ export const platform: Platform = {
   parentThread,
   reuseWasm: (compile) => takeOrCompile(threads(), compile),
   getEnv: (name) => (Object.hasOwn(process.env, name) ? process.env[name] : undefined),
-  warn: (message) => process.emitWarning(message, 'InboxSimWarning'),
   pgliteVersion,
   pgliteWasm: () => readPgliteFile('pglite.wasm'),
   pgliteBundle: (name) => zlib().gunzipSync(readPgliteFile(`${name}.tar.gz`)),

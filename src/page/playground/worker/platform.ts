@@ -22,8 +22,6 @@ export const platform: Platform = {
   // Each worker has its own origin.
   reuseWasm: (compile) => compile(),
   getEnv: () => undefined,
-  // The playground does not call the library.
-  warn: () => {},
   pgliteVersion: () => manifest.pgliteVersion,
   pgliteWasm: () => takeAsset('pglite/pglite.wasm.gz'),
   pgliteBundle: (name) => asset(`pglite/${name}.tar.gz`),
