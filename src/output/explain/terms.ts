@@ -86,7 +86,6 @@ function createTerms(language: Language): readonly Term[] {
         isForServiceFile,
       };
     }),
-    ...Object.entries(wording.retiredWarnings).map(([name, text]) => basicTerm('warning', name, text)),
     ...UNSUPPORTED_SQL_CODES.map((name): Term => {
       const { why, instead } = diagnosticWordings[language].unsupportedSql[name];
       return {

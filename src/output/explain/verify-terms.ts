@@ -25,20 +25,12 @@ const lessonById: Texts = {
   poison: 'poison-record',
 };
 
-/** Search names besides the current report labels, such as the labels in reports from earlier releases. */
+/** Search names besides the report labels. `doubled` is the outcome's code in JSON output. */
 const synonyms: Readonly<Record<string, readonly string[]>> = {
-  baseline: ['baseline run', 'clean run', 'эталонный прогон', 'эталон'],
-  'side-effect': ['lasting change', 'побочный эффект'],
-  'recovery-timeout': ['patience', 'таймаут восстановления'],
+  baseline: ['baseline run', 'эталонный прогон', 'эталон'],
+  'side-effect': ['побочный эффект'],
+  'recovery-timeout': ['таймаут восстановления'],
   duplicated: ['doubled'],
-  parked: ['отложено'],
-  dropped: ['выброшено'],
-  interleaved: ['шаги перемешались'],
-  'no-occasion': ['not triggered', 'не было повода', 'точка сбоя не достигнута'],
-  'not-fired': ['not injected', 'сбой не сработал', 'сбой не внесён'],
-  impossible: ['could not run', 'невозможно'],
-  'out-of-time': ['not run', 'not played', 'не выполнено'],
-  'two-copies': ['две копии'],
 };
 
 /**

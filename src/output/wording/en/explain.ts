@@ -55,11 +55,6 @@ export const en = {
   /** Turns an entry of `unsupported-sql.ts` into full sentences. */
   refused: (reason: string, alternative: string) =>
     `The statement is rejected because ${reason}. What to do: ${alternative}.`,
-  /** Warnings that only earlier releases print. */
-  retiredWarnings: {
-    'server-only':
-      'Releases up to 0.5.0 ran session locks, prepared statements, cursors WITH HOLD and currval() only with --postgres. Each session now has its own backend, so they run everywhere.',
-  },
   heading: 'inbox-sim explain <term or code> explains:',
   /** Ends the list, which omits the kinds that have too many names. */
   alsoExplained:

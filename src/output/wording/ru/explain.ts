@@ -47,10 +47,6 @@ export const ru = {
   moreLessons: (count) => `и ещё ${count}`,
   didYouMean: (nearest) => `Или вы имели в виду ${nearest.join(', ')}?`,
   refused: (reason, alternative) => `Эта команда запрещена: ${reason}. Что делать: ${alternative}.`,
-  retiredWarnings: {
-    'server-only':
-      'До версии 0.5.0 включительно сессионные блокировки, prepared statements, курсоры WITH HOLD и currval() работали только с --postgres. Теперь у каждой сессии свой backend, и они работают везде.',
-  },
   heading: 'inbox-sim explain <термин или код> расскажет подробнее:',
   alsoExplained:
     'Ещё можно спросить про любой ключ сценария (until) или файла сервиса (recovery-timeout), значение (earliest), вариант (no-inbox), настройку Kafka (session.timeout.ms) и код ошибки PostgreSQL (40001).',

@@ -50,10 +50,6 @@ describe.each(LANGUAGES)('in %s', (language) => {
     for (const name of names) expect(findTerms(name, language), name).not.toEqual([]);
   });
 
-  test('a warning that only earlier releases print can be explained', () => {
-    expect(findTerms('server-only', language)).toMatchObject([{ kind: 'warning', name: 'server-only' }]);
-  });
-
   test('the explanation of a category lists all its members', () => {
     const { fault, outcome } = explainWordings[language].words;
     for (const kind of FAULT_KINDS) expect(fault.text).toContain(kind);

@@ -117,15 +117,9 @@ describe('the --patience alias', () => {
 
 test.each([
   ['recovery-timeout', 'patience', 'service-key recovery-timeout'],
-  ['recovery timeout', 'patience', 'word recovery-timeout'],
   ['instances', 'copies', 'service-key instances'],
   ['instances', 'copies', 'key instances'],
-  ['baseline', 'clean run', 'word baseline'],
-  ['side effect', 'lasting change', 'word side-effect'],
   ['Duplicated', 'Doubled', 'verify-outcome duplicated'],
-  ['Not triggered', 'No occasion', 'verify-outcome no-occasion'],
-  ['Not injected', 'Not fired', 'verify-outcome not-fired'],
-  ['Not run', 'Not played', 'verify-outcome out-of-time'],
 ])('explain finds "%s" and "%s" as %s', (preferred, alias, term) => {
   for (const language of LANGUAGES)
     for (const typed of [preferred, alias])
