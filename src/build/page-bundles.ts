@@ -16,7 +16,7 @@ const commonOptions = {
   bundle: true,
   minify: true,
   charset: 'utf8',
-  target: ['chrome111', 'firefox121', 'safari16.4'],
+  target: ['chrome112', 'firefox125', 'safari17'],
   metafile: true,
 } satisfies BuildOptions;
 

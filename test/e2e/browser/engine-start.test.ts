@@ -142,11 +142,20 @@ describe('in a browser with default settings', () => {
     }
   });
 
-  it('lays out a report without the features that Firefox 121 and Safari 16.4 lack', async () => {
+  it.each(['Intl.Segmenter', 'RegExp.prototype.unicodeSets'])(
+    'asks for a newer browser without %s',
+    async (feature) => {
+      const page = await open((await serveEngine()).address);
+      await page.addInitScript(`delete ${feature}`);
+      await page.reload();
+      expect(await report(page, run)).toEqual(failure('unsupported'));
+      await expectSays(page, 'unsupported');
+    },
+  );
+
+  it('lays out a report without the features that Firefox 125 and Safari 17 lack', async () => {
     const host = await serveEngine();
-    const older = `delete Intl.Segmenter; delete RegExp.prototype.unicodeSets; delete Promise.withResolvers;
-      delete Object.groupBy; delete Map.groupBy; delete URL.canParse; delete AbortSignal.any;
-      RegExp = new Proxy(RegExp, { construct: (Native, [text, flags]) => new Native(text, flags?.replace('v', '?')) });`;
+    const older = `delete Promise.withResolvers; delete Object.groupBy; delete Map.groupBy; delete AbortSignal.any;`;
     for (const name of ['simulator.js', 'postgres.js'])
       host.replies.set(name, (response, body) => response.end(older + body));
     const sql = "SELECT v, 1 AS n FROM unnest(ARRAY['ёж', 'и\u0306', '日本語', '👍🏽', '🇩🇪', '❤️', repeat('я', 200)]) v";

@@ -1,6 +1,5 @@
 // The bundles of both workers map `#platform` to this file.
 
-import './older-browsers.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import stringWidth from 'string-width';
