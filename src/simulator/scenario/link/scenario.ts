@@ -128,28 +128,20 @@ export class Linker {
   }
 
   #linkBranch(parsed: ParsedScenario, name: string | null, branch: Partial<ParsedBranch>): BranchSpec {
-    const { symbols } = this;
+    const symbols = this.symbols.forBranch();
     const end = branch.end ?? parsed.end;
-    const sharedDatabases = symbols.databases;
-    const databases = branch.databases && this.#overrideSchemas(parsed, branch.databases);
+    const databases = branch.databases && this.#overrideSchemas(parsed, branch.databases, symbols);
     const topics = branch.topics && overrideTopics(parsed, branch.topics, symbols);
-    const sharedProcesses = symbols.processes;
     if (branch.processes) symbols.processes = overrideProcesses(parsed, branch.processes, symbols);
-    const sharedActors = symbols.actors;
     if (branch.actors) symbols.actors = overrideActors(parsed, branch.actors, symbols);
     const { processes, actors } = symbols;
     const groups = overrideGroups(branch.groups ?? [], symbols);
-    const invariants = this.#linkInvariants([...(parsed.invariants ?? []), ...(branch.invariants ?? [])]);
+    const invariants = this.#linkInvariants([...(parsed.invariants ?? []), ...(branch.invariants ?? [])], symbols);
     const waitsForWork = invariants.customInvariants.some(({ when }) => when === 'eventually');
     const recoveryMilliseconds = parsed.recovery?.value ?? (waitsForWork ? limits.recovery.milliseconds : null);
     const parsedSteps = [...(parsed.steps ?? []), ...(branch.steps ?? [])];
     const steps = new StepLinker(symbols).link(parsedSteps);
     const linkedEnd = end ? linkState(end, symbols) : emptyStateExpectation;
-    // Nothing of this branch may carry over to the next.
-    symbols.forgetAddedPartitions();
-    symbols.databases = sharedDatabases;
-    symbols.processes = sharedProcesses;
-    symbols.actors = sharedActors;
     return {
       name,
       title: branch.title ? toLocalText(branch.title) : null,
@@ -169,8 +161,11 @@ export class Linker {
   }
 
   /** Links the databases again with a branch's schemas. Also sets `symbols.databases`. */
-  #overrideSchemas(parsed: ParsedScenario, overrides: NonNullable<ParsedBranch['databases']>): readonly DatabaseSpec[] {
-    const { symbols } = this;
+  #overrideSchemas(
+    parsed: ParsedScenario,
+    overrides: NonNullable<ParsedBranch['databases']>,
+    symbols: SymbolTable,
+  ): readonly DatabaseSpec[] {
     const shared = parsed.databases ?? [];
     const names = shared.map(({ name }) => name.value);
     for (const { name } of overrides) if (!names.includes(name.value)) this.reader.unknownName('database', name, names);
@@ -237,8 +232,9 @@ export class Linker {
   /** Links a branch's invariants and sets `symbols.invariants`, the names that `violates` may use. */
   #linkInvariants(
     parsed: readonly ParsedInvariant[],
+    symbols: SymbolTable,
   ): Pick<BranchSpec, 'invariants' | 'dataInvariants' | 'customInvariants'> {
-    const { symbols, reader } = this;
+    const { reader } = this;
     const diagnosticsBefore = reader.diagnostics.length;
     const invariants: InvariantName[] = [];
     const customInvariants: CustomInvariantSpec[] = [];
@@ -257,7 +253,7 @@ export class Linker {
         continue;
       }
       if ('sql' in item) {
-        const custom = this.#linkCustomInvariant(item);
+        const custom = this.#linkCustomInvariant(item, symbols);
         if (custom) customInvariants.push(custom);
         continue;
       }
@@ -271,8 +267,11 @@ export class Linker {
     return { invariants, dataInvariants, customInvariants };
   }
 
-  #linkCustomInvariant(item: Extract<ParsedInvariant, { sql: unknown }>): CustomInvariantSpec | undefined {
-    const { symbols, reader } = this;
+  #linkCustomInvariant(
+    item: Extract<ParsedInvariant, { sql: unknown }>,
+    symbols: SymbolTable,
+  ): CustomInvariantSpec | undefined {
+    const { reader } = this;
     const { name, sql, database, message, when } = item;
     if ((INVARIANTS as readonly string[]).includes(name.value)) {
       return reader.report('reserved-name', name.span, { name: name.value });

@@ -39,6 +39,11 @@ export class SymbolTable {
 
   constructor(readonly reader: Reader) {}
 
+  /** A copy that one branch may change without affecting the others. */
+  forBranch(): SymbolTable {
+    return Object.assign(new SymbolTable(this.reader), this);
+  }
+
   topic(name: Located<string>): TopicSpec | undefined {
     return this.#find('topic', name, this.topics);
   }
@@ -151,10 +156,6 @@ export class SymbolTable {
   /** Raises the topic's partition count to `partitions` for the rest of the branch. */
   addPartitions(topic: string, partitions: number): void {
     this.#raisedPartitionCounts.set(topic, Math.max(partitions, this.partitionCount(topic)));
-  }
-
-  forgetAddedPartitions(): void {
-    this.#raisedPartitionCounts.clear();
   }
 
   partitionCount(topic: string): number {
