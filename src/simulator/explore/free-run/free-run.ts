@@ -16,7 +16,6 @@ import type { ScheduledFault } from '../../scenario/generate/schedule.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { RecordRef, TraceEvent } from '../../trace/event.js';
 import { ActorLoop } from './actor-loop.js';
-import type { ActorPlan } from './actor-plan.js';
 import { ClockLoop } from './clock-loop.js';
 import { ErrorTracker } from './error-tracker.js';
 import { hasTrait } from './event-traits.js';
@@ -27,6 +26,7 @@ import { ModulePause } from './pause.js';
 import { collectLogEnds, consumerPositions, mayStartAtOtherOffset } from './positions.js';
 import { ProcessLoop } from './process-loop.js';
 import { RepliesSeen } from './replies-seen.js';
+import type { RunPlan } from './run-plan.js';
 import {
   canUnblockMembers,
   computeBrokerScope,
@@ -39,24 +39,6 @@ import {
 } from './run-state.js';
 import type { Script } from './script.js';
 import { findSharingReaders } from './standby.js';
-import type { TimeDependence } from './time-use.js';
-
-/** What the participants of a free run do. */
-export interface RunPlan {
-  readonly script: Script;
-  readonly plans: ReadonlyMap<string, ActorPlan>;
-  readonly time: TimeDependence;
-  /** What depends on time after a `late-advance`. */
-  readonly lateTime: TimeDependence;
-  /** The processes that may get a failed record again without a restart. */
-  readonly redeliverableProcesses: readonly string[];
-  /** Makes the errors that no fault caused part of the state. */
-  readonly tracksErrors?: boolean;
-  /** A schedule that violates only these counts as correct. */
-  readonly ignoredInvariants?: readonly string[];
-  /** Whether the `advance` step stands for the condition `pauses`. */
-  readonly hasPause?: boolean;
-}
 
 /** The step refers to something that does not exist yet, such as a value that another actor's step provides. */
 export class StepNotReady extends Error {
@@ -239,23 +221,40 @@ export class FreeRun {
     const firstEventIndex = this.world.recorder.events.length;
     if (action === 'fetch') this.#executor.setFirstPartition(actor, firstPartition ?? null);
     let stepFaults: ScheduledFault[] = [];
-    if (fault === SHUTDOWN) await (this.#actorLoops.get(actor) ?? this.#loopOf(actor)).shutDown();
+    if (fault === SHUTDOWN) await this.#participantLoop(actor).shutDown();
     else if (fault === REBALANCE)
       await this.world.modules?.rebalance(actor, { isEvicted: !move.form, failsHeartbeat: true });
     else if (action === 'step') stepFaults = await this.#step(move, fault);
-    else if (action === 'late-advance') await this.#advanceLate(assertDefined(move.milliseconds, 'duration'));
-    else if (action === 'advance') await this.clock.advance();
-    else if (extendsSlowStatement(move)) await this.#extendSlowStatement();
-    else if (action === 'tick') await this.clock.tick(move);
-    else if (action === 'end') this.clock.end();
-    else if (action === 'arrival') await this.world.inFlight.deliverNextFrom(actor);
-    else if (action === 'restart') await (this.#actorLoops.get(actor) ?? this.#loopOf(actor)).restart();
-    else if (action === 'stand-by') for (const name of move.absent ?? [actor]) await this.#standBy(name);
-    else if (action === 'redeliver') this.#loopOf(actor).redeliver();
-    else if (this.#actorLoops.has(actor)) await this.#actorLoops.get(actor)?.commit();
-    else await this.#loopOf(actor).sendNextOperation(fault, move);
+    else await this.#perform(move, fault);
     this.world.driverSessions.throwIfUnsupported();
     return { ...(await this.#settle(actor, firstEventIndex)), stepFaults };
+  }
+
+  async #perform(move: Move, fault: FaultKind | null): Promise<unknown> {
+    const { actor } = move;
+    switch (move.action) {
+      case 'advance':
+        return this.clock.advance();
+      case 'late-advance':
+        return this.#advanceLate(assertDefined(move.milliseconds, 'duration'));
+      case 'tick':
+        return extendsSlowStatement(move) ? this.#extendSlowStatement() : this.clock.tick(move);
+      case 'end':
+        return this.clock.end();
+      case 'arrival':
+        return this.world.inFlight.deliverNextFrom(actor);
+      case 'restart':
+        return this.#participantLoop(actor).restart();
+      case 'stand-by':
+        return this.#standBy(move.absent ?? [actor]);
+      case 'redeliver':
+        return this.#loopOf(actor).redeliver();
+      default: {
+        // Outside a step, an actor's only operation is the commit of its autocommit write.
+        const actorLoop = this.#actorLoops.get(actor);
+        return actorLoop ? actorLoop.commit() : this.#loopOf(actor).sendNextOperation(fault, move);
+      }
+    }
   }
 
   /** Lets the participants react to what happened outside the schedule, such as the time that a recovery takes. */
@@ -361,9 +360,15 @@ export class FreeRun {
     return assertDefined(this.#processLoops.get(name), `process ${name}`);
   }
 
-  async #standBy(name: string): Promise<void> {
-    this.#standbys.add(name);
-    await this.#loopOf(name).process.end('crashed');
+  #participantLoop(name: string): ActorLoop | ProcessLoop {
+    return this.#actorLoops.get(name) ?? this.#loopOf(name);
+  }
+
+  async #standBy(names: readonly string[]): Promise<void> {
+    for (const name of names) {
+      this.#standbys.add(name);
+      await this.#loopOf(name).process.end('crashed');
+    }
   }
 
   async #advanceLate(milliseconds: number): Promise<void> {

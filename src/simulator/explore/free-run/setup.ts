@@ -11,8 +11,9 @@ import { loadScenario } from '../../scenario/load.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { branchInVariant } from '../../scenario/variants.js';
 import { planActors } from './actor-plan.js';
-import { FreeRun, type RunPlan } from './free-run.js';
+import { FreeRun } from './free-run.js';
 import { KafkaLosses } from './kafka-losses.js';
+import type { RunPlan } from './run-plan.js';
 import { buildScript } from './script.js';
 import { analyzeTimeDependence } from './time-use.js';
 
