@@ -109,12 +109,11 @@ export function withAlias<T>(alias: string, field: Field<T, false>): Field<T, fa
 }
 
 export type Fields = Readonly<Record<string, Field<unknown, boolean>>>;
+type ValueOf<F> = F extends Field<infer T, boolean> ? T : never;
 export type FieldValues<F extends Fields> = {
-  readonly [K in keyof F]: F[K] extends Field<infer T, true>
-    ? T
-    : F[K] extends Field<infer T, false>
-      ? T | undefined
-      : never;
+  readonly [K in keyof F as F[K]['required'] extends true ? K : never]: ValueOf<F[K]>;
+} & {
+  readonly [K in keyof F as F[K]['required'] extends true ? never : K]?: ValueOf<F[K]> | undefined;
 };
 
 /**

@@ -1,3 +1,4 @@
+import type { Span } from '../../common/model/diagnostic.js';
 import { type Located, Reader } from '../../common/yaml/reader.js';
 import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
 import type { ParsedInput, ParsedService } from './grammar.js';
@@ -33,20 +34,19 @@ export function serviceFromCommand(
     if (!topicNamePattern.test(name)) reader.wrongValue(topic.span, 'topic-name', name);
     return { topic, file: appendArgument('=', path) };
   };
-  const input = send.map((pair) => {
+  const input = send.map((pair): ParsedInput => {
     const { topic, file } = appendPair('--send', pair);
-    return { span: file.span, send: { span: file.span, topic, file } } as ParsedInput;
+    return { span: file.span, send: { span: file.span, topic, file } };
   });
-  const topics = new Map<string, { name: Located<string>; value: { schema: Located<string>[] } }>();
+  const topics = new Map<string, { name: Located<string>; value: { schema: Located<string>[]; span: Span } }>();
   for (const pair of schema) {
     const { topic, file } = appendPair('--schema', pair);
     const earlierFiles = topics.get(topic.value)?.value.schema ?? [];
-    topics.set(topic.value, { name: topic, value: { schema: [...earlierFiles, file] } });
+    topics.set(topic.value, { name: topic, value: { schema: [...earlierFiles, file], span: topic.span } });
   }
   const { span } = run;
   const process = { name: { value: 'service', span }, value: { run, span } };
-  // The other keys are undefined, as if a file had omitted them.
-  const parsed = {
+  const parsed: ParsedService = {
     span,
     setup: steps,
     topics: [...topics.values()],
@@ -54,6 +54,6 @@ export function serviceFromCommand(
     input: { value: input, span },
     'recovery-timeout': recoveryTimeout,
   };
-  const service = new ServiceLinker(parsed as ParsedService, reader, host).link(null);
+  const service = new ServiceLinker(parsed, reader, host).link(null);
   return { ...toLoadResult(service, reader), text: reader.text };
 }

@@ -77,7 +77,7 @@ export class SchemaLinker {
     return this.#schemas.size > 0;
   }
 
-  link(parsed: { readonly schema: Paths | undefined; readonly 'key-schema': Paths | undefined }): RecordSchemas {
+  link(parsed: { readonly schema?: Paths | undefined; readonly 'key-schema'?: Paths | undefined }): RecordSchemas {
     const schema = this.#read(parsed.schema);
     const keySchema = this.#read(parsed['key-schema']);
     return { ...(schema && { schema }), ...(keySchema && { keySchema }) };
