@@ -1,5 +1,6 @@
 // How stored progress identifies a question. The browser page also imports this file, so it must not use `platform`.
 
+import { fnv1a } from '../../common/base/fnv.js';
 import type { LocalText } from '../../common/model/text.js';
 
 /** A multiple-choice question as its author wrote it. `right` is the 1-based number of the correct answer. */
@@ -22,7 +23,7 @@ export interface CourseQuestion {
 }
 
 export function questionSignature({ text, answers, right, because }: AuthoredQuestion): string {
-  return fnv1a([...normalizeTexts([text, ...answers]), right, because?.en, because?.ru]);
+  return hashJson([...normalizeTexts([text, ...answers]), right, because?.en, because?.ru]);
 }
 
 /**
@@ -37,7 +38,7 @@ export function courseQuestions(
   const distinct = new Map(questions.map((question) => [questionSignature(question), question]));
   const timesAsked = new Map<string, number>();
   return [...distinct].map(([signature, { text, answers, right }]) => {
-    const textHash = fnv1a(normalizeTexts([text, ...answers]).map(toKeyText));
+    const textHash = hashJson(normalizeTexts([text, ...answers]).map(toKeyText));
     const count = (timesAsked.get(textHash) ?? 0) + 1;
     timesAsked.set(textHash, count);
     return { key: `${lesson}/${textHash}${count > 1 ? `-${count}` : ''}`, signature, right };
@@ -49,12 +50,8 @@ function normalizeTexts(texts: readonly LocalText[]): string[] {
   return texts.flatMap(({ en, ru }) => [en, ru]).map((text) => text.trim().replace(/\s+/g, ' '));
 }
 
-const fnvOffsetBasis = 0x811c9dc5;
-const fnvPrime = 0x01000193;
-
-/** The FNV-1a hash. Students' stored answers are keyed by it, so it must never change. */
-function fnv1a(value: unknown): string {
-  let hash = fnvOffsetBasis;
-  for (const byte of new TextEncoder().encode(JSON.stringify(value))) hash = Math.imul(hash ^ byte, fnvPrime);
+/** Students' stored answers are keyed by this hash, so it must never change. */
+function hashJson(value: unknown): string {
+  const hash = fnv1a(new TextEncoder().encode(JSON.stringify(value)));
   return (hash >>> 0).toString(16).padStart(8, '0');
 }

@@ -55,6 +55,6 @@ it.each([
 
 it('escapes the title in the iframe embed code', () => {
   expect(frameCode(new URL('https://example.org/a.html#at=1&lang=ru'), '"><b>')).toBe(
-    '<iframe src="https://example.org/a.html?embed#at=1&amp;lang=ru" title="&#34;&#62;&#60;b&#62;" width="100%" height="720" loading="lazy"></iframe>',
+    '<iframe src="https://example.org/a.html?embed#at=1&amp;lang=ru" title="&quot;&gt;&lt;b&gt;" width="100%" height="720" loading="lazy"></iframe>',
   );
 });

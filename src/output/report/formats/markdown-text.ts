@@ -1,5 +1,6 @@
 import { toOneLine } from '../../../common/model/text.js';
 import { escapeControlChars, escapeMultiline } from '../../../common/text/visible.js';
+import { toEntities } from '../../../common/text/xml.js';
 
 const syntaxCharacter = /[\\`*[\]|#~$]/u;
 const underscoreAtWordEdge = /(?<![\p{L}\d])_|_(?![\p{L}\d])/u;
@@ -16,11 +17,7 @@ const markdownSyntax = new RegExp(
  * Collapses text to one line and escapes Markdown, so that it is safe at the start of a paragraph or in a table cell.
  */
 export function escapeInline(text: string): string {
-  return escapeControlChars(toOneLine(text))
-    .replace(markdownSyntax, '\\$&')
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;');
+  return toEntities(escapeControlChars(toOneLine(text)).replace(markdownSyntax, '\\$&'), /[&<>]/g);
 }
 
 /** Renders a fenced code block. The fence is longer than any run of backticks in the code. */

@@ -1,10 +1,11 @@
 import { platform } from '#platform';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { toEntities } from '../../../common/text/xml.js';
 
 /** Makes a text safe as the content of an element or of a quoted attribute. */
 export function escapeHtml(text: string): string {
-  return escapeControlChars(text).replace(/[&<>"'[]/g, (character) => `&#${character.charCodeAt(0)};`);
+  return toEntities(escapeControlChars(text), /[&<>"'[]/g);
 }
 
 /** A script or style sheet, as inline text or a relative URL. */

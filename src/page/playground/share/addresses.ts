@@ -1,3 +1,5 @@
+import { toEntities } from '../../../common/text/xml.js';
+
 const loopbackHost = /(^|\.)localhost$|^(127(\.\d+){3}|0\.0\.0\.0|\[::1?])$/;
 const privateIpAddress = /^(10\.\d+|192\.168|172\.(1[6-9]|2\d|3[01]))\.\d+\.\d+$|^\[f[cd]\w\w:/;
 const intranetName = /^[\w-]+$|\.(local|lan|internal)$/;
@@ -15,7 +17,6 @@ export function classifyHost({ hostname }: URL): 'computer' | 'network' | null {
 export function frameCode(link: URL, title: string): string {
   const url = new URL(link);
   url.search += url.search ? '&embed' : 'embed';
-  const quote = (text: string) =>
-    text.replaceAll('&', '&amp;').replace(/["<>{}]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+  const quote = (text: string) => toEntities(text, /[&<>"{}]/g);
   return `<iframe src="${quote(url.href)}" title="${quote(title)}" width="100%" height="720" loading="lazy"></iframe>`;
 }

@@ -1,5 +1,6 @@
 import type { PlaygroundRunResult } from '../../../app/playground/play.js';
 import type { RunSpec, Source } from '../../../app/playground/run-spec.js';
+import { canonicalJson } from '../../../common/base/canonical.js';
 import type { TraceDocument } from '../../../output/json-trace/document.js';
 import type { PageData } from '../../../output/json-trace/page-data.js';
 import { extractRuns, type Run } from '../../player/runs.js';
@@ -93,7 +94,7 @@ export function textOf(source: Source): string | null {
 }
 
 export function isSameSource(one: Source, other: Source): boolean {
-  return one === other || JSON.stringify(Object.entries(one).sort()) === JSON.stringify(Object.entries(other).sort());
+  return one === other || canonicalJson(one) === canonicalJson(other);
 }
 
 function toPlaygroundRuns(trace: TraceDocument, spec: Omit<RunSpec, 'branch'>): PlaygroundRun[] {

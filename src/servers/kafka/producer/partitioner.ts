@@ -1,3 +1,4 @@
+import { fnv1a } from '../../../common/base/fnv.js';
 import { murmur2Partition } from './murmur2.js';
 
 /** The partitioners of the client libraries, named after their algorithm or their library (rule P2). */
@@ -13,15 +14,6 @@ export function crc32(data: Uint8Array): number {
     for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? reversedPolynomial : 0);
   }
   return ~crc >>> 0;
-}
-
-/** 32-bit FNV-1a of `data`, as a signed integer. */
-export function fnv1a(data: Uint8Array): number {
-  const offsetBasis = 0x811c9dc5;
-  const prime = 0x01000193;
-  let hash = offsetBasis | 0;
-  for (const byte of data) hash = Math.imul(hash ^ byte, prime);
-  return hash;
 }
 
 /**

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { crc32, fnv1a, PARTITIONERS, partitionOfKey } from '../../../../src/servers/kafka/producer/partitioner.js';
+import { fnv1a } from '../../../../src/common/base/fnv.js';
+import { crc32, PARTITIONERS, partitionOfKey } from '../../../../src/servers/kafka/producer/partitioner.js';
 import { batchBytes } from '../../../../src/servers/kafka/protocol/batch-size.js';
 import { createBatch } from '../../../../src/servers/kafka/protocol/record-text.js';
 import { newRecord } from '../../../support/kafka/rules/lab.js';

@@ -234,7 +234,7 @@ recap: [{ rule: Use an <inbox>., lesson: one }, { rule: Commit last. }]
 
   test('the contents escape the rules', () => {
     const page = renderCourseIndex(ended, 'en', { rules: [], head: '', tail: '' });
-    expect([...new Set(page.match(/Use an .*?\./g))]).toEqual(['Use an &#60;inbox&#62;.']);
+    expect([...new Set(page.match(/Use an .*?\./g))]).toEqual(['Use an &lt;inbox&gt;.']);
   });
 
   test.each(['en', 'ru'] as const)('the bundled recap and the longest one fit in 80 x 24, in %s', (language) => {
