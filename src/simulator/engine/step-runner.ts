@@ -108,7 +108,7 @@ export class StepRunner {
       return;
     }
     const stopped = [...world.processes.values()].filter(({ isShutDown }) => isShutDown).map(({ name }) => name);
-    const subject = drain ? withHiddenProperty({ count: world.processes.size }, 'stopped', stopped) : {};
+    const subject = drain ? { count: world.processes.size, stopped } : {};
     this.#begin({ line: null, actor: null, action: drain ? 'drain' : 'arrivals', subject, ask: null, say: null });
     await this.#runGuarded(null, async () => {
       await world.finishRequests();
@@ -150,11 +150,11 @@ export class StepRunner {
     if (!(actor instanceof Actor)) return subject;
     if ((step.each !== null || step.unless) && actor.countRequests(step) === 0) {
       const isEmpty = step.each !== null && actor.countRequests({ ...step, unless: undefined }) === 0;
-      return withHiddenProperty(subject, 'skippedBy', isEmpty ? 'each' : 'unless');
+      return { ...subject, skippedBy: isEmpty ? 'each' : 'unless' };
     }
     const text = subject.text ?? subject.event ?? '';
     if (step.action === 'sql' || !text.includes('${')) return subject;
-    return withHiddenProperty(subject, 'values', actor.evaluateReferences(text, step.each));
+    return { ...subject, values: actor.evaluateReferences(text, step.each) };
   }
 
   /** A request waits behind the earlier ones, so a step may run another request than its own. */
@@ -272,9 +272,8 @@ export class StepRunner {
     this.#checkSql();
     const { world } = this;
     const event = { kind: 'step-ended', step: this.#stepNumber, uncommitted: await world.uncommitted() } as const;
-    if (this.#currentStep?.action === 'check' || this.#currentStep?.action === 'say')
-      Object.defineProperty(event, 'rebalances', { value: estimateRebalances(world) });
-    world.recorder.emit(event);
+    const showsGroups = this.#currentStep?.action === 'check' || this.#currentStep?.action === 'say';
+    world.recorder.emit(showsGroups ? { ...event, rebalances: estimateRebalances(world) } : event);
     this.#currentStep = null;
   }
 }
@@ -283,15 +282,6 @@ function stopReason(error: StoppingError) {
   if (error instanceof ProgramStopped) return 'program';
   if (error instanceof LimitExceeded) return error.limit;
   return error instanceof ServerUnavailable ? 'server-gone' : 'broken';
-}
-
-/** Copies the subject and adds a non-enumerable property, which JSON traces therefore omit. */
-function withHiddenProperty<K extends keyof StepSubject>(
-  subject: StepSubject,
-  key: K,
-  value: StepSubject[K],
-): StepSubject {
-  return Object.defineProperty({ ...subject }, key, { value });
 }
 
 /** `violates` cannot be checked if the invariant queries did not run. */

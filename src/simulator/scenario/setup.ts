@@ -123,11 +123,11 @@ export interface ConsumerSpec {
    * assigns them.
    */
   readonly partitions: readonly number[] | null;
-  /** Whether the scenario lists `partitions`. Not enumerable, because it makes no difference between two instances. */
+  /** Whether the scenario lists `partitions`. */
   readonly listsPartitions?: boolean;
   /**
    * Whether the scenario does not say how it gets its partitions. An actor then assigns itself all of them, and a process
-   * is a member of its group; see `consumer-defaults.ts`. Not enumerable either.
+   * is a member of its group; see `consumer-defaults.ts`.
    */
   readonly isImplicit?: boolean;
   /** Set if the consumer also assigns itself partitions that are added to the topic later. */

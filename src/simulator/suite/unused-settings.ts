@@ -84,6 +84,9 @@ function withConfig(setup: Scenario, { kind, owner, config }: ConfigPlace): Scen
   return { ...setup, processes: setup.processes.map(change), actors: setup.actors.map(change) };
 }
 
+/** Estimates and advice for a report. They can differ although the same things happened. */
+const withoutAdvice = { rebalanceTime: null, rebalances: null, details: null };
+
 /** What happened and when. The setup repeats the settings, and a timer that does nothing only stops the clock. */
 function describeStory(trace: readonly TraceEvent[]): string {
   const lines: string[] = [];
@@ -91,7 +94,7 @@ function describeStory(trace: readonly TraceEvent[]): string {
   for (const event of trace) {
     if (event.kind === 'clock-advanced') clock = event.clock;
     else if (event.kind !== 'world-began' && event.kind !== 'expectation')
-      lines.push(`${clock} ${JSON.stringify(event)}`);
+      lines.push(`${clock} ${JSON.stringify({ ...event, ...withoutAdvice })}`);
   }
   return lines.join('\n');
 }

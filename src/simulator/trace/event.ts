@@ -116,11 +116,11 @@ export interface StepBegan {
 
 /** The details shown in a step's heading. */
 export interface StepSubject {
-  /** The key because of which the step sends nothing. Not enumerable, so that stored traces do not change. */
+  /** The key because of which the step sends nothing. */
   readonly skippedBy?: 'each' | 'unless';
-  /** The value of each `${…}` in `text` and `event` that has one when the step begins. Not enumerable. */
+  /** The value of each `${…}` in `text` and `event` that has one when the step begins. */
   readonly values?: Readonly<Record<string, string>>;
-  /** The processes that the drain leaves stopped. Not enumerable. */
+  /** The processes that the drain leaves stopped. */
   readonly stopped?: readonly string[];
   readonly event?: string;
   readonly count?: number;
@@ -142,7 +142,7 @@ export interface StepSubject {
 export interface StepEnded {
   readonly kind: 'step-ended';
   readonly step: number;
-  /** After `check` or `say`, the groups that are rebalancing. Not enumerable, so that stored results do not change. */
+  /** After `check` or `say`, the groups that are rebalancing. */
   readonly rebalances?: ReadonlyMap<string, RebalanceTime>;
   /** Rows that a session has written and not committed. */
   readonly uncommitted: readonly {
@@ -172,7 +172,7 @@ export type ClientView = 'ok' | 'error' | 'no-reply' | 'crashed' | 'not-sent' | 
  */
 export type ServerView = 'done' | 'nothing' | 'refused' | 'pending' | 'blocked';
 
-/** The server's reply, whether or not the client received it. `obstacle` is the stored key for why a fetch was empty. */
+/** The server's reply, whether or not the client received it. `obstacle` says why a fetch was empty. */
 export type OperationResult =
   | {
       readonly kind: 'sql';
@@ -239,11 +239,13 @@ export interface OperationDone extends ProgramStatement {
   /** The process's unit of work, counted from 1; 0 for an actor. */
   readonly unit: number;
   readonly name: Operation;
-  /** The place in a module that sent it, such as `billing.ts:14`. Not enumerable either. */
+  /** The place in a module that sent it, such as `billing.ts:14`. */
   readonly source?: string;
-  /** Present only for a handler module. Not enumerable. */
+  /** Present only for a handler module. */
   readonly moduleWork?: ModuleWork;
-  /** The line of inline code that sent it. Not enumerable, so that stored traces do not change. */
+  /** For a fetch that a rebalance left empty: how long that still takes. It is no part of `result`, which a search compares. */
+  readonly rebalanceTime?: RebalanceTime;
+  /** The line of inline code that sent it. */
   readonly codeLine?: number;
   /** The statement as written in the scenario, the event sent, or the effect; null if `name` is enough. */
   readonly subject: string | null;
@@ -281,7 +283,7 @@ export interface ProcessChanged {
   readonly state: 'started' | 'crashed' | 'stopped';
   /** For a member that runs before the first step: what `latest` means for its first assignment. */
   readonly startOffsets?: readonly PartitionOffset[];
-  /** The line before which inline code was paused. Not enumerable, so that stored traces do not change. */
+  /** The line before which inline code was paused. */
   readonly codeLine?: number | null;
 }
 
@@ -324,7 +326,7 @@ export interface Expectation {
   readonly met: boolean;
   /** The group of an `assignment` expectation, if it was rebalancing. */
   readonly rebalancing?: string;
-  /** How long that rebalance still takes. Not enumerable. */
+  /** How long that rebalance still takes. */
   readonly remaining?: RebalanceTime;
   /** Set for invalid SQL that the scenario does not declare. `test` only warns about it if the snapshot matches. */
   readonly isInvalidSql?: true;

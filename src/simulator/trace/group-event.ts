@@ -1,5 +1,4 @@
 import type { PartitionOffset } from '../../common/model/record.js';
-import type { RebalanceTime } from './wait-event.js';
 import type { PartitionsByTopic } from './world-event.js';
 
 /** Trace events about consumers and their groups. */
@@ -47,8 +46,7 @@ export interface PauseChanged {
 
 /** Why a fetch returned nothing. The client cannot see this; only the human-readable report shows it. */
 export type EmptyFetchReason =
-  /** `remaining` is not enumerable, so that stored results do not change. */
-  | { readonly kind: 'rebalance'; readonly group: string; readonly remaining?: RebalanceTime }
+  | { readonly kind: 'rebalance'; readonly group: string }
   /** `offset` is the consumer's position. For `transaction`, an open transaction holds the last stable offset there. */
   | ({ readonly kind: 'replication' | 'transaction' } & PartitionOffset)
   /** For `pending-offset`, the consumer has no position until an open transaction with the group's offset ends. */

@@ -54,7 +54,6 @@ export interface StepSkipped {
   readonly isExpected?: true;
   /** For `no-value`: the shape of the saved result that the expression tried to read from. */
   readonly holds?: ValueShape;
-  /** Not enumerable, so that stored results do not change. */
   readonly details?: SkipDetails;
 }
 

@@ -46,7 +46,6 @@ export function isOneWay({ name, client, server, result }: OperationDone): boole
   return name === 'produce' && client === 'ok' && (server === 'refused' || hasNoOffset);
 }
 
-/** Stored traces call this reason `obstacle`. */
 export function emptyFetchReason(event: TraceEvent): EmptyFetchReason | undefined {
   return event.kind === 'operation' && event.result && 'obstacle' in event.result ? event.result.obstacle : undefined;
 }

@@ -109,15 +109,20 @@ export function replyText(operation: OperationDone, world: WorldState, format: F
 function emptyFetchText(operation: OperationDone, world: WorldState, format: Formatter): string {
   const reason = emptyFetchReason(operation);
   const { nothingNew } = format.wording.reply;
-  return reason ? `${nothingNew} (${describeEmptyFetch(reason, world, format)})` : nothingNew;
+  return reason ? `${nothingNew} (${describeEmptyFetch(reason, operation, world, format)})` : nothingNew;
 }
 
-function describeEmptyFetch(reason: EmptyFetchReason, world: WorldState, format: Formatter): string {
+function describeEmptyFetch(
+  reason: EmptyFetchReason,
+  { rebalanceTime }: OperationDone,
+  world: WorldState,
+  format: Formatter,
+): string {
   const { words, wording } = format;
   const { emptyFetchReasons } = wording.kafka;
   switch (reason.kind) {
     case 'rebalance':
-      return describeRebalance(reason.group, assertDefined(reason.remaining, 'time of the rebalance'))[format.language];
+      return describeRebalance(reason.group, assertDefined(rebalanceTime, 'time of the rebalance'))[format.language];
     case 'replication':
       return words.awaitsReplication(wording.reply.offset(reason.offset) + partitionNote(reason, world, format));
     case 'transaction': {

@@ -140,10 +140,8 @@ export class ExpectationChecker {
 
   #emit(comparison: Comparison): void {
     const met = comparison.expected.join('\n') === comparison.found.join('\n');
-    const event = { kind: 'expectation', ...comparison, met } as const;
-    if (comparison.rebalancing !== undefined)
-      Object.defineProperty(event, 'remaining', { value: this.options.estimateRebalance?.(comparison.rebalancing) });
-    this.recorder.emit(event);
+    const remaining = comparison.rebalancing && this.options.estimateRebalance?.(comparison.rebalancing);
+    this.recorder.emit({ kind: 'expectation', ...comparison, met, ...(remaining && { remaining }) });
   }
 }
 

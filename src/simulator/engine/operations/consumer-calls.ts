@@ -118,10 +118,7 @@ export class FetchCall extends KafkaCall {
   #explainEmptyFetch(): EmptyFetchReason | null {
     const { client, group } = this.consumer;
     const state = client.membershipState;
-    if (state === 'joining' || state === 'syncing') {
-      const reason = { kind: 'rebalance', group: group.name } as const;
-      return Object.defineProperty(reason, 'remaining', { value: estimateRebalance(this.world, group.name) });
-    }
+    if (state === 'joining' || state === 'syncing') return { kind: 'rebalance', group: group.name };
     for (const { topic, partition } of this.consumer.selectPartitions(this.selection)) {
       const kind = client.emptyFetchReason(partition, topic);
       if (kind !== null && kind !== 'transaction') return { kind, topic, partition };
@@ -135,11 +132,14 @@ export class FetchCall extends KafkaCall {
   }
 
   #resultFor(records: readonly RecordRef[], emptyReason: EmptyFetchReason | null = null): ServerResult {
-    // Stored traces call the reason for an empty fetch `obstacle`.
-    const explanation = emptyReason ? { obstacle: emptyReason } : {};
-    if (this.shape === 'many') return successResult({ kind: 'records', records, ...explanation }, records);
+    const explanation = emptyReason && { obstacle: emptyReason };
     const batch = records.length > 1 && this.consumer.isBatchShown && { batch: records };
-    return successResult({ kind: 'record', record: records[0] ?? null, ...batch, ...explanation }, records);
+    const result =
+      this.shape === 'many'
+        ? successResult({ kind: 'records', records, ...explanation }, records)
+        : successResult({ kind: 'record', record: records[0] ?? null, ...batch, ...explanation }, records);
+    if (emptyReason?.kind !== 'rebalance') return result;
+    return { ...result, rebalanceTime: estimateRebalance(this.world, emptyReason.group) };
   }
 
   #toRef(record: Omit<LogRecord, 'timestamp'>): RecordRef {

@@ -87,12 +87,14 @@ export function recordOperation(
   error?: Error,
 ): void {
   const { world, sender, id } = operation;
-  const event = operationEvent(operation, timing, client, result, error);
-  if (sender.codeLine) Object.defineProperty(event, 'codeLine', { value: sender.codeLine });
-  if (sender.source) Object.defineProperty(event, 'source', { value: sender.source });
-  if (sender.isInHandler !== undefined)
-    Object.defineProperty(event, 'moduleWork', { value: describeModuleWork(world.recorder, sender.isInHandler) });
-  world.recorder.emit(event);
+  const { codeLine, source, isInHandler } = sender;
+  world.recorder.emit({
+    ...operationEvent(operation, timing, client, result, error),
+    ...(codeLine && { codeLine }),
+    ...(source && { source }),
+    ...(isInHandler !== undefined && { moduleWork: describeModuleWork(world.recorder, isInHandler) }),
+    ...(result?.rebalanceTime && { rebalanceTime: result.rebalanceTime }),
+  });
   if (result?.failure) world.recorder.serverMessages.set(id, result.failure.message);
   if (result?.failure?.isRaised) world.recorder.raisedErrors.add(id);
   if (error) sender.onError?.(error, id);

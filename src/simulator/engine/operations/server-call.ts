@@ -3,6 +3,7 @@ import type { Operation } from '../../../common/model/names.js';
 import type { SentSql, SqlValue } from '../../../common/model/sql.js';
 import type { OperationResult } from '../../trace/event.js';
 import type { ProducerState } from '../../trace/transaction-event.js';
+import type { RebalanceTime } from '../../trace/wait-event.js';
 import type { LoggedConnection } from '../session-log.js';
 
 /** The error with which a request was rejected. */
@@ -24,6 +25,7 @@ export interface Failure {
 export interface ServerResult {
   readonly failure: Failure | null;
   readonly summary: OperationResult | null;
+  readonly rebalanceTime?: RebalanceTime;
   /** Whether the session has an open transaction afterwards. */
   readonly inTransaction?: boolean;
   /** The server executed the request but sends no reply. */

@@ -90,11 +90,10 @@ export abstract class Participant<State extends Incarnation> {
   async end(state: 'crashed' | 'stopped'): Promise<void> {
     const incarnation = this.#incarnation;
     if (!incarnation) return;
-    const event = { kind: 'process', name: this.name, state } as const;
-    if (this.pausedLine) Object.defineProperty(event, 'codeLine', { value: this.pausedLine });
+    const codeLine = this.pausedLine;
     this.#incarnation = null;
     if (state === 'crashed' || incarnation.gate.frozen) this.#crashedAt = this.world.now();
-    this.world.recorder.emit(event);
+    this.world.recorder.emit({ kind: 'process', name: this.name, state, ...(codeLine && { codeLine }) });
     if (state === 'stopped' && !incarnation.gate.frozen) incarnation.producer?.close();
     incarnation.consumer?.end(state);
     await incarnation.connections.disconnectAll();

@@ -14,11 +14,9 @@ export function currentStepOrigin(recorder: Recorder, step: Step): StepOrigin {
 
 /** Records that a step could not be carried out, which makes the run inconclusive. */
 export function skipStep(recorder: Recorder, skip: Omit<StepSkipped, 'kind' | 'of'>, origin?: StepOrigin): void {
-  const { details, ...reason } = skip;
   const isLate = origin !== undefined && origin.step !== recorder.monitor.world.step;
-  const event: StepSkipped = { kind: 'step-skipped', ...reason, ...(isLate ? { of: origin } : {}) };
-  const value = reason.why === 'endless' ? findReachedLimit(recorder.events, reason.subject) : details;
-  recorder.emit(Object.defineProperty(event, 'details', { value }));
+  const details = skip.why === 'endless' ? findReachedLimit(recorder.events, skip.subject) : skip.details;
+  recorder.emit({ kind: 'step-skipped', ...skip, ...(isLate && { of: origin }), ...(details && { details }) });
 }
 
 /** Records that the step's participant cannot act. */

@@ -84,7 +84,9 @@ export class StateInterner {
     if (existing !== undefined) return existing;
     const spec = world.processes.get(actor)?.spec;
     const ignored = { name: null, codeLines: null } satisfies Partial<Record<keyof ProcessSpec, null>>;
-    const classKey = spec ? { ...spec, ...ignored } : { actor };
+    // How the scenario spells the assignment makes no difference between two instances.
+    const consumer = spec?.consumer && { ...spec.consumer, listsPartitions: null, isImplicit: null };
+    const classKey = spec ? { ...spec, ...ignored, consumer } : { actor };
     const { id } = this.#symmetryClasses.intern(canonicalJson(classKey), null);
     this.#symmetryClassIds.set(actor, id);
     return id;

@@ -110,16 +110,14 @@ export function linkConsumer(
   const assignedPartitions = partitions?.map((partition) => partition.value) ?? allPartitions;
   const isImplicit = !subscribe && !partitions && !discoverPartitions?.value;
   const mayJoin = isSubscriber || (isProcess && isImplicit);
-  const spec: ConsumerSpec = {
+  return {
     group: group.name,
     partitions: isSubscriber ? null : assignedPartitions,
     ...(discoverPartitions?.value && { discoversPartitions: true }),
     config: mayJoin ? linkSubscriberConfig(name, consumer, symbols) : linkConfig('consumer', consumer, reader),
+    listsPartitions: partitions !== undefined,
+    isImplicit,
   };
-  return Object.defineProperties(spec, {
-    listsPartitions: { value: partitions !== undefined },
-    isImplicit: { value: isImplicit },
-  });
 }
 
 /** Links a subscriber's settings, and reports a session timeout that the broker would reject. */
