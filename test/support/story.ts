@@ -61,11 +61,12 @@ export function actions(trace: readonly TraceEvent[]): string[] {
   });
 }
 
-/** Expectations that were not met: `error: - / 23505`. */
+/** Expectations that were not met: `error: expected -, found 23505`. */
 export function unmet(trace: readonly TraceEvent[]): string[] {
+  const show = (values: readonly string[]) => values.join('; ') || 'nothing';
   return trace.flatMap((event) =>
     event.kind === 'expectation' && !event.met
-      ? [`${event.subject}: ${event.expected.join('; ')} / ${event.found.join('; ')}`]
+      ? [`${event.subject}: expected ${show(event.expected)}, found ${show(event.found)}`]
       : [],
   );
 }

@@ -35,5 +35,7 @@ test('neither more servers nor an early report change the result', { tags: 'slow
     },
   });
   expect(inParallel).toEqual(alone);
-  expect([alone, onLoss.mock.calls, serverCounts[0]]).toMatchObject([{ kind: 'lost', faults: 0 }, [[]], 1]);
+  expect(alone).toMatchObject({ kind: 'lost', faults: 0 });
+  expect(onLoss).toHaveBeenCalledExactlyOnceWith();
+  expect(serverCounts[0], 'the servers that are open when the grader first asks for another').toBe(1);
 });

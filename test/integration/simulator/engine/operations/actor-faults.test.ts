@@ -160,25 +160,25 @@ describe('a statement in flight', () => {
 describe('a scripted operation', () => {
   const refused = '  - A: SELECT 1 / 0\n';
   test.each([
-    ['must succeed by default', refused, ['error: - / 22012'], 'not-as-expected'],
+    ['must succeed by default', refused, ['error: expected -, found 22012'], 'not-as-expected'],
     ['may be expected to fail', `${refused}    expect: {error: 22012}`, [], 'as-expected'],
     ['may be expected to fail for its client', `${refused}    expect: {client: error}`, [], 'as-expected'],
     [
       'must succeed, whatever else the step expects',
       `${refused}    expect: {server: refused}`,
-      ['error: - / 22012'],
+      ['error: expected -, found 22012'],
       'not-as-expected',
     ],
     [
       'must fail in the expected way',
       `${refused}    expect: {error: 22013}`,
-      ['error: 22013 / 22012'],
+      ['error: expected 22013, found 22012'],
       'not-as-expected',
     ],
     [
       'is expected to fail, and does not',
       '  - A: SELECT 1\n    expect: {error: 22012}',
-      ['error: 22012 / -'],
+      ['error: expected 22012, found -'],
       'not-as-expected',
     ],
     ['may fail because of a fault', '  - A: SELECT 1\n    fault: {error: 40001}', [], 'as-expected'],
@@ -191,19 +191,19 @@ describe('a scripted operation', () => {
     [
       'must be sent',
       '  - A: BEGIN\n  - A: SELECT 1\n    fault: lost-reply\n  - A: COMMIT',
-      ['error: - / 08003'],
+      ['error: expected -, found 08003'],
       'not-as-expected',
     ],
     [
       'must reach a broker',
       '  - broker: down\n  - A: {produce: e1}',
-      ['error: - / REQUEST_TIMED_OUT'],
+      ['error: expected -, found REQUEST_TIMED_OUT'],
       'not-as-expected',
     ],
     [
       'is judged each time that it is repeated',
       '  - A: SELECT * FROM (VALUES (0), (1), (0)) AS v(n)\n    as: got\n  - A: SELECT 1 / ${each.n}::int\n    each: got',
-      ['error: - / 22012', 'error: - / 22012'],
+      ['error: expected -, found 22012', 'error: expected -, found 22012'],
       'not-as-expected',
     ],
     ['may be given up', '  - A: {enqueue: e1}\n    as: q\n  - A: {nack: q}', [], 'as-expected'],

@@ -40,7 +40,7 @@ describe('a step that resumes after a late reply', () => {
         'B sql ok/done late INSERT 0 1',
         'B sql ok/done SELECT 1 [["1"]]',
       ],
-      unmet: ['count: 55 / 1', 'count: 7 / 1'],
+      unmet: ['count: expected 55, found 1', 'count: expected 7, found 1'],
       end: [
         ['1', 'x'],
         ['9', 'b'],
@@ -92,7 +92,7 @@ describe('a frozen participant', () => {
         '4 A sql ok/done late INSERT 0 1 [["1"]]',
         '5 A sql ok/done SELECT 1 [["1"]]',
       ],
-      unmet: ['db.notes:  / ["1","x"]'],
+      unmet: ['db.notes: expected nothing, found ["1","x"]'],
       verdict: 'not-as-expected',
     });
     expect((await summaryOf(actorWorld(`${insert('late-reply')}  - thaw: A\n${came}`))).lines).toEqual([
@@ -115,7 +115,7 @@ describe('a frozen participant', () => {
       actorWorld(`${insert('late-reply').replace('count: 1', 'client: waiting')}  - say: over`),
     );
     expect(lines).toEqual(['1 A sql waiting/done']);
-    expect(missed).toEqual(['db.notes:  / ["1","x"]']);
+    expect(missed).toEqual(['db.notes: expected nothing, found ["1","x"]']);
   });
 
   test('resumes its unit of work, if it is a process', async () => {

@@ -146,7 +146,7 @@ describe('produce', () => {
       'A produce not-sent/nothing UNKNOWN_TOPIC_OR_PARTITION',
     ]);
     expect(end).toEqual({});
-    expect(unmet).toEqual(['error: - / UNKNOWN_TOPIC_OR_PARTITION']);
+    expect(unmet).toEqual(['error: expected -, found UNKNOWN_TOPIC_OR_PARTITION']);
   });
 });
 
