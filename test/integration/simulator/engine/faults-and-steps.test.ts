@@ -344,7 +344,7 @@ describe('an endless loop', () => {
     const run = await play(server, backForEver(smallWorld(steps, 'invariants: [no-lost-event]')));
     expect(outcomes(run)).toEqual(Array.from({ length: 10 }, () => 'unknown'));
     expect(run.trace.filter(({ kind }) => kind === 'step-skipped')).toEqual([
-      { kind: 'step-skipped', why: 'endless', subject: 'p' },
+      { kind: 'step-skipped', why: 'endless', subject: 'p', details: { limit: 'attemptsPerRecord' } },
     ]);
     expect(run.verdict).toBe('inconclusive');
   });

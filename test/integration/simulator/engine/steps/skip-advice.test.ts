@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { branchDocument } from '../../../../../src/output/stored/trace-document.js';
 import { wordings } from '../../../../../src/output/wording/wordings.js';
 import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
 import { runStory } from '../warnings/stories.js';
@@ -69,7 +70,10 @@ test.each([
 });
 
 test('the details of a skip stay out of stored results', async () => {
-  expect(JSON.stringify(await listSkips(handler(), '{ run: a }, { start: a }'))).toBe(
-    '[{"kind":"step-skipped","why":"running","subject":"a"}]',
-  );
+  const { runs } = await runStory(`${setup}processes: { a: ${handler()} }\nsteps: [{ run: a }, { start: a }]`);
+  expect(runs.flatMap(({ trace }) => eventsOf(trace, 'step-skipped'))).toEqual([
+    { kind: 'step-skipped', why: 'running', subject: 'a', details: { activity: 'running' } },
+  ]);
+  const stored = runs.map((run) => branchDocument(run, 'en', wordings.en.programFailure));
+  expect(JSON.stringify(stored)).not.toMatch(/details|activity/);
 });
