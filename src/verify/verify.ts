@@ -41,8 +41,6 @@ interface VerificationState {
   readonly results: Map<string, ScheduleResult>;
   instancePool: InstancePool | null;
   outsideCalls: OutsideCalls | null;
-  /** When the time budget runs out, on the scale of `performance.now()`. */
-  readonly budgetEnd: number;
 }
 
 /**
@@ -57,7 +55,6 @@ export async function verify(
   const endController = new AbortController();
   const signal = AbortSignal.any([options.signal, endController.signal]);
   const budgetTimer = setTimeout(() => endController.abort(outOfTimeReason), Math.min(options.budget, maxTimerDelay));
-  const budgetEnd = performance.now() + options.budget;
   const launcher = await openLauncher();
   const run: VerificationState = {
     baselineSummary: null,
@@ -65,7 +62,6 @@ export async function verify(
     results: new Map(),
     instancePool: null,
     outsideCalls: null,
-    budgetEnd,
   };
   const rejectedRequests = new Map<string, RejectedRequest>();
   const onRejected = (request: RejectedRequest) => {
@@ -211,10 +207,7 @@ async function runPlan(
     },
     onResult: (result) => onResult(result, { shouldReport: true }),
   });
-  const timers = [
-    reportProgress(runner, run, { stress, recoveries }, options.onProgress),
-    ...(options.workers ? [] : [adaptToLoad(queue)]),
-  ];
+  const timers = [reportProgress(runner, run, options.onProgress), ...(options.workers ? [] : [adaptToLoad(queue)])];
   await Promise.all([finished, stress.run(stressSchedules).catch(end)]);
   for (const timer of timers) clearInterval(timer);
   end(finishedReason);

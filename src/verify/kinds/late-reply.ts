@@ -41,7 +41,7 @@ function withholdReply(fault: SideEffectFault, context: InjectionContext): Injec
   const afterHit = async () => {
     journal.add({ kind: 'fault', change, fault: 'withheld' });
     sessionExpiry.disable();
-    context.onLongFault(timing.requestHold);
+    context.onLongFault();
     // The time is real, because the request of an input has its own timeout.
     const deadline = harness.now + timing.requestHold;
     await harness.waitWhile(() => isWaiting && harness.now < deadline, timing.requestHold);

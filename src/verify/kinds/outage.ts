@@ -1,4 +1,3 @@
-import { sum } from '../../common/base/sum.js';
 import { matchesCall } from '../model/call-paths.js';
 import { notTested, tested } from '../model/evidence.js';
 import type { RunRecord } from '../model/observations.js';
@@ -19,10 +18,6 @@ const acknowledgements: readonly SideEffect['kind'][] = ['offset-commit', 'send-
 /** The range of the factor by which a backoff is assumed to grow. */
 const backoffGrowth = { min: 2, max: 5 };
 const pauseMargin = 1.5;
-/** Pauses that have grown may level off or keep growing, so the estimate of the remaining time lies between the two. */
-const assumedPauseGrowth = 1.5;
-/** The pauses of a poller differ by less than this factor. */
-const steadyTolerance = 1.2;
 
 /** Rejects a side effect until the service gives up or has used all the attempts. */
 export const outageKind: KindDefinition<SideEffectFault> = {
@@ -78,17 +73,6 @@ export function estimateNextBackoff(attemptTimes: readonly number[]): number {
   return pauseMargin * growth * longest;
 }
 
-/** Estimates the time until the service has used up its attempts, and has made the one that succeeds. */
-export function estimateOutageLeft(attemptTimes: readonly number[], sinceLastAttempt: number): number {
-  const pauses = attemptTimes.slice(1).map((time, index) => time - (attemptTimes[index] ?? time));
-  const meanPause = sum(pauses) / Math.max(1, pauses.length);
-  const latestPause = Math.max(pauses.at(-1) ?? 0, sinceLastAttempt);
-  const isSteady = pauses.length > 1 && latestPause <= steadyTolerance * meanPause;
-  const pause = isSteady ? meanPause : (assumedPauseGrowth * (sum(pauses) + sinceLastAttempt)) / (pauses.length + 1);
-  const attemptsLeft = outageAttempts - attemptTimes.length + 1;
-  return Math.max(0, attemptsLeft * pause - (isSteady ? sinceLastAttempt : 0));
-}
-
 /** Returns how long an outage must last to fail all these attempts. A poller makes the first up to one interval late. */
 export function measureRetryPeriod(attemptTimes: readonly number[]): number {
   const [first = 0, second = first] = attemptTimes;
@@ -129,13 +113,6 @@ class OutageInjection extends SideEffectInjection {
     return this.context.harness.journal.observedTime - (this.#attemptTimes.at(-1) ?? 0);
   }
 
-  #reportIfLong(elapsed: number, timeout: number): void {
-    if (elapsed < timing.stall) return;
-    this.context.onLongFault(
-      Math.min(timeout - elapsed, estimateOutageLeft(this.#attemptTimes, this.#sinceLastAttempt)),
-    );
-  }
-
   async #keepFailing(): Promise<void> {
     const { harness, limits } = this.context;
     const { journal, service } = harness;
@@ -153,7 +130,7 @@ class OutageInjection extends SideEffectInjection {
     const mayRetry = () => !this.#hasEnded && this.#sinceLastAttempt < maxSilence();
     const timeout = Math.max(service.recoveryTimeout, timing.outage);
     const waitEnd = await harness.waitWhile(() => {
-      this.#reportIfLong(harness.now - startedAt, timeout);
+      if (harness.now - startedAt >= timing.stall) this.context.onLongFault();
       return mayRetry();
     }, timeout);
     const describeEnd = () => {

@@ -187,7 +187,6 @@ export type Progress =
       readonly longestWait: number;
       /** The schedule with that wait. */
       readonly longestWaiting?: Schedule | undefined;
-      readonly left: number | null;
     };
 
 export interface PipelineOptions {

@@ -1,9 +1,8 @@
-// Predicts how long schedules take, and orders them so that their waits overlap.
+// Orders schedules so that their waits overlap.
 
 import type { Baseline } from '../baseline/baseline.js';
 import { kindDefinitions } from '../kinds/kinds.js';
 import type { Schedule } from '../model/schedule.js';
-import { watchTimes } from '../model/timing.js';
 
 /** At or below this concurrency, long schedules would delay the first finding if they started early. */
 const lowConcurrencyLimit = 4;
@@ -12,20 +11,6 @@ const leadingSchedules = 4;
 
 function estimateWait(schedule: Schedule, baseline: Baseline): number {
   return kindDefinitions[schedule.kind].estimateWait?.(schedule, baseline) ?? 0;
-}
-
-/** Estimates how long a run goes on after its fault, while it waits for the service to be idle and watches it. */
-export function estimateEnding({ quietTime, resources }: Baseline): number {
-  return quietTime + watchTimes(resources.service).schedule;
-}
-
-/** Estimates one run that passes, in milliseconds. */
-export function estimateDuration(schedule: Schedule, baseline: Baseline): number {
-  const { runs, quietTime, resources } = baseline;
-  const { checkpoints, startMilliseconds } = runs[0];
-  const workTime = checkpoints.slice(1).reduce((sum, { milliseconds }) => sum + milliseconds, 0);
-  const watchTime = quietTime + Math.max(quietTime, watchTimes(resources.service).schedule);
-  return startMilliseconds + workTime + estimateWait(schedule, baseline) + watchTime;
 }
 
 /**

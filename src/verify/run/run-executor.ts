@@ -37,14 +37,8 @@ const maxControlRounds = 4;
 /** A run that is queued or in progress. */
 export interface UnfinishedRun {
   readonly schedule: Schedule;
-  readonly isAlone: boolean;
-  startedAt: number | null;
-  /** When its long fault is expected to end. */
-  faultEnd?: number;
   /** Returns the deadline of its latest wait for recovery. */
   waitEnd?(): number;
-  /** Set if the run can estimate its remaining time from its own progress. */
-  timeLeft?(): number;
 }
 
 /** Returns the inputs without the refused one, if the schedule is compared with such a run. */
@@ -56,8 +50,6 @@ function findControlOrder({ workload, faults: [fault] }: Schedule): InputOrder |
 
 export class RunExecutor {
   readonly runs = new Set<UnfinishedRun>();
-  /** The schedules whose first run has started. */
-  readonly startedIds = new Set<string>();
   readonly #silentSignatures = new Set<string>();
   readonly #knownQuestions = new Set<string>();
   readonly controls: ControlRuns;
@@ -133,12 +125,10 @@ export class RunExecutor {
     const { resources } = baseline;
     const { priority, signal, waitsBeforeRestart = false, isExtended = false } = options;
     const runResources = signal ? { ...resources, signal: AbortSignal.any([resources.signal, signal]) } : resources;
-    const trackedRun: UnfinishedRun = { schedule, isAlone: priority === 'alone', startedAt: null };
+    const trackedRun: UnfinishedRun = { schedule };
     const runWithPermit = async (permit: RunPermit) => {
       const startedAt = resources.clock.now();
       const withDuration = (run: ScheduleRun) => ({ ...run, milliseconds: resources.clock.now() - startedAt });
-      trackedRun.startedAt = startedAt;
-      this.startedIds.add(schedule.id);
       const waitingAt = (input: number) => ({
         silentSignatures: this.#silentSignatures,
         onWaitStart: (end: () => number) => {
@@ -161,8 +151,7 @@ export class RunExecutor {
         onWatching: () => {
           if (!pool.isReuseEnabled) permit.markWaiting();
         },
-        onLongFault: (timeLeft: number) => {
-          trackedRun.faultEnd = resources.clock.now() + timeLeft;
+        onLongFault: () => {
           // A long fault needs little CPU, and must not hold up a run that waits to be alone.
           if (priority === 'usual') permit.markWaiting();
         },

@@ -78,7 +78,7 @@ function mayKeepTransactionOpen({ faults }: Schedule): boolean {
  * An open transaction holds back `pg_snapshot_xmin` in every database on the server, which would stall the relays of
  * all other schedules.
  */
-export const needsSerialRun = (schedule: Schedule, { runs }: Baseline): boolean =>
+const needsSerialRun = (schedule: Schedule, { runs }: Baseline): boolean =>
   runs[0].readsSnapshots && mayKeepTransactionOpen(schedule);
 
 /** Runs schedules in parallel, and reports a difference as a finding only after it is confirmed. */

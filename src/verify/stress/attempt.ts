@@ -8,7 +8,6 @@ import { CannotVerify } from '../model/setup-error.js';
 import type { State } from '../model/state.js';
 import { type StressProblem, StressUndecided } from '../model/stress.js';
 import type { TimelineEvent } from '../model/timeline.js';
-import { watchTimes } from '../model/timing.js';
 import { findDeferredWork } from '../plan/deferred-work.js';
 import { interleaves } from '../plan/footprint.js';
 import { diagnoseInterleaving } from '../run/interleaving.js';
@@ -16,7 +15,6 @@ import type { UnconfirmedFinding } from '../run/recovery.js';
 import type { RunExecutor, UnfinishedRun } from '../run/run-executor.js';
 import { checkStressState } from './checker.js';
 import type { StressControls } from './control.js';
-import { Countdown } from './countdown.js';
 import { StressDriver, type StressEnd } from './driver.js';
 import type { InputSource } from './input-source.js';
 import type { StressPlan } from './plan.js';
@@ -46,9 +44,6 @@ export interface AttemptOptions {
   readonly recoveryTimeout?: number;
 }
 
-/** The usual time for a burst of inputs and its fault, in milliseconds. */
-const typicalStepTime = 1500;
-
 export class AttemptRunner {
   readonly #startedAttempts: Promise<unknown>[] = [];
 
@@ -71,8 +66,8 @@ export class AttemptRunner {
   }
 
   async #run(schedule: Schedule, plan: StressPlan, options: AttemptOptions): Promise<Attempt> {
-    const { baseline, queue, runs, startedIds } = this.executor;
-    const trackedRun: UnfinishedRun = { schedule, isAlone: false, startedAt: baseline.resources.clock.now() };
+    const { baseline, queue, runs } = this.executor;
+    const trackedRun: UnfinishedRun = { schedule };
     let attempt: Omit<Attempt, 'verdict'> = {
       plan,
       firedFaults: [],
@@ -80,11 +75,7 @@ export class AttemptRunner {
       start: null,
       timeline: [],
     };
-    const untrack = () => runs.delete(trackedRun);
     runs.add(trackedRun);
-    // An aborted attempt may still wait for its control run. The time estimate must count its repetition instead.
-    options.signal?.addEventListener('abort', untrack);
-    startedIds.add(schedule.id);
     try {
       const inputs = listInputs(plan);
       if (queue.limits.live === 1) await this.controls.run(inputs);
@@ -99,8 +90,7 @@ export class AttemptRunner {
       baseline.resources.signal.throwIfAborted();
       return { ...attempt, verdict: { kind: 'undecided', problem: classifyError(error, options) } };
     } finally {
-      options.signal?.removeEventListener('abort', untrack);
-      untrack();
+      runs.delete(trackedRun);
     }
   }
 
@@ -120,16 +110,6 @@ export class AttemptRunner {
     const onWaitStart = (end: () => number) => {
       trackedRun.waitEnd = end;
     };
-    const countdown = new Countdown(resources.clock, {
-      count: plan.steps.length,
-      stepTime: typicalStepTime,
-      tailTime: 2 * baseline.quietTime,
-    });
-    let isInjecting = true;
-    trackedRun.timeLeft = () => {
-      const controlTime = isInjecting ? this.controls.estimate(listInputs(plan)) : 0;
-      return Math.max(countdown.timeLeft + controlTime, this.controls.timeLeft) + watchTimes(service).schedule;
-    };
     return queue.withPermit(
       'first',
       (permit) => {
@@ -139,11 +119,7 @@ export class AttemptRunner {
             inputs: this.inputs,
             controls: this.controls,
             canRunControlsInParallel: !permit.isExclusive,
-            countdown,
-            onFaultsEnd() {
-              isInjecting = false;
-              permit.markWaiting();
-            },
+            onFaultsEnd: () => permit.markWaiting(),
             waiting: { silentSignatures: new Set(), onWaitStart },
           });
           return driver.run(plan).finally(() => {

@@ -12,7 +12,6 @@ import { isBusinessEffect } from '../plan/fault-points.js';
 import { ExpectedState } from '../run/expected-state.js';
 import type { RunExecutor } from '../run/run-executor.js';
 import { sendInOrder } from '../run/without-fault.js';
-import { Countdown } from './countdown.js';
 import { type InputSource, inputKey, type StressInput } from './input-source.js';
 
 export interface ControlResult {
@@ -27,7 +26,6 @@ export interface ControlResult {
 /** Runs each order once. A run throws `StressUndecided` if the service does not finish the inputs. */
 export class StressControls {
   readonly #runs = new Map<string, Promise<ControlResult>>();
-  readonly #countdowns = new Set<Countdown>();
 
   constructor(
     private readonly executor: RunExecutor,
@@ -36,16 +34,6 @@ export class StressControls {
 
   has(order: readonly StressInput[]): boolean {
     return this.#runs.has(order.map(inputKey).join());
-  }
-
-  /** The estimated time until the runs in progress end. */
-  get timeLeft(): number {
-    return Math.max(0, ...[...this.#countdowns].map(({ timeLeft }) => timeLeft));
-  }
-
-  /** Estimates how long the order would take to run, or returns 0 if its run has already started. */
-  estimate(order: readonly StressInput[]): number {
-    return this.has(order) ? 0 : this.#createCountdown(order).timeLeft;
   }
 
   run(order: readonly StressInput[]): Promise<ControlResult> {
@@ -58,26 +46,13 @@ export class StressControls {
 
   #start(order: readonly StressInput[]): Promise<ControlResult> {
     const { queue, pool, baseline } = this.executor;
-    const countdown = this.#createCountdown(order);
-    this.#countdowns.add(countdown);
-    const run = queue.withPermit('first', (permit) =>
+    return queue.withPermit('first', (permit) =>
       pool.runOnce(permit, async (harness) => {
         permit.markWaiting();
         await sendInOrder(harness, baseline, this.inputs.prelude);
-        return sendPaced(harness, baseline, countdown.measure(order));
+        return sendPaced(harness, baseline, order);
       }),
     );
-    return run.finally(() => this.#countdowns.delete(countdown));
-  }
-
-  #createCountdown(order: readonly StressInput[]): Countdown {
-    const { resources, runs, quietTime } = this.executor.baseline;
-    const inputTimes = order.map(({ source }) => runs[0].checkpoints[source + 1]?.milliseconds ?? 0);
-    return new Countdown(resources.clock, {
-      count: order.length,
-      stepTime: Math.max(0, ...inputTimes),
-      tailTime: Math.max(2 * quietTime, watchTimes(resources.service).schedule),
-    });
   }
 
   /** Whether a second round of copies does new work, without errors that the first round does not cause. */
@@ -111,7 +86,7 @@ function countWork(sideEffects: readonly RecordedSideEffect[], { idleWrites }: B
 }
 
 /** An input is done when it has caused as much work as in the baseline, so it usually needs no quiet period. */
-async function sendPaced(harness: Harness, baseline: Baseline, order: Iterable<StressInput>): Promise<ControlResult> {
+async function sendPaced(harness: Harness, baseline: Baseline, order: readonly StressInput[]): Promise<ControlResult> {
   const { journal, service } = harness;
   const sideEffects: RecordedSideEffect[] = [];
   const workPerInput: number[] = [];

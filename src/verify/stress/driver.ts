@@ -23,7 +23,6 @@ import { sendInOrder } from '../run/without-fault.js';
 import { hasNoExternalState } from '../service-file/external-state.js';
 import { checkStressState } from './checker.js';
 import type { StressControls } from './control.js';
-import type { Countdown } from './countdown.js';
 import { StressFaults } from './faults.js';
 import type { InputSource, StressInput } from './input-source.js';
 import { ObservedCommits } from './observed-order.js';
@@ -36,7 +35,6 @@ export interface StressContext {
   readonly controls: StressControls;
   /** Whether a control run can start while this run's service is up. A fixed port rules that out. */
   readonly canRunControlsInParallel: boolean;
-  readonly countdown: Countdown;
   /** Called when the faults have stopped. */
   onFaultsEnd(): void;
   readonly waiting: RecoveryWait;
@@ -101,7 +99,7 @@ export class StressDriver {
     this.hadSecondInstance = this.#faults.hasSecondInstance;
     journal.faultLog.begin(harness.first.instance);
     servers.maxFetchBytes = plan.maxFetchBytes;
-    for (const step of context.countdown.measure(plan.steps)) await this.#sender.send(step);
+    for (const step of plan.steps) await this.#sender.send(step);
     // The last faults may still hit the work that is queued.
     await this.#awaitQuiet(this.#slowestExpectedState.processingTime);
     servers.disarmFaults();

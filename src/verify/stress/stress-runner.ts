@@ -40,7 +40,7 @@ export class StressRunner {
   #confirmations: Promise<unknown> = Promise.resolve();
   #hasFailed = false;
   /** When no more seeds are started. */
-  endsAt = 0;
+  #endsAt = 0;
 
   constructor(
     private readonly planning: PlanningContext,
@@ -66,13 +66,13 @@ export class StressRunner {
     // A stall would hold back the snapshots of the other schedules, and a fixed port allows only one run.
     if (baseline.runs[0].readsSnapshots || queue.limits.live < attemptLimits.permits) await this.others.finished;
     const duration = this.options.stress ?? 0;
-    this.endsAt = clock.now() + duration;
+    this.#endsAt = clock.now() + duration;
     const runSelected = async () => {
       for (const schedule of schedules) await this.#runAndReport(schedule);
     };
     let { seed } = last.workload;
     const runMore = async () => {
-      while (clock.now() < this.endsAt && !this.#hasFailed && this.#inputs.sources.length > 0) {
+      while (clock.now() < this.#endsAt && !this.#hasFailed && this.#inputs.sources.length > 0) {
         seed = nextSeed(seed, this.options);
         const schedule = createStressSchedule(seed);
         this.listener.onAdded(schedule);
@@ -145,7 +145,7 @@ export class StressRunner {
   #enqueueConfirmation(confirmation: StressConfirmation, attempt: Attempt): Promise<CountedAttempt> {
     const confirmationResult = this.#confirmations.then(async (): Promise<CountedAttempt> => {
       const isLate =
-        attempt.verdict.kind === 'order-dependent' && this.executor.baseline.resources.clock.now() > this.endsAt;
+        attempt.verdict.kind === 'order-dependent' && this.executor.baseline.resources.clock.now() > this.#endsAt;
       if (isLate) return attempt;
       if (this.#hasFailed) return { ...attempt, verdict: { kind: 'undecided', problem: 'stress-out-of-time' } };
       const result = await confirmation.confirm(attempt);

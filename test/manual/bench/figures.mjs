@@ -151,7 +151,6 @@ export const measurements = [
       time('verify-slow-poll'),
       time('verify-wrong'),
       time('verify-failed', 2),
-      time('verify-estimate', 2),
     ],
   },
   { file: 'verify.mjs', run: 'verifyKafkajs', needs: 'quick', seconds: 100, figures: [time('kafkajs-quick')] },

@@ -10,8 +10,6 @@ import { benchFolder, buildCommit, root, temporaryFolder } from './checkouts.mjs
 const referenceCommit = 'cd7b61d';
 /** Release 0.11.0, whose stubs have only one error. */
 const apiReferenceCommit = 'f00252ae';
-/** Estimates are rounded up to 5 s, so those for the last seconds of a run say nothing about accuracy. */
-const shortestEstimate = 10_000;
 
 /** Builds a copy of a checkout's example. Each edit is a file, a text in it, and its replacement. */
 function buildExample(checkout, example, command, edits = [], folder = temporaryFolder()) {
@@ -38,7 +36,7 @@ const pollEvery = (seconds) => [
 ];
 const ignoreInbox = ['payments.go', 'if err != nil || inserted.RowsAffected() == 0 {', 'if _ = inserted; err != nil {'];
 
-/** Returns the times of the baseline and of the whole run, and each printed estimate with the time that was really left. */
+/** Returns the times of the baseline and of the whole run. */
 async function verify({ checkout, folder }, exitCode, ...flags) {
   const startedAt = performance.now();
   const env = { ...process.env, XDG_STATE_HOME: folder };
@@ -50,25 +48,9 @@ async function verify({ checkout, folder }, exitCode, ...flags) {
   const [code] = await once(child, 'close');
   if (code !== exitCode) throw new Error(`verify exited with ${code}:\n${lines.map(({ text }) => text).join('\n')}`);
   const whole = performance.now() - startedAt;
-  const estimates = lines.flatMap(({ text, at }) => {
-    const [, amount, unit] = /about (\d+) (s|min) left/.exec(text) ?? [];
-    return amount ? [[amount * (unit === 's' ? 1000 : 60_000), whole - at]] : [];
-  });
   // "The input causes" is the wording of 0.4.0.
   const baseline = lines.find(({ text }) => /^(?:The baseline has|The input causes)/.test(text))?.at;
-  return { baseline, whole, estimates };
-}
-
-/**
- * Returns the estimate and the real time, the larger first, for the estimate that is off by the largest factor. If no
- * estimate was printed, the figure has no result.
- */
-function findWorstEstimate(runs) {
-  const pairs = runs.flatMap(({ estimates }) => estimates).map((pair) => [Math.max(...pair), Math.min(...pair)]);
-  if (pairs.length === 0) return undefined;
-  return pairs
-    .filter(([larger]) => larger > shortestEstimate)
-    .reduce((worst, pair) => (pair[0] / pair[1] > worst[0] / worst[1] ? pair : worst), [1, 1]);
+  return { baseline, whole };
 }
 
 export function verifyGo({ repeat, isCompared }) {
@@ -89,7 +71,6 @@ export function verifyGo({ repeat, isCompared }) {
       'verify-slow-poll': [slowPoll.whole, full.whole],
       'verify-wrong': [failing.whole],
       'verify-failed': [fixed.whole, before?.baseline],
-      'verify-estimate': findWorstEstimate([full, slowPoll, failing]),
     };
   });
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { kindDefinitions } from '../../../src/verify/kinds/kinds.js';
-import { estimateNextBackoff, estimateOutageLeft } from '../../../src/verify/kinds/outage.js';
+import { estimateNextBackoff } from '../../../src/verify/kinds/outage.js';
 import { cannotApply, tolerateIfOptional } from '../../../src/verify/kinds/requirements.js';
 import { type Evidence, notTested, tested } from '../../../src/verify/model/evidence.js';
 import type { Observations, RunRecord } from '../../../src/verify/model/observations.js';
@@ -203,10 +203,4 @@ test.each<[Outcome, Outcome]>([
     tolerateIfOptional(schedule, outcome),
     tolerateIfOptional({ ...schedule, isOptional: true }, outcome),
   ]).toEqual([outcome, tolerated]);
-});
-
-test('an outage lasts for the remaining polls of a poller, and longer if the pauses grow', () => {
-  const polls = [0, 5000, 10_000, 15_000];
-  const backoff = [0, 1000, 3000, 7000];
-  expect([estimateOutageLeft(polls, 1000), estimateOutageLeft(backoff, 1000)]).toEqual([44_000, 27_000]);
 });

@@ -11,8 +11,6 @@ const longWaitMilliseconds = 15_000;
 const suggestedTimeout = 10_000;
 /** The last schedules are named once only this many are left. */
 const maxNamedSchedules = 2;
-/** The remaining time is rounded up to a multiple of this. */
-const estimateStepSeconds = 5;
 
 /** Shows the progress of a verification in the status line. */
 export class VerifyProgress {
@@ -73,12 +71,8 @@ function progressText(progress: Progress, view: ReportView): string {
       ? words.baseline(progress.input + 1, progress.inputs)
       : words.lateSideEffects;
   if (progress.phase !== 'schedules') return words[progress.phase];
-  const { done, total, differing, waiting, left: remainingMilliseconds, unfinished } = progress;
+  const { done, total, differing, waiting, unfinished } = progress;
   const summary = [words.schedules(done, total)];
-  if (remainingMilliseconds !== null) {
-    const stepsLeft = Math.max(1, Math.ceil(remainingMilliseconds / (estimateStepSeconds * 1000)));
-    summary.push(words.timeLeft(stepsLeft * estimateStepSeconds));
-  }
   if (unfinished.length > 0 && unfinished.length <= maxNamedSchedules) {
     const ids = unfinished.join(', ');
     return [...summary, waiting > 0 ? words.recovering(ids) : words.running(ids)].join('; ');

@@ -262,10 +262,6 @@ export const verify = {
     baseline: (input: number, inputs: number) => `Baseline: input ${input} of ${inputs}`,
     lateSideEffects: 'Baseline: waiting for late side effects',
     schedules: (done: number, total: number) => `Schedules: ${done} of ${total} done`,
-    timeLeft: (seconds: number) => {
-      const duration = seconds < 90 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
-      return `about ${duration} left`;
-    },
     toConfirm: (count: number) => `${count} to confirm`,
     waiting: (count: number) => `${count} recovering`,
     cleaningUp: 'Cleaning up',

@@ -258,10 +258,6 @@ export const verify = {
     baseline: (input, inputs) => `Эталонный прогон: вход ${input} из ${inputs}`,
     lateSideEffects: 'Эталонный прогон: ждём отложенных эффектов',
     schedules: (done, total) => `Расписания: готово ${done} из ${total}`,
-    timeLeft: (seconds) => {
-      const duration = seconds < 90 ? `${seconds} с` : `${Math.round(seconds / 60)} мин`;
-      return `ещё около ${duration}`;
-    },
     toConfirm: (count) => `на перепроверке ${count}`,
     waiting: (count) => `в ожидании ${count}`,
     cleaningUp: 'Убираем за собой',

@@ -14,8 +14,8 @@ export interface InjectionContext {
   /** Whether an input is still being sent, or a request is waiting for its response. */
   isSending(): boolean;
   onFired(): void;
-  /** Declares that the fault now only waits for the service's timers, probably for this many more milliseconds. */
-  onLongFault(timeLeft: number): void;
+  /** Declares that the fault now only waits for the service's timers. */
+  onLongFault(): void;
 }
 
 /** One armed fault of a schedule. */

@@ -125,8 +125,8 @@ describe('a data risk', () => {
 });
 
 test.each([
-  [true, 250, '[0 s] Schedules: 3 of 9 done; about 2 min left; 1 to confirm; 2 recovering'],
-  [false, 30_000, '[30 s] Schedules: 3 of 9 done; about 2 min left; 1 to confirm; 2 recovering\n'],
+  [true, 250, '[0 s] Schedules: 3 of 9 done; 1 to confirm; 2 recovering'],
+  [false, 30_000, '[30 s] Schedules: 3 of 9 done; 1 to confirm; 2 recovering\n'],
 ])('progress explains the long wait once (on a terminal: %s)', (isTTY, milliseconds, line) => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
   vi.stubEnv('TERM', 'xterm');
@@ -141,7 +141,6 @@ test.each([
       waiting: 2,
       longestWait,
       longestWaiting: made(sketches['no-inbox']).result.schedule,
-      left: 110_000,
       unfinished: [...'abcdef'],
     });
   vi.advanceTimersByTime(milliseconds);
@@ -150,24 +149,12 @@ test.each([
   expect([text.match(/--recovery-timeout\s10s/g)?.length, text.slice(-line.length)]).toEqual([1, line]);
 });
 
-test('progress shows no remaining time without a reliable estimate', () => {
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
-  const stderr = replaceStream('stderr', false);
-  const progress = new VerifyProgress(view);
-  const counts = { done: 1, total: 4, differing: 1, waiting: 0, longestWait: 0, left: null };
-  progress.update({ phase: 'schedules', ...counts, unfinished: [...'abc'] });
-  vi.advanceTimersByTime(30_000);
-  const text: string = stderr.read();
-  progress.end();
-  expect(text).toBe('[30 s] Schedules: 1 of 4 done; 1 to confirm\n');
-});
-
 test('progress names the last schedule, and does not suggest a recovery timeout that is already set', () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
   const stderr = replaceStream('stderr', false);
   const service = { ...view.service, recoveryTimeout: 10_000 };
   const progress = new VerifyProgress(new ReportView({ ...view.subject, service }, 'en'));
-  const counts = { done: 8, total: 9, differing: 1, waiting: 1, longestWait: 20_000, left: 20_000 };
+  const counts = { done: 8, total: 9, differing: 1, waiting: 1, longestWait: 20_000 };
   const longestWaiting = made(sketches['poison-blocks']).result.schedule;
   progress.update({ phase: 'schedules', ...counts, unfinished: ['poison-1'], longestWaiting });
   vi.advanceTimersByTime(30_000);
@@ -177,7 +164,7 @@ test('progress names the last schedule, and does not suggest a recovery timeout 
 Schedule poison-1 (in a backlog of inputs 1, 2, a malformed record precedes
 input 2) differs from the baseline. Waiting up to 10 s for the service to
 recover, in case a lease or retry backoff is pending.
-[30 s] Schedules: 8 of 9 done; about 20 s left; poison-1 recovering
+[30 s] Schedules: 8 of 9 done; poison-1 recovering
 `);
 });
 
