@@ -81,8 +81,6 @@ const MAP_VALUE_NUMBER = '2';
 const HEX_BYTES = /^\\x(?:[\da-f]{2})+$/;
 /** `eyJ` is the Base64 encoding of `{"`. */
 const BASE64_JSON = /^eyJ[\w+/-]+=*$/;
-/** A string, a number or a bracket. */
-const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*|[[\]{}]/g;
 
 const rootPosition = (name: string, column: Column | null = null): LeafPosition => ({
   path: name,
@@ -235,21 +233,18 @@ function parseJson(text: string): unknown {
   const json = BASE64_JSON.test(text) ? Buffer.from(text, 'base64').toString('utf8') : text;
   if (!/^\s*[[{"]/.test(json)) return undefined;
   try {
-    // Throws for invalid JSON, which quoting the numbers could make valid.
-    JSON.parse(json);
-    let depth = 0;
-    let maxDepth = 0;
-    const marked = json.replace(JSON_TOKEN, (token) => {
-      if (token === '[' || token === '{') depth++;
-      else if (token === ']' || token === '}') depth--;
-      maxDepth = Math.max(maxDepth, depth);
-      const isNumber = /^[-\d]/.test(token);
-      return isNumber ? `"\\u0000#${token}"` : token;
-    });
-    return maxDepth > MAX_DEPTH ? undefined : JSON.parse(marked);
+    const parsed: unknown = JSON.parse(json, (_, value: unknown, context?: { source?: string }) =>
+      typeof value === 'number' ? NUMBER_MARKER + context?.source : value,
+    );
+    return isDeeperThan(MAX_DEPTH, parsed) ? undefined : parsed;
   } catch {
     return undefined;
   }
+}
+
+function isDeeperThan(limit: number, value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return limit === 0 || Object.values(value).some((member) => isDeeperThan(limit - 1, member));
 }
 
 function addJson(leaves: Leaf[], position: LeafPosition, value: unknown, depth: number): void {
