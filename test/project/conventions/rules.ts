@@ -227,6 +227,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['servers/postgres'],
   pg: ['servers/postgres', 'servers/wire', 'modules', 'library'],
   acorn: ['modules'],
+  ajv: ['output/json-trace'],
   avsc: ['servers/wire'],
   protobufjs: ['servers/wire'],
   'node-forge': ['servers/wire'],
