@@ -114,6 +114,9 @@ const synonyms = {
     'key-order': 'order ordered ordering in-order',
     drained: 'no-lag caught-up liveness',
   },
+  service: { instances: 'copies', 'recovery-timeout': 'patience' },
+  /** The values of any key that has a fixed list of them. */
+  value: { duplicated: 'doubled' },
   /** A quoted word is an SQLSTATE. `crash` and `timeout` each stand for several faults. */
   fault: {
     crash: 'kill sigkill die oom panic',

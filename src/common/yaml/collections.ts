@@ -3,7 +3,6 @@ import type { Span } from '../model/diagnostic.js';
 import type { Expected } from '../model/expected.js';
 import { LANGUAGES, type LocalText } from '../model/text.js';
 import { findOurWord, type WordContext } from '../model/vocabulary.js';
-import { type Aliases, addKeyAliases, expectOneSpelling } from './aliases.js';
 import { toFlowText } from './flow-text.js';
 import { findSimilarNames } from './nearest.js';
 import {
@@ -87,8 +86,6 @@ export interface Field<T, Required extends boolean> {
   readonly required: Required;
   /** Replaces a required value that is missing or invalid. */
   readonly fallback?: T;
-  /** An older spelling of the key. */
-  readonly alias?: string;
 }
 
 /**
@@ -101,11 +98,6 @@ export function required<T>(rule: Rule<T>, fallback?: T): Field<T, true> {
 
 export function optional<T>(rule: Rule<T>): Field<T, false> {
   return { rule, required: false };
-}
-
-/** Lets a file spell an optional key as `alias`. The value is still read under the field's own name. */
-export function withAlias<T>(alias: string, field: Field<T, false>): Field<T, false> {
-  return { ...field, alias };
 }
 
 export type Fields = Readonly<Record<string, Field<unknown, boolean>>>;
@@ -125,14 +117,11 @@ export function mapping<F extends Fields>(
   context?: WordContext,
 ): Rule<FieldValues<F> & { readonly span: Span }> & { readonly fields: F } {
   const names = Object.keys(fields);
-  const aliases: Aliases = new Map(
-    Object.entries(fields).flatMap(([name, { alias }]) => (alias ? [[alias, name]] : [])),
-  );
   const expects: Expected = { is: 'mapping-with', keys: names };
   return {
     fields,
     expects,
-    schema: buildMappingSchema(fields, aliases),
+    schema: buildMappingSchema(fields),
     read: (node, reader) => {
       if (!isMap(node)) return reader.wrongType(node, expects, withoutList(node));
       const values = new Map<string, unknown>();
@@ -141,12 +130,9 @@ export function mapping<F extends Fields>(
       for (const pair of pairsOf(node)) {
         const key = text.read(pair.key, reader);
         if (!key) continue;
-        const fieldName = aliases.get(key.value) ?? key.value;
-        const field = Object.hasOwn(fields, fieldName) ? fields[fieldName] : undefined;
+        const field = Object.hasOwn(fields, key.value) ? fields[key.value] : undefined;
         if (field) {
-          if (field.alias && values.has(fieldName))
-            reader.wrongValue(key.span, expectOneSpelling(fieldName, field.alias));
-          values.set(fieldName, field.rule.read(valueNode(pair), reader));
+          values.set(key.value, field.rule.read(valueNode(pair), reader));
           continue;
         }
         if (isRestOfText(pair, node)) {
@@ -176,16 +162,15 @@ export function mapping<F extends Fields>(
   };
 }
 
-function buildMappingSchema(fields: Fields, aliases: Aliases): JsonSchema {
+function buildMappingSchema(fields: Fields): JsonSchema {
   const fieldEntries = Object.entries(fields);
   const requiredKeys = fieldEntries.filter(([, field]) => field.required).map(([name]) => name);
-  const schema = {
+  return {
     type: 'object',
     properties: Object.fromEntries(fieldEntries.map(([name, { rule }]) => [name, rule.schema])),
     ...(requiredKeys.length > 0 ? { required: requiredKeys } : {}),
     additionalProperties: false,
   };
-  return addKeyAliases(schema, aliases);
 }
 
 function reportUnquotedText({ key }: NodePair, reader: Reader): [] {

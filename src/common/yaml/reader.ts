@@ -268,6 +268,7 @@ const contextsOfNames: Partial<Record<NameKind, WordContext>> = {
   program: 'program',
   invariant: 'invariant',
   'listed-invariant': 'invariant',
+  'knob-value': 'value',
 };
 
 function isErrorIn({ code, span }: Diagnostic, { start, end }: Span): boolean {

@@ -1,4 +1,3 @@
-import { schemaAliases } from '../../common/yaml/aliases.js';
 import type { JsonSchema } from '../../common/yaml/rules.js';
 import { allOperations } from '../../simulator/programs/operations.js';
 import { definedStep } from '../../simulator/scenario/grammar/definitions.js';
@@ -11,8 +10,6 @@ type Path = readonly string[];
 /** One key of one mapping in the grammar. */
 export interface GrammarKey {
   readonly name: string;
-  /** Older spellings of the key. They are not listed as separate keys. */
-  readonly aliases: readonly string[];
   /** The paths of the mapping that has this key, shortest first. */
   readonly parents: readonly Path[];
   readonly isRequired: boolean;
@@ -39,13 +36,8 @@ export function grammarKeys(root: JsonSchema = scenario.schema): GrammarKey[] {
       const parents = [path];
       if (alternative.properties) pathsByMapping.set(alternative.properties, parents);
       for (const [name, value] of Object.entries<JsonSchema>({ ...(alternative.properties as object) })) {
-        if (schemaAliases(alternative).has(name)) continue;
-        const aliases = [...schemaAliases(alternative)].flatMap(([alias, preferred]) =>
-          preferred === name ? alias : [],
-        );
         keys.push({
           name,
-          aliases,
           parents,
           isRequired: [alternative.required].flat().includes(name),
           ...describeValue(value),
@@ -66,12 +58,8 @@ function describeValue(schema: JsonSchema): Pick<GrammarKey, 'description' | 'va
   const mappings = alternatives.flatMap((alternative) =>
     alternative.properties ? [alternative] : schemasIn(alternative.additionalProperties).flatMap(expandAlternatives),
   );
-  const values = [...alternatives, ...mappings].flatMap((alternative) =>
-    withoutAliases(alternative, literalValues(alternative)),
-  );
-  const innerKeys = mappings.flatMap((alternative) =>
-    withoutAliases(alternative, Object.keys(alternative.properties ?? {})),
-  );
+  const values = [...alternatives, ...mappings].flatMap(literalValues);
+  const innerKeys = mappings.flatMap((alternative) => Object.keys(alternative.properties ?? {}));
   return {
     description: schema.description as string | undefined,
     values: [...new Set(values)],
@@ -82,10 +70,6 @@ function describeValue(schema: JsonSchema): Pick<GrammarKey, 'description' | 'va
 function literalValues(schema: JsonSchema): string[] {
   const literals = schema.enum ?? schema.const ?? [];
   return [literals].flat().map(String);
-}
-
-function withoutAliases(schema: JsonSchema, names: readonly string[]): string[] {
-  return names.filter((name) => !schemaAliases(schema).has(name));
 }
 
 /** Returns every schema that a key's value can match: the schema itself, its alternatives and its list items. */

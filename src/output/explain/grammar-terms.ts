@@ -82,7 +82,6 @@ function buildKeyTerms(key: GrammarKey, wording: ExplainWording): Term[] {
   return [
     {
       ...plainTerm(isInStep && stepTypes.includes(name) ? 'step' : 'key', name, paragraphs, places),
-      otherNames: key.aliases,
       correctExample: isInStep ? (stepExamples[name] ?? null) : null,
     },
     ...values.map((value) => {

@@ -23,24 +23,22 @@ const templateParts = {
 
 /** The terms for the service file of `verify`: its keys, their values and its templates. */
 export function serviceTerms({ service, innerKeys: listKeys }: ExplainWording): Term[] {
-  const keys = grammarKeys(serviceFileGrammar.schema).flatMap(
-    ({ name, aliases, parents, description, values, innerKeys }) => {
-      const parentKey = parents[0]?.findLast((part) => !part.startsWith('<'));
-      const localizedText = service.keys[`${parentKey}.${name}`] ?? service.keys[name];
-      const text = localizedText ?? description ?? '';
-      const places = parents.map((path) => [...path, name].join('.'));
-      const paragraphs = [text, ...(innerKeys.length > 0 ? [listKeys(innerKeys.join(', '))] : [])];
-      const isOutcome = parentKey === 'known' && name === 'is';
-      const valueTerm = (value: string) =>
-        plainTerm(
-          isOutcome ? 'verify-outcome' : 'value',
-          value,
-          isOutcome ? [] : [text],
-          places.map((place) => `${place}: ${value}`),
-        );
-      return [{ ...plainTerm('service-key', name, paragraphs, places), otherNames: aliases }, ...values.map(valueTerm)];
-    },
-  );
+  const keys = grammarKeys(serviceFileGrammar.schema).flatMap(({ name, parents, description, values, innerKeys }) => {
+    const parentKey = parents[0]?.findLast((part) => !part.startsWith('<'));
+    const localizedText = service.keys[`${parentKey}.${name}`] ?? service.keys[name];
+    const text = localizedText ?? description ?? '';
+    const places = parents.map((path) => [...path, name].join('.'));
+    const paragraphs = [text, ...(innerKeys.length > 0 ? [listKeys(innerKeys.join(', '))] : [])];
+    const isOutcome = parentKey === 'known' && name === 'is';
+    const valueTerm = (value: string) =>
+      plainTerm(
+        isOutcome ? 'verify-outcome' : 'value',
+        value,
+        isOutcome ? [] : [text],
+        places.map((place) => `${place}: ${value}`),
+      );
+    return [plainTerm('service-key', name, paragraphs, places), ...values.map(valueTerm)];
+  });
   const addressTemplates = Object.entries(templateParts).map(
     ([root, names]) => `\${${root}.PART}: ${names.join(', ')}.`,
   );

@@ -1,23 +1,14 @@
 import { limits } from '../../common/base/limits.js';
 import { enumValueCode } from '../../common/model/expected.js';
-import { oneOfWithAliases } from '../../common/yaml/aliases.js';
-import {
-  entries,
-  list,
-  mapping,
-  oneOrMore,
-  scalarOr,
-  shorthand,
-  withAlias,
-  withSpan,
-} from '../../common/yaml/collections.js';
+import { entries, list, mapping, oneOrMore, scalarOr, shorthand, withSpan } from '../../common/yaml/collections.js';
+import { withRenamedKey } from '../../common/yaml/renamed-key.js';
 import { integer, oneOf, orNothing, type Read, text, textMatching, trueOrFalse } from '../../common/yaml/rules.js';
 import { databaseProblems } from './database-texts.js';
 import { expectation } from './grammar-expect.js';
 import { http, save, schemaKeys, send, topicName } from './grammar-input.js';
 import { fixedPort, key, requiredKey } from './grammar-keys.js';
 import { stub } from './grammar-stub.js';
-import { knownOutcomes, outcomeAliases, policies, triggers } from './service.js';
+import { knownOutcomes, policies, triggers } from './service.js';
 import { expected } from './texts.js';
 import { anyText, timeoutRule } from './values.js';
 
@@ -116,7 +107,7 @@ const elsewhere = oneOf(enumValueCode, ['elsewhere']);
 const knownBug = mapping({
   is: requiredKey(
     'The outcomes that the bug causes, such as lost or duplicated.',
-    oneOrMore(oneOfWithAliases(enumValueCode, knownOutcomes, outcomeAliases)),
+    oneOrMore(oneOf(enumValueCode, knownOutcomes)),
   ),
   in: key('The tables, topics and stubs that differ.', oneOrMore(text)),
   origin: key(
@@ -133,7 +124,7 @@ const knownBug = mapping({
   ),
 });
 
-export const serviceFileGrammar = mapping({
+const serviceKeys = {
   todo: key(
     'What remains to be done in a draft. verify does not start while the list has items.',
     orNothing(list(text)),
@@ -185,12 +176,9 @@ export const serviceFileGrammar = mapping({
     'Set to "elsewhere" if the consumers store their offsets outside Kafka, for example in a table.',
     elsewhere,
   ),
-  instances: withAlias(
-    'copies',
-    key(
-      'Set to 1 if two instances of the service never run at the same time, even during a deployment.',
-      integer(1, 1000),
-    ),
+  instances: key(
+    'Set to 1 if two instances of the service never run at the same time, even during a deployment.',
+    integer(1, 1000),
   ),
   known: key(
     'Known bugs that should not fail verification. Copy each entry from the "Mark as known" line of the report.',
@@ -200,13 +188,9 @@ export const serviceFileGrammar = mapping({
     'Whether each service instance runs in a network namespace that can reach only the test servers. By default it does, where the system allows that. "true" requires it.',
     trueOrFalse,
   ),
-  // `patience` is the key's name in earlier releases.
-  'recovery-timeout': withAlias(
-    'patience',
-    key(
-      'How long to wait for the service to recover before a difference is reported. The default is 70s. It must exceed your timers and retry backoffs.',
-      timeoutRule,
-    ),
+  'recovery-timeout': key(
+    'How long to wait for the service to recover before a difference is reported. The default is 70s. It must exceed your timers and retry backoffs.',
+    timeoutRule,
   ),
   'start-timeout': key('How long the service may take to start. The default is 60s.', timeoutRule),
   'watch-time': key(
@@ -257,7 +241,9 @@ export const serviceFileGrammar = mapping({
     'Set to "overwrites" if a copy of an old input is meant to replace what later inputs wrote.',
     oneOf(enumValueCode, [policies.overwritten.value]),
   ),
-});
+};
+
+export const serviceFileGrammar = withRenamedKey('patience', 'recovery-timeout', mapping(serviceKeys, 'service'));
 
 export type ParsedService = Read<typeof serviceFileGrammar>;
 export type ParsedInput = Read<typeof input>;

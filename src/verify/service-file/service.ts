@@ -293,6 +293,3 @@ export interface RunInput extends Command {
   readonly savedValueNames?: readonly string[];
   readonly saves?: readonly SavedPart[];
 }
-
-/** The preferred spelling in `known` for each outcome whose JSON code is different. */
-export const outcomeAliases: ReadonlyMap<string, string> = new Map([['doubled', 'duplicated']]);

@@ -111,7 +111,7 @@ export const commandJobs: Readonly<Record<string, Job>> = {
   async verify(user) {
     user.write('events.jsonl', '{"id": "e1", "product": "tea", "amount": 2}\n');
     const service = `node '${pathOf('../support/services/shop.mjs')}' no-inbox`;
-    const flags = '--send orders=events.jsonl --replay 1a --patience 1s --yes --format html --out report.html';
+    const flags = '--send orders=events.jsonl --replay 1a --recovery-timeout 1s --yes --format html --out report.html';
     const isolate = process.platform === 'linux' ? '--isolate' : '';
     const { code, err } = await user.attempt(`inbox-sim verify "${service}" ${flags} ${isolate}`);
     expect(code, err).toBe(1);

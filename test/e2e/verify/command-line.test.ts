@@ -19,7 +19,7 @@ test.concurrent(
       const verify = async (mode: string, more: string, ...flags: string[]) => {
         const run = JSON.stringify(`exec "${process.execPath}" "${shop}" ${mode}`);
         const input = 'input: [{ send: { topic: orders, value: { id: e1, product: tea, amount: 2 } } }]';
-        writeFileSync(join(cwd, 's.yaml'), `processes: { shop: ${run} }\n${input}\npatience: 1s\n${more}`);
+        writeFileSync(join(cwd, 's.yaml'), `processes: { shop: ${run} }\n${input}\nrecovery-timeout: 1s\n${more}`);
         return runProgram(['verify', 's.yaml', '--yes', '--lang', 'en', '--postgres', url, ...flags], {
           cwd,
           env: { ...process.env, XDG_STATE_HOME: cwd },

@@ -44,7 +44,7 @@ describe('a production-style service', { tags: 'slow' }, () => {
     inFolder(async (folder) => {
       writeFileSync(join(folder, 'token.mjs'), blockAfter('### A service behind JWT', 'js'));
       if (text.includes('token.mjs')) execFileSync(process.execPath, ['token.mjs'], { cwd: folder });
-      writeFileSync(join(folder, 'service.yaml'), `setup: ${services}/schema.sql\npatience: 3s\n${text}`);
+      writeFileSync(join(folder, 'service.yaml'), `setup: ${services}/schema.sql\nrecovery-timeout: 3s\n${text}`);
       const service = loadServiceOrFail({ target: join(folder, 'service.yaml') });
       return runTestVerification(service, databases, { replay: ids.split(' '), ...options });
     });

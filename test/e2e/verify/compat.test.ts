@@ -20,7 +20,7 @@ describe.concurrent('the JSON of verify', { tags: 'posix' }, () => {
         const events = ['e1', 'e2'].map((id) => `${JSON.stringify({ id, product: 'tea', amount: 2 })}\n`);
         writeFileSync(join(cwd, 'events.jsonl'), events.join(''));
         const command = `"${process.execPath}" "${pathOf('../support/services/shop.mjs')}" ${mode}`;
-        const flags = ['--yes', '--patience', '1s', '--replay', schedule, '--reporter', 'json'];
+        const flags = ['--yes', '--recovery-timeout', '1s', '--replay', schedule, '--reporter', 'json'];
         return runProgram(['verify', command, '--send', 'orders=events.jsonl', ...flags], { cwd });
       });
       const now = JSON.parse(out);

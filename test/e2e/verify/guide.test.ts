@@ -63,8 +63,7 @@ const pagesWithFlags = ['docs', 'docs/ru'].flatMap((folder) => [
 test.each(pagesWithFlags)('every flag in %s is in the help', async (path) => {
   const known: readonly string[] = (await cli(['verify', '--help'])).out.match(/--[a-z-]+/g) ?? [];
   const flags = proseOf(readText(path)).match(/(?<=`)--[a-z-]+/g) ?? [];
-  const hiddenAlias = '--patience';
-  expect(flags.filter((flag) => !known.includes(flag) && flag !== hiddenAlias)).toEqual([]);
+  expect(flags.filter((flag) => !known.includes(flag))).toEqual([]);
 });
 
 test('the command that writes an example works', () =>

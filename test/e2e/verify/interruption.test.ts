@@ -74,7 +74,7 @@ describe.concurrent('verify', () => {
     inFolder(async (cwd) => {
       const server = await startServer();
       const reporters = ['--reporter', 'default', '--reporter', 'json:report.json'];
-      const flags = ['--postgres', server.url, '--patience', '1s', '--workers', '2', ...reporters];
+      const flags = ['--postgres', server.url, '--recovery-timeout', '1s', '--workers', '2', ...reporters];
       const run = startVerify(cwd, `${shop} two-transactions`, flags);
       await run.prints(/Lost \(1a\)/);
       await server.stop();

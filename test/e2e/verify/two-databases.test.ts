@@ -38,7 +38,7 @@ function pair(...edits: [from: string, to: string][]): Service {
   return loaded.service;
 }
 
-const hurried: [string, string] = ['patience: 5s', 'patience: 2s'];
+const hurried: [string, string] = ['recovery-timeout: 5s', 'recovery-timeout: 2s'];
 
 describe('with one database per service', { tags: 'slow' }, () => {
   let server: OwnServer;
@@ -65,7 +65,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
 
   describe.concurrent('a shop and a billing service', { timeout }, () => {
     test('pass on a reused instance, and each table has its own role', async () => {
-      const service = pair(['patience:', 'ignore: [billing/outbox.key, outbox.sent_at]\npatience:']);
+      const service = pair(['recovery-timeout:', 'ignore: [billing/outbox.key, outbox.sent_at]\nrecovery-timeout:']);
       let compared: Parameters<PipelineOptions['onCompared']>[0] | undefined;
       let statements: string[] = [];
       const verification = await runTestVerification(service, databases, {
@@ -128,7 +128,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
       // A polling relay could be mistaken for an unfinished startup.
       const service = pair(
         ['database: billing', keys],
-        ['patience: 5s', 'start-timeout: 5s'],
+        ['recovery-timeout: 5s', 'start-timeout: 5s'],
         ['shop.mjs right', 'logs-in.mjs'],
         ['billing.mjs right', 'logs-in.mjs'],
       );

@@ -10,7 +10,15 @@ const { isBuildOnly, flags } = selection;
 for (const folder of isBuildOnly ? [] : selectFolders('labelled/*/*')) {
   const isRight = folder.includes('/right-');
   test.concurrent(`${folder} ${isRight ? 'does not fail' : 'gets no plain pass'}`, async () => {
-    const args = ['verify', 'service.yaml', '--yes', '--patience', '4s', ...(isRight ? [] : ['--strict']), ...flags];
+    const args = [
+      'verify',
+      'service.yaml',
+      '--yes',
+      '--recovery-timeout',
+      '4s',
+      ...(isRight ? [] : ['--strict']),
+      ...flags,
+    ];
     const { code, out, err } = await inboxSim(`${import.meta.dirname}/${folder}`, ...args);
     expect(code, out + err).toBe(isRight ? 0 : 1);
   });

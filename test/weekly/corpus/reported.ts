@@ -29,7 +29,7 @@ export function buildReported(): void {
 
 /** The outcome labels in the report summary, excluding those for an unprocessable record unless they show the bug. */
 export async function verdictOf(folder: string, ...args: string[]) {
-  const flags = ['--yes', '--verbose', '--patience', '4s', ...selection.flags];
+  const flags = ['--yes', '--verbose', '--recovery-timeout', '4s', ...selection.flags];
   const { code, out, err } = await inboxSim(join(import.meta.dirname, folder), 'verify', ...args, ...flags);
   const ignored = foundAsBlocked.includes(numberOf(folder)) ? /^ {2}! Dropped/ : /^ {2}! (?:Blocked|Dropped)/;
   const lines = out.match(/^ {2}! .*|^! .*\d\s+other\s+warning/gm) ?? [];

@@ -49,7 +49,7 @@ export const services: Readonly<Record<string, TestedService>> = {
     ...spring,
     edits: [
       { file: 'src/main/java/shop/Shop.java', from: '    @Bean\n', to: '' },
-      { file: 'service.yaml', from: '\ninput:', to: '\npatience: 10s\n\ninput:' },
+      { file: 'service.yaml', from: '\ninput:', to: '\nrecovery-timeout: 10s\n\ninput:' },
     ],
     findings: ['Lost'],
   },

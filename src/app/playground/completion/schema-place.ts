@@ -1,4 +1,3 @@
-import { schemaAliases } from '../../../common/yaml/aliases.js';
 import type { JsonSchema } from '../../../common/yaml/rules.js';
 import { scenario } from '../../../simulator/scenario/grammar/scenario.js';
 import { ITEM } from './outline.js';
@@ -34,7 +33,7 @@ export function childSchema(place: SchemaNode, key: string): SchemaNode {
 }
 
 export function allowedKeys({ forms }: Pick<SchemaNode, 'forms'>): string[] {
-  return forms.flatMap((form) => Object.keys(propertiesOf(form)).filter((key) => !schemaAliases(form).has(key)));
+  return forms.flatMap((form) => Object.keys(propertiesOf(form)));
 }
 
 export function allowedValues({ forms }: SchemaNode): string[] {

@@ -33,12 +33,6 @@ export function defineVerify(program: Command): Command {
     .option('--postgres <local|url>', verifyHelp.postgres)
     .option('--kafka <host:port>', help.serve.kafka, parseAddress)
     .option('--recovery-timeout <duration>', verifyHelp.recoveryTimeout)
-    .addOption(new Option('--patience <duration>').hideHelp().conflicts('recoveryTimeout'))
-    .hook('preAction', (command) => {
-      // `--patience` is an alias for `--recovery-timeout`.
-      const value: unknown = command.getOptionValue('patience');
-      if (value !== undefined) command.setOptionValue('recoveryTimeout', value);
-    })
     .addOption(
       new Option('--budget <duration>', verifyHelp.budget).argParser(parseBudget).default(defaultBudget, '30m'),
     )

@@ -8,7 +8,7 @@ export const verify = {
     'side-effect':
       'In verify, an operation whose result outlives the process: a COMMIT that wrote data, a produce, an offset commit, a replication slot confirmation or an HTTP call. Faults are injected at the side effects of the baseline run.',
     'recovery-timeout':
-      'How long verify waits for the service to recover before it reports a difference from the baseline. A timeout shorter than your leases or retry backoffs causes false positives. Set it with --recovery-timeout or in the service file; "patience" is an alias in both places.',
+      'How long verify waits for the service to recover before it reports a difference from the baseline. A timeout shorter than your leases or retry backoffs causes false positives. Set it with --recovery-timeout or in the service file.',
   },
   /** Keyed by outcome name. `no-occasion` means "cannot apply". */
   outcomes: {

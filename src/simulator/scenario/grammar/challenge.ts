@@ -8,7 +8,6 @@ import {
   oneOrMore,
   optional,
   required,
-  withAlias,
   withSpan,
 } from '../../../common/yaml/collections.js';
 import {
@@ -95,12 +94,9 @@ export const challenge = mapping({
     oneOrMore(faultKind),
   ),
   'max-faults': optionalKey('The maximum number of faults in one test run. The default is 1.', faultCount),
-  instances: withAlias(
-    'copies',
-    optionalKey(
-      "How many instances of each consumer and poller run in parallel when the student's code is tested. The default is 1.",
-      instanceCount,
-    ),
+  instances: optionalKey(
+    "How many instances of each consumer and poller run in parallel when the student's code is tested. The default is 1.",
+    instanceCount,
   ),
   searches: optionalKey(
     'Search settings for individual branches, by branch name. Use them to test each race separately, which keeps the searches small.',

@@ -19,6 +19,7 @@ import {
   shorthand,
 } from '../../../common/yaml/collections.js';
 import { type Located, spanOf } from '../../../common/yaml/reader.js';
+import { withRenamedKey } from '../../../common/yaml/renamed-key.js';
 import {
   described,
   duration,
@@ -208,7 +209,10 @@ export const scenario = mapping(
     intro: optional(localText),
     teaches: optional(localText),
     challenge: optional(
-      described('Turns the scenario into a challenge: the student either breaks it or fixes its code.', challenge),
+      described(
+        'Turns the scenario into a challenge: the student either breaks it or fixes its code.',
+        withRenamedKey('copies', 'instances', challenge),
+      ),
     ),
     databases: optional(entries(databaseName, database)),
     topics: optional(

@@ -7,4 +7,4 @@ processes:
 input:
   - http: { to: shop, post: /orders, json: { customer: anna, amount: 30 } }
   - http: { to: shop, post: /orders, json: { customer: boris, amount: 50 } }
-patience: 5s
+recovery-timeout: 5s

@@ -37,9 +37,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
       ...settings.flatMap(({ simulated }) => Object.keys(simulated)),
     ];
     expect(words).toContain('fail-over');
-    const aliases = [...new Set(words.filter((word) => !placed.some(({ name }) => name === word)))];
-    expect(aliases).toEqual(['copies', 'patience', 'doubled']);
-    expect(placed.flatMap(({ otherNames }) => otherNames)).toEqual(expect.arrayContaining(aliases));
+    expect(words.filter((word) => !placed.some(({ name }) => name === word))).toEqual([]);
   });
 
   test('every meaning has a text in this language', () => {

@@ -3,7 +3,6 @@ import { LANGUAGES } from '../../../../src/common/model/text.js';
 import { allMeanings, findMeanings } from '../../../../src/output/explain/meanings.js';
 import { verify as en } from '../../../../src/output/wording/en/verify.js';
 import { verify as ru } from '../../../../src/output/wording/ru/verify.js';
-import { outcomeAliases } from '../../../../src/verify/service-file/service.js';
 import { bundledIds } from '../../../support/bundled.js';
 import { cli } from '../../../support/cli.js';
 
@@ -16,9 +15,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
   ] as const)("each of verify's %s can be looked up by key and by report label", (table, kind) => {
     for (const [key, words] of [en, ru].flatMap((wording) => Object.entries<string | { name: string }>(wording[table])))
       for (const typed of [key, typeof words === 'string' ? words : words.name])
-        expect(found(typed), `add ${key} to src/output/wording/en/explain-verify.ts`).toContain(
-          `${kind} ${outcomeAliases.get(key) ?? key}`,
-        );
+        expect(found(typed), `add ${key} to src/output/wording/en/explain-verify.ts`).toContain(`${kind} ${key}`);
   });
 
   test('a schedule id resolves to its schedule kind', () => {

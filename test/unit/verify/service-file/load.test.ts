@@ -40,11 +40,11 @@ ignore: outbox.note
 compare: [orders.version]
 relay: elsewhere
 offsets: elsewhere
-copies: 1
+instances: 1
 on-poison: drops
 known: [{ is: lost, in: stock, pending: stock, after: [kill, error] }]
 isolate: true
-patience: 5s
+recovery-timeout: 5s
 start-timeout: 2min
 parallel: false
 `;

@@ -4,5 +4,5 @@ processes:
 input:
   - send: { topic: orders, key: tea, value: { id: e1, product: tea, amount: 2 } }
   - send: { topic: orders, key: tea, value: { id: e2, product: tea, amount: 3 } }
-# The patience also limits how long a commit is held, and the timer comes after five seconds.
-patience: 8s
+# The recovery timeout also limits how long a commit is held, and the timer comes after five seconds.
+recovery-timeout: 8s

@@ -38,6 +38,6 @@ processes:
 input:
   - http: { to: shop, post: /orders, json: { customer: anna, amount: 30 } }
   - http: { to: shop, post: /orders, json: { customer: anna, amount: 50 } }
-patience: 20s
+recovery-timeout: 20s
 known:
   - { is: needs-restart, origin: outbox.event.order, after: error }

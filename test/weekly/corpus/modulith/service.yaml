@@ -11,4 +11,4 @@ processes:
 input:
   - http: { post: /orders, json: { id: o1, customer: anna, total: 70 }, idempotent: true }
   - http: { post: /orders, json: { id: o2, customer: boris, total: 20 }, idempotent: true }
-patience: 15s
+recovery-timeout: 15s

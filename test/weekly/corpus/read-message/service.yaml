@@ -4,4 +4,4 @@ processes:
 input:
   - send: { topic: orders, key: tea, value: { id: e1, product: tea, amount: 2 } }
   - send: { topic: orders, key: tea, value: { id: e2, product: tea, amount: 3 } }
-patience: 3s
+recovery-timeout: 3s

@@ -9,4 +9,4 @@ input:
       { topic: payments, key: anna, headers: { _watermill_message_uuid: p2 }, value: { customer: anna, amount: 50 } }
 # Watermill repeats a nacked message for ever.
 on-poison: blocks
-patience: 10s
+recovery-timeout: 10s

@@ -38,7 +38,7 @@ test.each([
   ['./a --send orders=e.jsonl --workers 0', 'Expected a whole number from 1 to 64'],
   ['./a --send orders=e.jsonl --kafka nowhere', 'Expected HOST:PORT'],
   ['./a --send orders=e.jsonl --recovery-timeout soon', '--recovery-timeout needs a duration'],
-  ['./a --send orders=e.jsonl --patience soon', '--recovery-timeout needs a duration'],
+  ['./a --send orders=e.jsonl --recovery-timeout soon', '--recovery-timeout needs a duration'],
   ['./a --send orders=e.jsonl --replay 1a --shard 1/2', 'cannot be used with'],
   ['./a --send orders=e.jsonl --out a.txt --reporter tap', 'cannot be used with'],
   ['./a --send orders=e.jsonl --format html --reporter tap', 'cannot share the standard output'],
