@@ -105,7 +105,7 @@ export const slowParts = [
   },
   {
     name: 'slow-package',
-    budget: 10,
+    budget: 14,
     summary: 'templates, libraries, test runners and a git URL install',
     isSlow: true,
     projects: ['package'],

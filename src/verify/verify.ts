@@ -7,7 +7,13 @@ import type { SharedResources } from './harness/servers.js';
 import { openLauncher } from './launch/launcher.js';
 import { realClock } from './model/clock.js';
 import { mergeOutsideCalls, type OutsideCalls } from './model/outside-calls.js';
-import type { BaselineSummary, PipelineOptions, ScheduleResult, Verification } from './model/result.js';
+import type {
+  BaselineSummary,
+  PipelineOptions,
+  ScheduleResult,
+  UndecodedRecords,
+  Verification,
+} from './model/result.js';
 import type { Schedule } from './model/schedule.js';
 import type { RejectedRequest } from './model/setup-error.js';
 import { planSchedules } from './plan/plan.js';
@@ -71,6 +77,12 @@ export async function verify(
     if (rejectedRequests.size < maxRejections && !signal.aborted)
       rejectedRequests.set(`${request.server} ${key}`, request);
   };
+  const undecoded = new Map<string, UndecodedRecords>();
+  const onUndecoded = (records: UndecodedRecords) => {
+    const field = `${records.topic}.${records.part}`;
+    const isIgnored = service.ignore.includes(records.topic) || service.ignore.includes(field);
+    if (!isIgnored && !undecoded.has(field)) undecoded.set(field, records);
+  };
   let baseline: Baseline | null = null;
   try {
     options.onProgress({ phase: 'setup' });
@@ -82,6 +94,7 @@ export async function verify(
       realKafka: options.kafka,
       signal,
       onRejected,
+      onUndecoded,
       onOutsideCalls(calls) {
         run.outsideCalls = mergeOutsideCalls(run.outsideCalls, calls);
       },
@@ -101,6 +114,7 @@ export async function verify(
       ignoredItems: checker?.ignoredItems() ?? [],
       unusedEntries: checker?.roles.unusedEntries() ?? [],
       refused: [...rejectedRequests.values()],
+      ...(undecoded.size > 0 && { undecoded: [...undecoded.values()] }),
       ...(run.outsideCalls && { outsideCalls: run.outsideCalls }),
       reuses: run.instancePool?.reuseCount ?? 0,
     });

@@ -88,9 +88,8 @@ export class Client {
     const { key, value, headers, binary = [] } = input.savedValueNames ? fillSavedValues(input, this.#saved) : input;
     const encode = (text: string | null, part: (typeof binary)[number], schema?: SchemaFiles) => {
       const bytes = text === null ? null : contentToBytes(text, binary.includes(part));
-      return bytes && schema
-        ? assertDefined(this.servers.registry, 'registry').encode(bytes, schema, input.topic)
-        : bytes;
+      const isEncoded = input.encodedParts?.some((encodedPart) => encodedPart === part);
+      return bytes && (this.servers.registry?.encode(bytes, schema, input.topic, isEncoded) ?? bytes);
     };
     return {
       ...assertDefined(emptyBatch().records[0], 'record'),

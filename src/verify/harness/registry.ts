@@ -5,23 +5,34 @@ import type { RowChange } from '../../common/model/sql.js';
 import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
 import { textToBytes } from '../../servers/kafka/protocol/record-text.js';
 import { Mismatch } from '../../servers/wire/registry/avro/from-json.js';
+import { ProtobufSchema } from '../../servers/wire/registry/protobuf/schema.js';
 import { RecordCodec } from '../../servers/wire/registry/record-codec.js';
 import type { SchemaFiles } from '../../servers/wire/registry/schema-files.js';
 import { type LinkedFile, linkFiles, listRecordNames } from '../../servers/wire/registry/schema-names.js';
 import { openRegistry, type RegistryOptions } from '../../servers/wire/registry/server.js';
 import { SchemaStore, type StoredSchema, type SubjectVersion } from '../../servers/wire/registry/store.js';
+import type { UndecodedRecords } from '../model/result.js';
 import { CannotVerify } from '../model/setup-error.js';
 import type { Table } from '../model/state.js';
 import { contentToBytes } from '../service-file/bytes.js';
 import type { RecordSchemas, Service } from '../service-file/service.js';
 
+const longBytes = 8;
+
+const toBase64 = (bytes: Uint8Array) => Buffer.from(bytes).toString('base64');
+
 /** Stores the schemas of the service file, encodes the inputs, and decodes whatever has the registry's header. */
 export class Registry {
   readonly #store = new SchemaStore();
-  readonly #codec = new RecordCodec(this.#store);
+  readonly #codec: RecordCodec;
   readonly #stored = new Map<SchemaFiles, StoredSchema>();
+  /** The inputs that may have the header, in Base64. They may be malformed on purpose, and a service may forward them. */
+  readonly #inputs = new Set<string>();
 
-  constructor({ topics, input }: Service) {
+  constructor(
+    { topics, input }: Service,
+    private readonly onUndecoded?: (records: UndecodedRecords) => void,
+  ) {
     const records = input.flatMap((item) => (item.kind === 'send' ? item : []));
     // The topic's own schema goes last, so that it is the latest version.
     for (const record of records) {
@@ -30,29 +41,48 @@ export class Registry {
       if (record.keySchema !== topic?.keySchema) this.#register(record.topic, { keySchema: record.keySchema });
     }
     for (const topic of topics) this.#register(topic.name, topic);
+    // A schema that the service registers would be known in some runs earlier than in others.
+    const anySchemas = [...this.#stored.values()].flatMap(({ protobuf }) =>
+      protobuf instanceof ProtobufSchema ? protobuf : [],
+    );
+    this.#codec = new RecordCodec(this.#store, anySchemas);
   }
 
   listen(options: RegistryOptions): ReturnType<typeof openRegistry> {
     return openRegistry(this.#store, options);
   }
 
-  /** @throws CannotVerify if a saved value does not fit. The loader has checked everything else. */
-  encode(content: Uint8Array, schema: SchemaFiles, topic: string): Uint8Array {
-    const result = this.#codec.encode(content, assertDefined(this.#stored.get(schema), 'schema'));
+  /**
+   * Returns what to send for a part of an input. `isEncoded` means that it is a Protobuf message already.
+   * @throws CannotVerify if a saved value does not fit. The loader has checked everything else.
+   */
+  encode(content: Uint8Array, schema: SchemaFiles | undefined, topic: string, isEncoded = false): Uint8Array {
+    const result = schema
+      ? this.#codec.encode(content, assertDefined(this.#stored.get(schema), 'schema'), isEncoded)
+      : content;
+    if (!(result instanceof Mismatch) && result[0] === 0) this.#inputs.add(toBase64(result));
     if (!(result instanceof Mismatch)) return result;
     throw new CannotVerify({ kind: 'schema-mismatch', topic, field: result.field, expected: result.expected });
   }
 
   decodeEvent(event: BrokerEvent): BrokerEvent {
     if (event.kind !== 'batch-appended') return event;
-    const decode = (bytes: Uint8Array | null) => {
-      const text = bytes && this.#codec.decode(bytes);
+    const decode = (bytes: Uint8Array | null, part: 'key' | 'value') => {
+      if (bytes === null) return null;
+      const text = this.#codec.decode(bytes, (schema, why) => {
+        // A key that is a big-endian number can look like the header of a value's schema.
+        const isCoincidence =
+          part === 'key' &&
+          !this.#store.subjectsOf(schema).some((name) => name.endsWith('-key')) &&
+          bytes.length === longBytes;
+        if (!isCoincidence && !this.#inputs.has(toBase64(bytes))) this.onUndecoded?.({ topic: event.topic, part, why });
+      });
       return text === null ? bytes : textToBytes(text);
     };
     const records = event.batch.records.map((record) => ({
       ...record,
-      key: decode(record.key),
-      value: decode(record.value),
+      key: decode(record.key, 'key'),
+      value: decode(record.value, 'value'),
     }));
     return { ...event, batch: { ...event.batch, records } };
   }

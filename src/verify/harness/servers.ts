@@ -20,6 +20,7 @@ import type { Launcher } from '../launch/launcher.js';
 import type { Clock } from '../model/clock.js';
 import type { OutsideCalls } from '../model/outside-calls.js';
 import type { PeriodicRule } from '../model/periodic-rows.js';
+import type { UndecodedRecords } from '../model/result.js';
 import { CannotVerify, type RejectedRequest } from '../model/setup-error.js';
 import type { Call } from '../model/state.js';
 import type { Service } from '../service-file/service.js';
@@ -52,6 +53,7 @@ export interface SharedResources {
   readonly assumesLazyLogin?: true;
   /** Called for each request that one of our servers rejects. */
   onRejected(refused: RejectedRequest): void;
+  onUndecoded?(records: UndecodedRecords): void;
   onOutsideCalls?(calls: OutsideCalls): void;
 }
 
@@ -247,7 +249,7 @@ export class Servers {
     const { service } = this.resources;
     if (!service.registry) return null;
     const { Registry } = await import('./registry.js');
-    const registry = new Registry(service);
+    const registry = new Registry(service, this.resources.onUndecoded);
     this.registry = registry;
     const onProblem = (rejection: RegistryProblem) => this.#events.onRejected({ server: 'registry', rejection });
     const server = await this.#listen(service.registry.port, (port) =>

@@ -1,3 +1,4 @@
+import type { LocalText } from '../../common/model/text.js';
 import type { Diagnosis, Difference, IgnoredItem, Question, Sink } from '../compare/difference.js';
 import type { Clock } from './clock.js';
 import type { Bound, UntestedOutcome } from './evidence.js';
@@ -241,12 +242,21 @@ export class UnknownSchedule extends Error {
   }
 }
 
+/** Records that name a registered schema, but cannot be decoded with it. A bug in their fields may go unnoticed. */
+export interface UndecodedRecords {
+  readonly topic: string;
+  readonly part: 'key' | 'value';
+  readonly why: LocalText;
+}
+
 export interface ComparisonSummary {
   readonly ignoredItems: readonly IgnoredItem[];
   /** The `ignore` and `compare` entries that matched nothing. */
   readonly unusedEntries: readonly { readonly list: 'ignore' | 'compare'; readonly entry: string }[];
   /** The requests that our servers rejected, one per reason. */
   readonly refused: readonly RejectedRequest[];
+  /** Present if the user has not ignored all such records. It has the first reason for each topic and part. */
+  readonly undecoded?: readonly UndecodedRecords[];
   /** Present if isolation blocked something in a baseline run. */
   readonly outsideCalls?: OutsideCalls;
   /** How many schedules passed on a reused instance. */

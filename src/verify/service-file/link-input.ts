@@ -145,7 +145,16 @@ function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
     if (key?.isBinary && line.key === undefined) binary.push('key');
     if (value?.isBinary) binary.push('content');
     if (!line.headers) binary.push(...headers.flatMap(([, content], index) => (content?.isBinary ? index : [])));
-    const record: SendInput = { ...commonFields, ...line, ...(binary.length > 0 && { binary }) };
+    const encodedParts: ('key' | 'content')[] = [];
+    if (commonFields.keySchema && send.key && !('value' in send.key) && line.key === undefined)
+      encodedParts.push('key');
+    if (commonFields.schema && send.bytes) encodedParts.push('content');
+    const record: SendInput = {
+      ...commonFields,
+      ...line,
+      ...(binary.length > 0 && { binary }),
+      ...(encodedParts.length > 0 && { encodedParts }),
+    };
     return withDecodedProtobuf(linkFirstCopy(record, send, savedValueNames, send.value?.isJson && 'json'));
   });
   schemas.check(records, send, listRecordLineNumbers(fileText ?? ''));

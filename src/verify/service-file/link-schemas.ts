@@ -22,10 +22,6 @@ import type { ServiceFiles } from './service-files.js';
 type Paths = readonly Located<string>[];
 
 const texts = {
-  protobufBytes: expectedText({
-    en: '"bytes", because the topic has a Protobuf schema',
-    ru: 'ключ "bytes", потому что у топика схема Protobuf',
-  }),
   textKey: expectedText({
     en: 'text, {base64: ...} or {file: ...}; any other mapping needs a "key-schema"',
     ru: 'текст, {base64: ...} или {file: ...}; для другого словаря нужен "key-schema"',
@@ -42,19 +38,19 @@ const maxFoundChars = 60;
 
 /** Returns the first part of the record that does not fit its schema. A saved value is known only during a run. */
 export function findRecordMismatch(record: SendInput): { part: 'key' | 'value'; mismatch: Mismatch } | null {
-  const { key, value, schema, keySchema, savedValueNames } = record;
+  const { key, value, schema, keySchema, savedValueNames, encodedParts = [] } = record;
   if (savedValueNames) return null;
-  const valueMismatch = schema && value !== null && findMismatch(value, schema);
+  const valueMismatch = schema && value !== null && !encodedParts.includes('content') && findMismatch(value, schema);
   if (valueMismatch) return { part: 'value', mismatch: valueMismatch };
-  const keyMismatch = keySchema && key !== null && findMismatch(key, keySchema);
+  const keyMismatch = keySchema && key !== null && !encodedParts.includes('key') && findMismatch(key, keySchema);
   return keyMismatch ? { part: 'key', mismatch: keyMismatch } : null;
 }
 
-/** Adds the JSON of a Protobuf record, so that its fields have the same names as in the service's events. */
+/** Adds the JSON of a Protobuf record that is given as bytes, so that its fields have the same names as in the service's events. */
 export function withDecodedProtobuf(record: SendInput): SendInput {
-  const { schema, keySchema, binary = [] } = record;
+  const { schema, keySchema, binary = [], encodedParts = [] } = record;
   const decode = (text: string | null, part: 'key' | 'content', files: SchemaFiles | undefined) => {
-    if (text === null || files?.type !== 'PROTOBUF') return null;
+    if (text === null || !files || !encodedParts.includes(part)) return null;
     return decodeProtobufInput(contentToBytes(text, binary.includes(part)), files);
   };
   const decoded = { key: decode(record.key, 'key', keySchema), value: decode(record.value, 'content', schema) };
@@ -87,14 +83,14 @@ export class SchemaLinker {
   linkRecord(send: ParsedSend, topic: RecordSchemas | undefined): RecordSchemas {
     const { schema, keySchema } = { ...topic, ...this.link(send) };
     const hasBytesKey = send.key !== undefined && !('value' in send.key);
-    const isEncoded = (files: SchemaFiles, isBytes: boolean) => isBytes === (files.type === 'PROTOBUF');
-    const text = send.file ?? (send.value?.value === null ? undefined : send.value);
-    if (schema?.type === 'PROTOBUF' && text) this.reader.wrongValue(text.span, texts.protobufBytes);
+    const isEncoded = (files: SchemaFiles, isBytes: boolean) => !isBytes || files.type === 'PROTOBUF';
+    // A Protobuf message cannot be plain text.
+    const isPlainKey = keySchema?.type === 'PROTOBUF' && send.key && !hasBytesKey && !('isJson' in send.key);
     if (send.key && 'isJson' in send.key && !keySchema && !send['key-schema'])
       this.reader.wrongValue(send.key.span, texts.textKey);
     return {
       ...(schema && isEncoded(schema, send.bytes !== undefined) && { schema }),
-      ...(keySchema && isEncoded(keySchema, hasBytesKey) && { keySchema }),
+      ...(keySchema && !isPlainKey && isEncoded(keySchema, hasBytesKey) && { keySchema }),
     };
   }
 
@@ -148,7 +144,7 @@ export class SchemaLinker {
       if (text === undefined) return null;
       files.push({ name: path.value, text: type === 'AVRO' ? removeComments(text) : text });
       try {
-        checkSchemaFiles({ type, files });
+        checkSchemaFiles({ type, files }, path === last);
       } catch (error) {
         if (!(error instanceof InvalidSchema)) throw error;
         return this.files.reject(path, error.problem) ?? null;

@@ -262,7 +262,9 @@ export interface SendInput extends InputBase, RecordSchemas {
   readonly key: string | null;
   readonly value: string | null;
   readonly headers: Headers;
-  /** The JSON of a Protobuf key and value, whose bytes are sent. */
+  /** The parts that have a Protobuf schema, and are given as an encoded message instead of JSON. */
+  readonly encodedParts?: readonly ('key' | 'content')[];
+  /** The JSON of a Protobuf key and value that are given as bytes. */
   readonly decoded?: { readonly key: string | null; readonly value: string | null };
 }
 

@@ -10,6 +10,8 @@ export interface VerdictInput {
   /** The results whose bug a `known` entry accepts. */
   readonly accepted: readonly ScheduleResult[];
   readonly hasBaseline: boolean;
+  /** Whether some records could not be decoded with their schema. */
+  readonly hasUndecoded?: boolean;
   readonly stoppedBy: CannotVerify | 'interrupt' | null;
   /** The number of warnings that are not tied to a schedule. */
   readonly generalWarnings: number;
@@ -24,7 +26,7 @@ export function decideVerdict(input: VerdictInput): Verdict {
   const severities = new Set(results.map((result) => reportedSeverity(result, accepted.includes(result))));
   if (severities.has('failed')) return 'failed';
   if (isStrict && (severities.has('warning') || generalWarnings > 0)) return 'failed';
-  if (!hasBaseline || stoppedBy !== null || severities.has('inconclusive')) return 'inconclusive';
+  if (!hasBaseline || input.hasUndecoded || stoppedBy !== null || severities.has('inconclusive')) return 'inconclusive';
   return results.some(hasFired) || severities.has('inapplicable') ? 'passed' : 'invalid';
 }
 

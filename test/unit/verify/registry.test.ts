@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
+import type { BrokerEvent } from '../../../src/servers/kafka/broker/broker-event.js';
 import type { RegistryProblem } from '../../../src/servers/wire/registry/api.js';
 import type { SchemaFiles } from '../../../src/servers/wire/registry/schema-files.js';
 import { Registry } from '../../../src/verify/harness/registry.js';
@@ -53,6 +54,45 @@ test('a column is decoded only if it is a whole value of a known schema', () => 
     table('outbox: payload bytea', ...cells.map((cell) => [cell])),
   ]);
   expect(decoded?.rows.flat()).toEqual(['{"n":3,"@schema":"shop.Order"}', ...cells.slice(1)]);
+});
+
+test('a record that does not fit its schema is reported, unless it is a copy of an input or a numeric key', () => {
+  const reports: string[] = [];
+  const registry = new Registry(service, ({ topic, part, why }) => reports.push(`${topic} ${part}: ${why.en}`));
+  const [poison, longKey, ...values] = [
+    '00000000020808',
+    '0000000002060606',
+    '00000000020606',
+    '00000000040204',
+    '000000000906',
+  ].map((hex) => Buffer.from(hex, 'hex'));
+  registry.encode(poison!, undefined, 'orders');
+  const records = [poison, ...values].map((value) => ({ key: longKey, value }));
+  registry.decodeEvent({ kind: 'batch-appended', topic: 'out', batch: { records } } as unknown as BrokerEvent);
+  expect(reports).toEqual([
+    'out value: the bytes are not valid Avro for that schema',
+    'out value: the message indexes select no message of that schema',
+  ]);
+});
+
+test("the content of an Any is decoded with the service file's other schemas", () => {
+  const proto = (text: string): SchemaFiles => ({
+    type: 'PROTOBUF',
+    files: [{ name: 'a.proto', text: `syntax = "proto3"; ${text}` }],
+  });
+  const schemas = [proto('message Box { google.protobuf.Any data = 1; }'), proto('message Note { string text = 3; }')];
+  const decode = (count: number) => {
+    const declared = schemas.slice(0, count).map((schema, index) => ({ name: `t${index}`, partitions: 1, schema }));
+    return JSON.parse(
+      new Registry(shop('', { topics: declared, input: [] })).decodeText(
+        '\\x0000000001000a0c0a052f4e6f746512031a0161',
+      )!,
+    ).data;
+  };
+  expect([decode(1), decode(2)]).toEqual([
+    { type_url: '/Note', value: '\\x1a0161', '@numbers': '1 2' },
+    { type_url: '/Note', text: 'a', '@numbers': '1 2.3' },
+  ]);
 });
 
 test('a saved value that does not fit is a setup error', () => {

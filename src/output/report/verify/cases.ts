@@ -117,7 +117,7 @@ function wholeRunCase(
     ? joinText(setupErrorSentence(stoppedBy, view), setupErrorDetails(stoppedBy, view, verification.outsideCalls))
     : joinText(explainIncompleteRun(verification, view) ?? '');
   let code: 'out-of-time' | 'without-fault' | 'cannot-verify' = 'cannot-verify';
-  if (status === 'inconclusive') code = 'out-of-time';
+  if (status === 'inconclusive' && !verification.undecoded) code = 'out-of-time';
   else if (status === 'failed') code = 'without-fault';
   const file = view.subject.invocation.target;
   return { name: view.words.wholeRun, file, status, snapshot: null, findings: [toFinding(code, text, code)] };

@@ -162,12 +162,9 @@ function hintFixLines(hint: Hint, view: ReportView): string[] {
   if (hint.kind !== 'topic-without-input' && hint.kind !== 'no-second-record') return [];
   const { topic } = hint;
   const firstRecord = service.input.find((input) => input.kind === 'send' && input.topic === topic);
-  const schema =
-    firstRecord?.kind === 'send' ? firstRecord.schema : service.topics.find(({ name }) => name === topic)?.schema;
   const sendLines = ({ key, id }: { key: string | null; id: string }) => {
     const keyField = key === null ? '' : `key: ${yamlText(key)}, `;
-    const content = schema?.type === 'PROTOBUF' ? `bytes: { file: ./${id}.bin }` : `value: { id: ${id} }`;
-    return ['input:', '  # ...', `  - send: { topic: ${yamlText(topic)}, ${keyField}${content} }`];
+    return ['input:', '  # ...', `  - send: { topic: ${yamlText(topic)}, ${keyField}value: { id: ${id} } }`];
   };
   if (hint.kind === 'topic-without-input') {
     const send = [...subject.invocation.send, `${topic}=records.jsonl`];

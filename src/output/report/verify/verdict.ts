@@ -52,6 +52,7 @@ export function verificationStatus(verification: ReportedVerification, subject: 
       known ? reproductions : [],
     ),
     hasBaseline: baselineSummary !== null,
+    hasUndecoded: verification.undecoded !== undefined,
     stoppedBy,
     generalWarnings: countGeneralWarnings(verification, subject),
     isStrict: subject.isStrict,
@@ -59,7 +60,14 @@ export function verificationStatus(verification: ReportedVerification, subject: 
 }
 
 /** Explains why a run is incomplete. Returns null if it is complete. */
-export function explainIncompleteRun(
+export function explainIncompleteRun(verification: ReportedVerification, view: ReportView): string | null {
+  const undecoded = (verification.undecoded ?? []).map(({ topic, part, why }) =>
+    view.words.undecoded(topic, part, why[view.lang]),
+  );
+  return [explainUntestedSchedules(verification, view) ?? [], undecoded].flat().join(' ') || null;
+}
+
+function explainUntestedSchedules(
   { baselineSummary, schedules, results, stoppedBy }: ReportedVerification,
   { words, subject, lang }: ReportView,
 ): string | null {

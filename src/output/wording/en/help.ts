@@ -232,7 +232,7 @@ export const help = {
       0: 'no schedule failed; there may be warnings and known bugs',
       1: 'a schedule or the baseline run failed',
       2: 'usage error, or the service cannot be verified',
-      3: 'nothing failed, but a schedule was not tested or the time budget ran out',
+      3: 'nothing failed, but a schedule or a topic was not tested, or time ran out',
     },
     serve: {
       ...commonExitCodes,

@@ -244,6 +244,8 @@ export const verify = {
   otherWarnings: (count: number) => `${pluralize(count, 'other warning')}.`,
   strict: 'With --strict, warnings count as failures.',
   noFaultFired: 'No fault was injected, so nothing was verified.',
+  undecoded: (topic: string, part: 'key' | 'value', why: string) =>
+    `The result is inconclusive for ${topic}, because a ${part} cannot be decoded with its registered schema: ${why}. Check the serializer, or add ${topic}.${part} to "ignore".`,
   emptyShard: 'This shard has no schedules, so nothing was verified. Use fewer shards.',
   outOfTime: (budget: string) =>
     `The time budget of ${budget} ran out. Increase --budget, or split the schedules with --shard.`,

@@ -242,6 +242,8 @@ export const verify = {
   otherWarnings: (count) => `Общих предупреждений: ${count}.`,
   strict: 'С --strict предупреждение считается ошибкой.',
   noFaultFired: 'Ни один сбой не внесён, поэтому ничего не проверено.',
+  undecoded: (topic, part, why) =>
+    `По топику ${topic} вердикта нет: ${part === 'key' ? 'ключ' : 'значение'} не декодируется своей схемой из registry — ${why}. Проверьте сериализатор или добавьте ${topic}.${part} в "ignore".`,
   emptyShard: 'В этом шарде нет расписаний, поэтому ничего не проверено. Уменьшите число шардов.',
   outOfTime: (budget) => `Лимит времени (${budget}) исчерпан. Увеличьте --budget или разделите работу через --shard.`,
   outOfTimeEarly: (budget) =>

@@ -16,6 +16,8 @@ export interface RegistryRequest {
   /** With the query string. */
   readonly path: string;
   readonly body: string;
+  /** The header `Confluent-Client-Version`, such as `python/2.16.2`. */
+  readonly client?: string;
 }
 
 export interface RegistryResponse {
@@ -36,6 +38,7 @@ interface Call {
   readonly parameters: readonly string[];
   readonly query: URLSearchParams;
   readonly json: Readonly<Record<string, unknown>>;
+  readonly client: string;
 }
 
 /** The first three digits of `code` are the HTTP status. */
@@ -71,9 +74,9 @@ export class RegistryApi {
     'GET subjects * versions * schema': (call) => formatSchema(this.#findVersion(call).schema, call.query),
     // Java clients before 6.0.3 reject any other key.
     'POST subjects * versions': (call) => ({
-      id: this.store.register(subjectOf(call), readDefinition(call)).schema.id,
+      id: this.#addWriter(call, this.store.register(subjectOf(call), readDefinition(call))).schema.id,
     }),
-    'POST subjects *': (call) => describeVersion(this.#lookUp(call), call.query),
+    'POST subjects *': (call) => describeVersion(this.#addWriter(call, this.#lookUp(call)), call.query),
     'POST compatibility subjects * versions': () => ({ is_compatible: true, messages: [] }),
     'POST compatibility subjects * versions *': () => ({ is_compatible: true, messages: [] }),
     'GET config': (call) => this.#getConfig(call),
@@ -89,13 +92,17 @@ export class RegistryApi {
 
   constructor(private readonly store: SchemaStore) {}
 
-  respond({ method, path, body }: RegistryRequest): RegistryResponse {
+  respond({ method, path, body, client = '' }: RegistryRequest): RegistryResponse {
     const [barePath = '', ...query] = path.split('?');
     const request = `${method} ${path}`;
     try {
       const words = [method, ...barePath.split('/').filter(Boolean).map(decodeSegment)];
       const json = parseJson(body);
-      const result = this.#route(words, new URLSearchParams(query.join('?')), isJsonObject(json) ? json : {});
+      const result = this.#route(words, {
+        query: new URLSearchParams(query.join('?')),
+        json: isJsonObject(json) ? json : {},
+        client,
+      });
       return { status: 200, body: typeof result === 'string' ? result : JSON.stringify(result) };
     } catch (error) {
       if (error instanceof ApiError) return errorResponse(error.code, error.message);
@@ -109,12 +116,12 @@ export class RegistryApi {
     }
   }
 
-  #route(words: readonly string[], query: URLSearchParams, json: Call['json']): unknown {
+  #route(words: readonly string[], call: Omit<Call, 'parameters'>): unknown {
     for (const [route, handle] of Object.entries(this.#routes)) {
       const pattern = route.split(' ');
       const matches =
         pattern.length === words.length && pattern.every((word, index) => word === '*' || word === words[index]);
-      if (matches) return handle({ parameters: words.filter((_, index) => pattern[index] === '*'), query, json });
+      if (matches) return handle({ parameters: words.filter((_, index) => pattern[index] === '*'), ...call });
     }
     throw new Unsupported();
   }
@@ -155,6 +162,11 @@ export class RegistryApi {
     const found = this.store.lookUp(subjectOf(call), readDefinition(call));
     if (!found) throw new ApiError(40403, 'Schema not found');
     return found;
+  }
+
+  #addWriter(call: Call, version: SubjectVersion): SubjectVersion {
+    this.store.addWriter(version.schema, readDefinition(call), call.client.startsWith('javascript/'));
+    return version;
   }
 
   #getConfig(call: Call): object {

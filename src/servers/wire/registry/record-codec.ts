@@ -2,15 +2,19 @@
 
 import { isJsonObject, parseJson } from '../../../common/model/json.js';
 import { typeMember } from '../../../common/model/schema-marks.js';
+import type { LocalText } from '../../../common/model/text.js';
 import { BinaryCodec } from './avro/binary.js';
 import { datumFromJson, Mismatch } from './avro/from-json.js';
+import { schemaProblems } from './avro/texts.js';
 import { datumToJson } from './avro/to-json.js';
 import type { AvroType } from './avro/types.js';
+import { protobufToJson } from './protobuf/decode.js';
+import { protobufFromJson } from './protobuf/from-json.js';
 import { ProtobufSchema } from './protobuf/schema.js';
-import { protobufToJson } from './protobuf/to-json.js';
 import { headerSize, toProtobufBody } from './protobuf/wire.js';
 import { listRecordNames } from './schema-names.js';
 import type { SchemaStore, StoredSchema } from './store.js';
+import { decodeProblems, Undecodable } from './undecodable.js';
 
 /** Confluent's serializers write a value that is only bytes without its length. */
 const isUnframed = ({ kind }: AvroType): boolean => kind === 'bytes';
@@ -18,35 +22,51 @@ const isUnframed = ({ kind }: AvroType): boolean => kind === 'bytes';
 export class RecordCodec {
   readonly #codecs = new Map<AvroType, BinaryCodec>();
 
-  constructor(private readonly store: SchemaStore) {}
+  /** `anySchemas` may define the content of a Protobuf `Any`, besides the record's own schema. */
+  constructor(
+    private readonly store: SchemaStore,
+    private readonly anySchemas: readonly ProtobufSchema[] = [],
+  ) {}
 
-  /** `content` is JSON for Avro and JSON Schema. For Protobuf, it is a message, which may have a header already. */
-  encode(content: Uint8Array, { id, type, avroType }: StoredSchema): Uint8Array | Mismatch {
+  /** `content` is JSON, or with `isEncoded` a Protobuf message, which may have a header already. */
+  encode(content: Uint8Array, { id, avroType, protobuf }: StoredSchema, isEncoded = false): Uint8Array | Mismatch {
     const header = Buffer.alloc(headerSize);
     header.writeUInt32BE(id, 1);
-    if (type === 'PROTOBUF') return content[0] === 0 ? content : Buffer.concat([header, toProtobufBody(content)]);
+    if (isEncoded) return content[0] === 0 ? content : Buffer.concat([header, toProtobufBody(content)]);
+    if (protobuf instanceof ProtobufSchema) {
+      const body = protobufFromJson(Buffer.from(content).toString(), protobuf);
+      return body instanceof Mismatch ? body : Buffer.concat([header, body]);
+    }
     if (!avroType) return Buffer.concat([header, content]);
     const datum = datumFromJson(Buffer.from(content).toString(), avroType);
     if (datum instanceof Mismatch) return datum;
     return Buffer.concat([header, isUnframed(avroType) ? (datum as Buffer) : this.#codecOf(avroType).encode(datum)]);
   }
 
-  /** Returns JSON, or a string without its quotes. Returns null unless the content fits a known schema. */
-  decode(content: Uint8Array): string | null {
+  /**
+   * Returns JSON, or a string without its quotes. Returns null unless the content fits a known schema, and calls
+   * `onProblem` if it names one.
+   */
+  decode(content: Uint8Array, onProblem?: (schema: StoredSchema, why: LocalText) => void): string | null {
     if (content.length < headerSize || content[0] !== 0) return null;
     const bytes = Buffer.from(content.buffer, content.byteOffset, content.length);
     const schema = this.store.findById(bytes.readUInt32BE(1));
-    const body = bytes.subarray(headerSize);
-    const json = schema ? this.#toJson(body, schema) : null;
-    return json?.startsWith('"') ? JSON.parse(json) : json;
+    if (!schema) return null;
+    const json = this.#toJson(bytes.subarray(headerSize), schema);
+    if (typeof json === 'string') return json.startsWith('"') ? JSON.parse(json) : json;
+    onProblem?.(schema, json.why);
+    return null;
   }
 
-  #toJson(body: Buffer, { type, text, avroType, protobuf }: StoredSchema): string | null {
-    if (type === 'JSON') return withTitle(body.toString(), text);
-    if (protobuf instanceof ProtobufSchema) return protobufToJson(body, protobuf);
-    if (!avroType) return null;
+  #toJson(body: Buffer, schema: StoredSchema): string | Undecodable {
+    const { text, avroType, protobuf } = schema;
+    if (protobuf instanceof Error) return new Undecodable(schemaProblems.notProtobuf(protobuf.message));
+    if (protobuf)
+      return protobufToJson(body, protobuf, { writers: this.store.writersOf(schema), otherSchemas: this.anySchemas });
+    if (!avroType) return withTitle(body.toString(), text);
     const datum = isUnframed(avroType) ? body : this.#codecOf(avroType).decode(body);
-    return datum === undefined ? null : datumToJson(datum, avroType, { namesType: true });
+    if (datum === undefined) return new Undecodable(decodeProblems.notValue('Avro'));
+    return datumToJson(datum, avroType, { namesType: true });
   }
 
   #codecOf(type: AvroType): BinaryCodec {
@@ -57,11 +77,11 @@ export class RecordCodec {
 }
 
 /** The title of a JSON schema names the type of its records. */
-function withTitle(json: string, schemaText: string): string | null {
-  if (!/^[[{]/.test(json)) return null;
-  const [title] = listRecordNames('JSON', schemaText);
+function withTitle(json: string, schemaText: string): string | Undecodable {
   const value = parseJson(json);
-  if (title === undefined || !isJsonObject(value)) return json;
+  if (value === undefined) return new Undecodable(decodeProblems.notValue('JSON'));
+  const [title] = listRecordNames('JSON', schemaText);
+  if (title === undefined || !isJsonObject(value)) return json.trim();
   const separator = Object.keys(value).length > 0 ? ',' : '';
   return `${json.slice(0, json.lastIndexOf('}'))}${separator}"${typeMember}":${JSON.stringify(title)}}`;
 }

@@ -4,8 +4,9 @@ import { isJsonObject, parseJson } from '../../../common/model/json.js';
 import { datumFromJson, Mismatch } from './avro/from-json.js';
 import { parseAvroSchema } from './avro/schema.js';
 import type { AvroType } from './avro/types.js';
-import { ProtobufSchema, parseProtobufSchema } from './protobuf/schema.js';
-import { protobufToJson } from './protobuf/to-json.js';
+import { protobufToJson } from './protobuf/decode.js';
+import { protobufFromJson } from './protobuf/from-json.js';
+import { ProtobufSchema } from './protobuf/schema.js';
 import { toProtobufBody } from './protobuf/wire.js';
 
 export const schemaTypes = ['AVRO', 'PROTOBUF', 'JSON'] as const;
@@ -32,17 +33,25 @@ function avroTypeOf(schema: SchemaFiles): AvroType {
   return type;
 }
 
-/** Only Avro values are checked. */
+const protobufSchemas = new WeakMap<SchemaFiles, ProtobufSchema>();
+
+/** The files must have been checked. */
+function protobufSchemaOf(source: SchemaFiles): ProtobufSchema {
+  const schema = protobufSchemas.get(source) ?? new ProtobufSchema(source.files.map(({ text }) => text));
+  protobufSchemas.set(source, schema);
+  return schema;
+}
+
+/** Values with a JSON schema are not checked. */
 export function findMismatch(text: string, schema: SchemaFiles): Mismatch | null {
-  const result = schema.type === 'AVRO' ? datumFromJson(text, avroTypeOf(schema)) : null;
+  if (schema.type === 'JSON') return null;
+  const result =
+    schema.type === 'AVRO' ? datumFromJson(text, avroTypeOf(schema)) : protobufFromJson(text, protobufSchemaOf(schema));
   return result instanceof Mismatch ? result : null;
 }
 
-const protobufSchemas = new WeakMap<SchemaFiles, ProtobufSchema | Error>();
-
 /** Returns the JSON of a Protobuf input, which may have the registry's header. Returns null if it does not fit. */
 export function decodeProtobufInput(content: Uint8Array, source: SchemaFiles): string | null {
-  const schema = protobufSchemas.get(source) ?? parseProtobufSchema(source.files.map(({ text }) => text));
-  protobufSchemas.set(source, schema);
-  return schema instanceof ProtobufSchema ? protobufToJson(toProtobufBody(content), schema) : null;
+  const json = protobufToJson(toProtobufBody(content), protobufSchemaOf(source));
+  return typeof json === 'string' ? json : null;
 }

@@ -3,28 +3,21 @@
 import { posix } from 'node:path';
 import { isJsonObject, parseJson } from '../../../common/model/json.js';
 import { listUsedTexts } from './avro/schema.js';
+import { wellKnownPaths } from './protobuf/proto-file.js';
+import { ProtobufSchema, parseProtobufSchema } from './protobuf/schema.js';
 import type { SchemaFiles, SchemaType } from './schema-files.js';
 
-const protobufComment = /\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g;
-const importedPath = /(?:\bimport(?:\s+(?:public|weak))?|"\$ref"\s*:)\s*["']([^"'#\n]+)/g;
-const protobufToken = /\bmessage\s+(\w+)|[{}]/g;
+const jsonReference = /"\$ref"\s*:\s*"([^"#\n]+)/g;
 
-/** Returns the full names of the top-level messages. A serialized descriptor has none. */
-export function listMessageNames(proto: string): string[] {
-  const text = proto.replace(protobufComment, ' ');
-  const packageName = /\bpackage\s+([\w.]+)/.exec(text)?.[1];
-  const names: string[] = [];
-  let depth = 0;
-  for (const [token, name] of text.matchAll(protobufToken)) {
-    if (name === undefined) depth += token === '{' ? 1 : -1;
-    else if (depth === 0) names.push(packageName ? `${packageName}.${name}` : name);
-  }
-  return names;
+/** Returns null if the file is invalid. */
+function parseAlone(proto: string): ProtobufSchema | null {
+  const schema = parseProtobufSchema([proto]);
+  return schema instanceof ProtobufSchema ? schema : null;
 }
 
 /** Returns the names that the record name strategies put into a subject. */
 export function listRecordNames(type: SchemaType, text: string): string[] {
-  if (type === 'PROTOBUF') return listMessageNames(text);
+  if (type === 'PROTOBUF') return parseAlone(text)?.messageNames ?? [];
   const json = parseJson(text);
   const { title, name, namespace } = isJsonObject(json) ? json : ({} as Record<string, unknown>);
   const ownName = type === 'JSON' ? title : name;
@@ -58,11 +51,21 @@ export function linkFiles({ type, files }: SchemaFiles): LinkedFile[] {
   }));
 }
 
+/** Whether a `.proto` file imports one that is neither listed nor well known. */
+export function hasMissingImport({ files }: SchemaFiles): boolean {
+  const paths = files.flatMap(({ text }) => parseAlone(text)?.file.dependency ?? []);
+  return paths.some(
+    (path) => !wellKnownPaths.includes(path) && files.every(({ name }) => countCommonSegments(path, name) === 0),
+  );
+}
+
 /** An `import` or a `$ref` means the file whose path has the longest common ending with it. */
 function findImports(type: SchemaType, text: string, files: SchemaFiles['files']): LinkedFile['uses'] {
-  const code = type === 'PROTOBUF' ? text.replace(protobufComment, ' ') : text;
-  const paths = new Set([...code.matchAll(importedPath)].map(([, path = '']) => path));
-  return [...paths].flatMap((path) => {
+  const paths =
+    type === 'PROTOBUF'
+      ? (parseAlone(text)?.file.dependency ?? [])
+      : [...text.matchAll(jsonReference)].map(([, path = '']) => path);
+  return [...new Set(paths)].flatMap((path) => {
     const lengths = files.map(({ name }) => countCommonSegments(path, name));
     const longest = Math.max(0, ...lengths);
     return longest > 0 ? { index: lengths.indexOf(longest), name: path } : [];

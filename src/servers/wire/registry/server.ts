@@ -32,6 +32,7 @@ export async function openRegistry(
         method: request.method ?? '',
         path: request.url ?? '',
         body: requestBody,
+        client: String(request.headers['confluent-client-version'] ?? ''),
       });
       if (problem) onProblem(problem);
       // A client may accept only one of the two.

@@ -5,9 +5,10 @@ import { isJsonObject, parseJson } from '../../../common/model/json.js';
 import { InvalidSchema, parseAvroSchema } from './avro/schema.js';
 import { schemaProblems } from './avro/texts.js';
 import { type AvroType, avroLimits } from './avro/types.js';
+import type { Numbering } from './protobuf/indexes.js';
 import { ProtobufSchema, parseProtobufSchema } from './protobuf/schema.js';
 import type { SchemaFiles, SchemaType } from './schema-files.js';
-import { listMessageNames } from './schema-names.js';
+import { hasMissingImport } from './schema-names.js';
 
 export interface Reference {
   readonly name: string;
@@ -43,6 +44,8 @@ export class SchemaStore {
   readonly #schemas: StoredSchema[] = [];
   readonly #schemasByContent = new Map<string, StoredSchema>();
   readonly #subjects = new Map<string, SubjectVersion[]>();
+  /** By schema id, and then by the client's rule and its copy of the schema. */
+  readonly #writers = new Map<number, Map<string, Numbering>>();
 
   get subjects(): string[] {
     return [...this.#subjects.keys()].sort(compareStrings);
@@ -102,6 +105,23 @@ export class SchemaStore {
     return findBy(structureOf) ?? findBy(messageNamesOf);
   }
 
+  /** Records how a client that has registered or looked up a schema with this definition numbers its messages. */
+  addWriter({ id, type }: StoredSchema, definition: SchemaDefinition, skipsMapEntries: boolean): void {
+    const writers = this.#writers.get(id) ?? new Map<string, Numbering>();
+    const key = `${skipsMapEntries} ${definition.text}`;
+    if (type !== 'PROTOBUF' || writers.has(key)) return;
+    const own = parseProtobufSchema([definition.text]);
+    if (own instanceof ProtobufSchema) this.#writers.set(id, writers.set(key, { file: own.file, skipsMapEntries }));
+  }
+
+  writersOf({ id }: StoredSchema): Numbering[] {
+    return [...(this.#writers.get(id)?.values() ?? [])];
+  }
+
+  subjectsOf(wanted: StoredSchema): string[] {
+    return this.subjects.filter((subject) => this.versionsOf(subject).some(({ schema }) => schema === wanted));
+  }
+
   #parse(definition: SchemaDefinition): ParsedSchema {
     const referenced = new Set<StoredSchema>();
     const addReferences = ({ references }: SchemaDefinition) => {
@@ -121,11 +141,17 @@ export class SchemaStore {
   }
 }
 
-/** @throws InvalidSchema if the store would not accept the last file. */
-export function checkSchemaFiles({ type, files }: SchemaFiles): void {
+/** @throws InvalidSchema if the last file is invalid. Unless `isLast`, more files will follow. */
+export function checkSchemaFiles({ type, files }: SchemaFiles, isLast = true): void {
   const texts = files.map(({ text }) => text);
   if (type === 'AVRO') parseAvroSchema(texts);
   contentKey({ type, text: texts.at(-1) ?? '', references: [] });
+  if (type !== 'PROTOBUF') return;
+  const schema = parseProtobufSchema(texts);
+  if (schema instanceof Error) throw new InvalidSchema(schemaProblems.notProtobuf(schema.message));
+  const [unknownType] = schema.unknownTypes;
+  if (isLast && unknownType && !hasMissingImport({ type, files }))
+    throw new InvalidSchema(schemaProblems.unknownProtobufType(unknownType));
 }
 
 /** Is equal for schemas that differ only in whitespace, or in the order of JSON keys. */
@@ -150,9 +176,8 @@ function structureOf({ avroType, protobuf }: Omit<StoredSchema, 'id'>): string |
   return protobuf instanceof ProtobufSchema ? protobuf.structureKey : null;
 }
 
-function messageNamesOf({ type, text, protobuf }: Omit<StoredSchema, 'id'>): string | null {
-  if (protobuf instanceof ProtobufSchema) return protobuf.messageNames.join();
-  return type === 'PROTOBUF' ? listMessageNames(text).join() : null;
+function messageNamesOf({ protobuf }: Omit<StoredSchema, 'id'>): string | null {
+  return protobuf instanceof ProtobufSchema ? protobuf.messageNames.join() : null;
 }
 
 /** Is equal for types whose values are written and read in the same way. */

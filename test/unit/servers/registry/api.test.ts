@@ -58,7 +58,8 @@ test('Protobuf and JSON schemas are stored, and their records get the header', (
   for (const body of [proto, json]) send('POST /subjects/a/versions', body);
   expect([1, 2].map((id) => send(`GET /schemas/ids/${id}`).json)).toEqual([proto, json]);
   const codec = new RecordCodec(store);
-  const encode = (hex: string, id: number) => codec.encode(Buffer.from(hex, 'hex'), store.findById(id)!) as Buffer;
+  const encode = (hex: string, id: number) =>
+    codec.encode(Buffer.from(hex, 'hex'), store.findById(id)!, id === 1) as Buffer;
   const records = [encode('0801', 1), encode('0000000007000801', 1), encode('7b7d', 2)];
   expect(records.map((bytes) => [bytes.toString('hex'), codec.decode(bytes)])).toEqual([
     ['0000000001000801', '{"a":1,"@schema":"A","@numbers":"1"}'],

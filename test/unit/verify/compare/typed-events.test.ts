@@ -83,7 +83,7 @@ function toInput(fields: object): SendInput {
   const schema = { type: 'PROTOBUF', files: [{ name: 'event.proto', text }] } as const;
   const value = toHex(encode(fields));
   const record = { kind: 'send', topic: 'orders', partition: null, key: null, value, headers: [], schema } as const;
-  return withDecodedProtobuf({ ...record, binary: ['content'] });
+  return withDecodedProtobuf({ ...record, binary: ['content'], encodedParts: ['content'] });
 }
 
 const order = { event_id: 'order-1', status: 2, rate: 12.5, due_at: { seconds: NOW / 1000 - 9_000_000 } };

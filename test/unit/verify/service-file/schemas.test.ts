@@ -16,7 +16,10 @@ const files = {
   'shop/order.avsc': `\ufeff${JSON.stringify(order, null, 2).replaceAll('\n', '\r\n')}`,
   'shop/key.avsc': `/* A licence */ ${JSON.stringify({ ...order, name: 'Key', fields: order.fields.slice(0, 1) })}`,
   'shop/batch.avsc': '{"type": "array", "items": "Order"}',
-  'shop/order.proto': 'syntax = "proto3";',
+  'shop/order.proto': '\ufeffsyntax = "proto3";\r\nmessage Order { int32 amount = 1; }\r\n',
+  'shop/broken.proto': 'syntax = "proto3"; message A { string a = ;',
+  'shop/typo.proto': 'syntax = "proto3"; message A { strng a = 1; }',
+  'shop/bill.proto': 'syntax = "proto3"; import "money.proto"; message Bill { Money total = 1; }',
   'shop/order.json': '{"type": "object"}',
   'shop/broken.avsc': '{"type": "record",}',
   'shop/orders.jsonl': '{"id": "o1", "amount": 1}\n\n{"id": "o2", "amount": "many"}\n',
@@ -44,6 +47,7 @@ input:
   - send: {topic: a, key: {base64: AA==}, bytes: {base64: AA==}}
   - send: {topic: a, schema: [order.avsc, batch.avsc], value: []}
   - send: {topic: b, key: k, bytes: {base64: CAE=}}
+  - send: {topic: b, key-schema: order.proto, key: {amount: 2}, value: {amount: 1}}
   - send: {topic: c, schema: order.json, value: {}}`);
   expect(
     input.map(
@@ -59,6 +63,7 @@ input:
     [undefined, undefined, undefined],
     ['key.avsc', 'AVRO', 2],
     [undefined, 'PROTOBUF', 1],
+    ['order.proto', 'PROTOBUF', 1],
     [undefined, 'JSON', 1],
   ]);
 });
@@ -74,6 +79,9 @@ const mistakes = [
   withOrders('key: {id: k}\n      value: null'),
   withOrders('key: k\n      key-schema: key.avsc\n      value: null'),
   withOrders('schema: order.proto\n      value: {id: o1}'),
+  withOrders('schema: order.proto\n      value: {amount: many}'),
+  withOrders('schema: bill.proto\n      value: {}'),
+  'topics: {a: {schema: broken.proto}, b: {schema: typo.proto}, c: {schema: bill.proto}}',
   'topics: {a: {schema: broken.avsc}, b: {schema: batch.avsc}, c: {schema: missing.avsc}}',
 ];
 

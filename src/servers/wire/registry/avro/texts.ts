@@ -13,7 +13,7 @@ export function showJson(json: unknown): string {
   return text.length > maxShownChars ? `${text.slice(0, maxShownChars)}…` : text;
 }
 
-const listNames = (names: readonly string[]): string =>
+export const listNames = (names: readonly string[]): string =>
   [...names.slice(0, maxListedNames), ...(names.length > maxListedNames ? ['…'] : [])].join(', ');
 
 export const schemaProblems = {
@@ -21,6 +21,10 @@ export const schemaProblems = {
   notProtobuf: (reason: string) => ({
     en: `the schema is not a valid .proto file (${reason})`,
     ru: `схема — невалидный файл .proto (${reason})`,
+  }),
+  unknownProtobufType: (name: string) => ({
+    en: `the type ${showJson(name)} is not defined, and no imported file has it`,
+    ru: `тип ${showJson(name)} не определён, и в импортированных файлах его нет`,
   }),
   tooLong: { en: 'the schema is larger than 1 MiB', ru: 'схема больше 1 MiB' },
   tooManyTypes: {

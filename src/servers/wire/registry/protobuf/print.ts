@@ -41,22 +41,29 @@ function printMessage(message: MessageDescriptor, schema: ProtobufSchema): strin
     field.proto3Optional ? undefined : message.oneofDecl[field.oneofIndex ?? -1];
   const fields = message.field.flatMap((field) => {
     const oneof = oneofOf(field);
-    if (!oneof) return printField(field, printLabeledType(field, schema));
+    if (!oneof) return printField(field, printLabeledType(field, message, schema));
     const branches = message.field.filter((other) => oneofOf(other) === oneof);
     const lines = branches.map((branch) => printField(branch, typeOf(branch)));
     return field === branches[0] ? block(`oneof ${oneof.name}`, lines) : [];
   });
-  const nestedMessages = message.nestedType.filter(({ options }) => !options?.mapEntry);
+  const nestedMessages = listPrintedTypes(message);
   return block(`message ${message.name}`, [
+    ...(message.options?.mapEntry ? ['option map_entry = true;'] : []),
     ...fields,
     ...nestedMessages.flatMap((nested) => printMessage(nested, schema)),
     ...message.enumType.flatMap(printEnum),
   ]);
 }
 
-function printLabeledType(field: FieldDescriptor, schema: ProtobufSchema): string {
+/** The entry type of a map is written out if it precedes a message, whose index it affects. */
+function listPrintedTypes({ nestedType }: MessageDescriptor): MessageDescriptor[] {
+  return nestedType.slice(0, nestedType.findLastIndex(({ options }) => !options?.mapEntry) + 1);
+}
+
+function printLabeledType(field: FieldDescriptor, owner: MessageDescriptor, schema: ProtobufSchema): string {
   const entry = schema.messageOf(field)?.descriptor;
-  if (entry?.options?.mapEntry) return `map<${entry.field.map(typeOf).join(', ')}>`;
+  const isPrinted = listPrintedTypes(owner).some(({ name }) => name === entry?.name);
+  if (entry?.options?.mapEntry && !isPrinted) return `map<${entry.field.map(typeOf).join(', ')}>`;
   if (field.label === labels.repeated) return `repeated ${typeOf(field)}`;
   if (field.label === labels.required) return `required ${typeOf(field)}`;
   return schema.file.syntax === 'proto3' && !field.proto3Optional ? typeOf(field) : `optional ${typeOf(field)}`;

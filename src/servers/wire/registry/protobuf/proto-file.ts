@@ -2,7 +2,7 @@
 //
 // The library's own conversion needs every import, merges the files of a package, and misnames map entries.
 
-import type { Enum, Field, INamespace, MapField, Namespace, OneOf, Type } from 'protobufjs';
+import type { Enum, Field, INamespace, MapField, Namespace, OneOf, Root, Type } from 'protobufjs';
 import {
   type EnumDescriptor,
   type FieldDescriptor,
@@ -15,7 +15,9 @@ import { loadProtobuf } from './library.js';
 
 /** The name that Confluent's registry gives every file. */
 const fileName = 'default';
-const wellKnownNames = ['any', 'duration', 'empty', 'field_mask', 'struct', 'timestamp', 'wrappers'];
+export const wellKnownPaths = ['any', 'duration', 'empty', 'field_mask', 'struct', 'timestamp', 'wrappers'].map(
+  (name) => `google/protobuf/${name}.proto`,
+);
 
 /**
  * The names of types are left as they are written.
@@ -24,23 +26,40 @@ const wellKnownNames = ['any', 'duration', 'empty', 'field_mask', 'struct', 'tim
 export function parseProtoFile(text: string): FileDescriptor {
   const parsed = loadProtobuf().parse(text, { keepCase: true });
   const dependency = [...(parsed.imports ?? []), ...(parsed.weakImports ?? [])];
-  const publicPaths = [...text.matchAll(/\bimport\s+public\s*["']([^"']+)/g)].map(([, path]) => path);
+  const namespace = parsed.package ? parsed.root.define(parsed.package) : parsed.root;
+  // The library records the syntax with each type, unless it is proto3.
+  const { edition = 'proto3' } = (namespace.nestedArray[0]?.toJSON() ?? {}) as { edition?: string };
   return {
     name: fileName,
     package: parsed.package,
     // An edition is closest to proto2, where every field has presence.
-    syntax: /^[^/\n]*\bsyntax\s*=\s*["']proto3/m.test(text.replace(/\/\*[\s\S]*?\*\//g, '')) ? 'proto3' : 'proto2',
+    syntax: edition === 'proto3' ? 'proto3' : 'proto2',
     dependency,
-    publicDependency: dependency.flatMap((path, index) => (publicPaths.includes(path) ? index : [])),
-    ...describeTypes(parsed.package ? parsed.root.define(parsed.package) : parsed.root),
+    // The library does not say which imports are public. If all are, no type is hidden from a file that uses it.
+    publicDependency: dependency.map((_, index) => index),
+    ...describeTypes(namespace),
   };
+}
+
+/**
+ * Returns the library's own model of the files, which can encode a message.
+ * @throws the library's error if a text is invalid.
+ */
+export function parseRoot(texts: readonly string[]): Root {
+  const library = loadProtobuf();
+  const root = new library.Root();
+  for (const path of wellKnownPaths) root.addJSON(library.common.get(path)?.nested ?? {});
+  for (const text of texts) {
+    // A well-known file may be listed too.
+    if (library.parse(text).package !== 'google.protobuf') library.parse(text, root, { keepCase: true });
+  }
+  return root;
 }
 
 /** Returns the files of `google/protobuf`, which a schema imports without a reference. */
 export function listWellKnownFiles(): FileDescriptor[] {
   const { common, Root } = loadProtobuf();
-  return wellKnownNames.map((shortName) => {
-    const name = `google/protobuf/${shortName}.proto`;
+  return wellKnownPaths.map((name) => {
     const types = describeTypes(Root.fromJSON(common.get(name) as INamespace).define('google.protobuf'));
     return { name, package: 'google.protobuf', syntax: 'proto3', dependency: [], publicDependency: [], ...types };
   });
@@ -71,6 +90,8 @@ function describeMessage(type: Type): MessageDescriptor {
     nestedType: [...messageType, ...maps.map(describeMapEntry)],
     enumType,
     oneofDecl: oneofs.map(({ name }) => ({ name })),
+    // Confluent's Java serializer writes the entry type of a map as a message with this option.
+    ...(type.options?.map_entry === true && { options: { mapEntry: true } }),
   };
 }
 

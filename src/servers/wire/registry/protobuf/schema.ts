@@ -10,6 +10,7 @@ import {
   serializeFile,
   typeNumberOf,
 } from './descriptor.js';
+import { scopeOf } from './indexes.js';
 import { listWellKnownFiles, parseProtoFile } from './proto-file.js';
 
 export interface MessageType {
@@ -28,14 +29,12 @@ const builtInEnum = /^\.google\.type\.(?:CalendarPeriod|DayOfWeek|Month)$/;
  */
 export function parseProtobufSchema(texts: readonly string[]): ProtobufSchema | Error {
   try {
-    return new ProtobufSchema(texts.map((text) => (isSerialized(text) ? parseSerialized(text) : parseProtoFile(text))));
+    return new ProtobufSchema(texts);
   } catch (error) {
     if (error instanceof Error) return error;
     throw error;
   }
 }
-
-const scopeOf = (file: FileDescriptor): string => (file.package ? `.${file.package}` : '');
 
 export class ProtobufSchema {
   readonly #messages = new Map<string, MessageType>();
@@ -43,7 +42,11 @@ export class ProtobufSchema {
   /** The schema's own file, in which every type has its full name. */
   readonly file: FileDescriptor;
 
-  constructor(ownFiles: readonly FileDescriptor[]) {
+  /** The types that fields have, as they are written, but that no file defines. */
+  readonly unknownTypes = new Set<string>();
+
+  constructor(readonly texts: readonly string[]) {
+    const ownFiles = texts.map((text) => (isSerialized(text) ? parseSerialized(text) : parseProtoFile(text)));
     const files = [...listWellKnownFiles(), ...ownFiles];
     for (const file of files) this.#addFile(file);
     const resolvedFiles = files.map((file) => ({
@@ -76,19 +79,9 @@ export class ProtobufSchema {
     return [scopeOf(this.file), ...this.file.messageType.flatMap(listMessages)].join();
   }
 
-  /** Finds the message that a record's header selects: a top-level one, then one nested in it, and so on. */
-  selectMessage(indexes: readonly number[]): MessageType | undefined {
-    let name = scopeOf(this.file);
-    let candidates = this.file.messageType;
-    for (const index of indexes) {
-      // Some clients count the entry types of maps, and others do not.
-      const declared = candidates.filter(({ options }) => !options?.mapEntry);
-      const message = candidates[index]?.options?.mapEntry ? declared[index] : candidates[index];
-      if (!message) return undefined;
-      name = `${name}.${message.name}`;
-      candidates = message.nestedType;
-    }
-    return this.#messages.get(name);
+  /** The name has a leading dot. */
+  findMessage(fullName: string): MessageType | undefined {
+    return this.#messages.get(fullName);
   }
 
   messageOf({ typeName = '' }: FieldDescriptor): MessageType | undefined {
@@ -116,6 +109,7 @@ export class ProtobufSchema {
     const resolveField = (field: FieldDescriptor) => {
       if (!field.typeName) return field;
       const typeName = this.#resolveName(field.typeName, scope);
+      if (!this.#messages.has(typeName) && !this.#enums.has(typeName)) this.unknownTypes.add(field.typeName);
       const isEnum = this.#enums.has(typeName) || builtInEnum.test(typeName);
       return { ...field, typeName, type: field.type ?? typeNumberOf(isEnum ? 'enum' : 'message') };
     };

@@ -2,18 +2,32 @@
 // does not change when a schema gains a field.
 
 import { compareStrings } from '../../../../common/base/compare.js';
-import { formatEncoding, numbersMember, typeMember } from '../../../../common/model/schema-marks.js';
+import {
+  type FieldEncoding,
+  formatEncoding,
+  numbersMember,
+  typeMember,
+} from '../../../../common/model/schema-marks.js';
 import { formatTime } from '../avro/times.js';
 import { avroLimits } from '../avro/types.js';
 import { type FieldDescriptor, kindOfField, labels } from './descriptor.js';
 import type { MessageType, ProtobufSchema } from './schema.js';
-import { numberToJson, readFields, readIndexes, unpack, type WireValue, wireTypeOf, wireTypes } from './wire.js';
+import { numberToJson, readFields, unpack, type WireValue, wireTypeOf, wireTypes } from './wire.js';
 
 interface Converted {
   readonly json: string;
   readonly wireText?: string | undefined;
   readonly isMap?: boolean;
 }
+
+interface Member {
+  readonly name: string;
+  readonly json: string;
+  /** An unknown field has none. */
+  readonly encoding?: FieldEncoding;
+}
+
+type Fields = ReadonlyMap<number, WireValue[]>;
 
 const wrapperName = /^\.google\.protobuf\.(?:Double|Float|U?Int(?:32|64)|Bool|String|Bytes)Value$/;
 /** A message whose first field is a string starts with a line break. */
@@ -23,12 +37,22 @@ const wordKey = /^"(?:[\p{Lu}_.-]+|\p{Lu}?(?:[\p{Ll}_.-]|(?<=[\p{Ll}_.-]{2})\p{L
 const nanosPerSecond = 1_000_000_000n;
 const nanosPerMillisecond = 1_000_000n;
 
-/** `body` follows the schema id. Returns null unless it is a message of the schema. */
-export function protobufToJson(body: Buffer, schema: ProtobufSchema): string | null {
+/**
+ * Returns null unless the bytes are a message of that type in the first schema. The other schemas may define the
+ * content of an `Any`.
+ */
+export function messageToJson(
+  bytes: Buffer,
+  fullName: string,
+  schemas: readonly [ProtobufSchema, ...ProtobufSchema[]],
+): { json: string; hasUnknownFields: boolean } | null {
+  const [schema] = schemas;
+  const type = schema.findMessage(fullName);
+  if (!type) return null;
   try {
-    const { indexes, message } = readIndexes(body);
-    const type = schema.selectMessage(indexes);
-    return type ? new Converter(schema).convertMessage(message, type, { depth: 0, namesType: true }).json : null;
+    const converter = new Converter(schema, schemas);
+    const { json } = converter.convertMessage(bytes, type, { depth: 0, namesType: true });
+    return { json, hasUnknownFields: converter.hasUnknownFields };
   } catch {
     return null;
   }
@@ -51,39 +75,72 @@ const zeroOf = (field: FieldDescriptor): WireValue => {
 };
 
 class Converter {
-  constructor(private readonly schema: ProtobufSchema) {}
+  hasUnknownFields = false;
+
+  constructor(
+    private readonly schema: ProtobufSchema,
+    private readonly knownSchemas: readonly ProtobufSchema[],
+  ) {}
 
   convertMessage(
     bytes: Buffer,
     type: MessageType,
     { depth, namesType }: { depth: number; namesType: boolean },
   ): Converted {
-    if (depth > avroLimits.depth) throw new RangeError('too deep');
     const fields = readFields(bytes);
     const scalar = this.#convertWellKnown(fields, type);
     if (scalar) return scalar;
-    const members: string[] = [];
-    const encodings: string[] = [];
-    for (const [number, values] of [...fields].sort(([one], [other]) => one - other)) {
-      const field = type.descriptor.field.find((candidate) => candidate.number === number);
-      if (!field) {
-        const items = values.map(rawToJson);
-        members.push(toMember(String(number), items.length === 1 ? items.join() : `[${items}]`));
-        continue;
-      }
-      const converted = this.#convertField(values, field, type, depth);
-      if (!converted) continue;
-      const { json, wireText, isMap = false } = converted;
-      members.push(toMember(field.name, json));
-      encodings.push(formatEncoding({ number: String(number), isMap, wireText }));
-    }
-    if (namesType) members.push(toMember(typeMember, JSON.stringify(type.fullName.slice(1))));
-    members.push(toMember(numbersMember, JSON.stringify(encodings.join(' '))));
-    return { json: `{${members}}` };
+    const members = this.#convertAny(fields, type, depth) ?? this.#convertFields(fields, type, depth);
+    const items = members.map(({ name, json }) => toMember(name, json));
+    if (namesType) items.push(toMember(typeMember, JSON.stringify(type.fullName.slice(1))));
+    const encodings = members.flatMap(({ encoding }) => (encoding ? formatEncoding(encoding) : []));
+    items.push(toMember(numbersMember, JSON.stringify(encodings.join(' '))));
+    return { json: `{${items}}` };
   }
 
-  /** A timestamp and a wrapped scalar are single values in JSON. */
-  #convertWellKnown(fields: ReadonlyMap<number, WireValue[]>, { fullName, descriptor }: MessageType): Converted | null {
+  #convertFields(fields: Fields, type: MessageType, depth: number): Member[] {
+    if (depth > avroLimits.depth) throw new RangeError('too deep');
+    return [...fields]
+      .sort(([one], [other]) => one - other)
+      .flatMap(([number, values]): Member[] => {
+        const field = type.descriptor.field.find((candidate) => candidate.number === number);
+        if (!field) {
+          this.hasUnknownFields = true;
+          const items = values.map(rawToJson);
+          return [{ name: String(number), json: items.length === 1 ? items.join() : `[${items}]` }];
+        }
+        const converted = this.#convertField(values, field, type, depth);
+        if (!converted) return [];
+        const { json, wireText, isMap = false } = converted;
+        return [{ name: field.name, json, encoding: { number: String(number), isMap, wireText } }];
+      });
+  }
+
+  /** As in Protobuf's own JSON, the fields of the content follow the type's URL. Returns null if the type is unknown. */
+  #convertAny(fields: Fields, any: MessageType, depth: number): Member[] | null {
+    if (any.fullName !== '.google.protobuf.Any' || depth > avroLimits.depth) return null;
+    const url = String(fields.get(1)?.at(-1)?.value ?? '');
+    const bytes = fields.get(2)?.at(-1)?.value ?? Buffer.alloc(0);
+    const fullName = `.${url.slice(url.lastIndexOf('/') + 1)}`;
+    const schema = this.knownSchemas.find((candidate) => candidate.findMessage(fullName));
+    const type = schema?.findMessage(fullName);
+    if (!schema || !type || typeof bytes === 'bigint') return null;
+    const converter = new Converter(schema, this.knownSchemas);
+    const encodingOf = (number: string, wireText?: string) => ({ number, isMap: false, wireText });
+    const urlMember = { name: 'type_url', json: JSON.stringify(url), encoding: encodingOf('1') };
+    if (fullName.startsWith('.google.protobuf.') || type.descriptor.field.some(({ name }) => name === urlMember.name)) {
+      const { json, wireText } = converter.convertMessage(bytes, type, { depth: depth + 1, namesType: false });
+      return [urlMember, { name: 'value', json, encoding: encodingOf('2', wireText) }];
+    }
+    const content = converter.#convertFields(readFields(bytes), type, depth + 1).map(({ encoding, ...member }) => ({
+      ...member,
+      ...(encoding && { encoding: { ...encoding, number: `2.${encoding.number}` } }),
+    }));
+    return [urlMember, ...content];
+  }
+
+  /** A timestamp and a wrapped scalar scalar are single values in JSON. */
+  #convertWellKnown(fields: Fields, { fullName, descriptor }: MessageType): Converted | null {
     const [firstField] = descriptor.field;
     const first = fields.get(1)?.at(-1);
     if (firstField && wrapperName.test(fullName))

@@ -73,15 +73,6 @@ export function toProtobufBody(content: Uint8Array): Buffer {
   return content[0] === 0 ? Buffer.from(content.subarray(headerSize)) : Buffer.concat([Buffer.of(0), content]);
 }
 
-/** Splits off the message indexes that follow the schema id. A count of 0 stands for the first message. */
-export function readIndexes(bytes: Buffer): { indexes: number[]; message: Buffer } {
-  const reader = loadProtobuf().Reader.create(bytes);
-  const count = reader.sint32();
-  if (count < 0 || count > bytes.length) throw new RangeError('index count');
-  const indexes = count === 0 ? [0] : Array.from({ length: count }, () => reader.sint32());
-  return { indexes, message: bytes.subarray(reader.pos) };
-}
-
 /** A 64-bit integer stays exact. */
 export function numberToJson(value: bigint, kind: FieldKind): string {
   const bits = Buffer.alloc(8);

@@ -341,11 +341,11 @@ test('does not suggest a stub to a service that has one', () => {
   ).toEqual(["a stub's response"]);
 });
 
-test('the input that a hint suggests for a Protobuf topic has bytes, not a value', () => {
+test('the input that a hint suggests for a Protobuf topic is JSON', () => {
   const topics = [{ name: 'refunds', partitions: 1, schema: { type: 'PROTOBUF', files: [] } }] as const;
   const report = new TextReport(new ReportView({ ...ofFile, service: { ...ofFile.service, topics } }, 'en'));
   const text = report.baseline({ ...baselineSummary, hints: [{ kind: 'topic-without-input', topic: 'refunds' }] }, []);
-  expect(text.match(/- send: .*/g)).toEqual(['- send: { topic: refunds, bytes: { file: ./e1.bin } }']);
+  expect(text.match(/- send: .*/g)).toEqual(['- send: { topic: refunds, value: { id: e1 } }']);
 });
 
 describe.each(LANGUAGES)('in %s', (lang) => {
