@@ -110,11 +110,13 @@ function apiOf({ name, request, reply }) {
     minVersion,
     maxVersion: lastForClients[name] ?? (last ?? minVersion) - (request.latestVersionUnstable ? 1 : 0),
     firstFlexibleVersion: request.flexibleVersions === 'none' ? null : Number.parseInt(request.flexibleVersions, 10),
-    request: tableOf(request.fields, '    '),
-    reply: tableOf(reply.fields, '    '),
   };
   const lines = Object.entries(table).map(([key, value]) => `    ${key}: ${value},\n`);
-  return `  ${name}: {\n${lines.join('')}  },\n`;
+  // As getters, the fields cost nothing at startup.
+  const getters = Object.entries({ request, reply }).map(
+    ([side, { fields }]) => `    get ${side}(): readonly Field[] { return ${tableOf(fields, '    ')}; },\n`,
+  );
+  return `  ${name}: {\n${[...lines, ...getters].join('')}  },\n`;
 }
 
 function write(file, text, { isLong }) {
@@ -143,7 +145,7 @@ write('bodies.ts', `export interface Requests ${bodies('request')}\n\nexport int
 });
 write(
   'tables.ts',
-  `import type { ApiTable } from '../table.js';\nimport type { Requests } from './bodies.js';\n
+  `import type { ApiTable, Field } from '../table.js';\nimport type { Requests } from './bodies.js';\n
 // biome-ignore format: one field a line
 export const tables: Readonly<Record<keyof Requests, ApiTable>> = ${tables};`,
   { isLong: true },

@@ -49,7 +49,6 @@ describe("Kafka's classes", () => {
     // Kafka often leaves the message out, or puts in the standard one.
     expect([...new Set(differences)].filter((path) => !path.endsWith('.errorMessage')).sort()).toEqual([
       // The top-level error is enough for a request that we never support.
-      'AlterPartitionReassignments.responses.length',
       'CreateDelegationToken.expiryTimestampMs',
       'CreateDelegationToken.issueTimestampMs',
       'CreateDelegationToken.maxTimestampMs',

@@ -82,8 +82,11 @@ export function lateWarnings(verification: ReportedVerification, view: ReportVie
   const [database] = multiDatabaseNames(view.service);
   const hintFor = (entry: string) =>
     database === undefined || entry.includes('/') ? '' : ` ${words.tableOfDatabase(qualifyTable(database, 'outbox'))}`;
-  const rejectionWarnings = rejectedRequests.map((request): Warning => {
+  const setupError = stoppedBy instanceof CannotVerify ? stoppedBy.setupError : null;
+  const setupErrorText = setupError?.kind === 'refused' ? rejectedRequestText(setupError, view) : null;
+  const rejectionWarnings = rejectedRequests.flatMap((request): Warning | [] => {
     const text = rejectedRequestText(request, view);
+    if (text === setupErrorText) return [];
     const sentence =
       request.server === 'kafka' || request.server === 'postgres' ? words.refused(request.server, text) : text;
     return { code: 'refused', sentence, details: [] };
@@ -93,7 +96,7 @@ export function lateWarnings(verification: ReportedVerification, view: ReportVie
     ...findStaleKnownBugs(verification, view.subject).map((entry) => words.bug.staleKnownEntry(knownText(entry))),
   ];
   // The explanation of a setup error includes them.
-  const blockedCalls = outsideCalls && !(stoppedBy instanceof CannotVerify) ? [outsideCalls] : [];
+  const blockedCalls = outsideCalls && !setupError ? [outsideCalls] : [];
   return [
     ...rejectionWarnings,
     ...blockedCalls.map((calls): Warning => ({ code: 'outside-calls', ...describeUntestedCalls(calls, view) })),

@@ -172,7 +172,8 @@ export const serve = {
   tls: {
     certificate: "it does not trust the server's TLS certificate.",
     'tls-abandoned': 'it disconnected during the TLS handshake, probably because it does not trust the certificate.',
-    'tls-failed': (detail: string) => `its TLS handshake failed (${detail}). It must allow TLS 1.2 or 1.3.`,
+    'tls-failed': (detail: string) =>
+      `its TLS handshake failed (${detail}). Check its TLS settings: the server offers TLS 1.2 and 1.3.`,
     trust: {
       kafka: (ca: string) =>
         `Give it ${ca}: set ssl.ca.location, or in Java ssl.truststore.location and ssl.truststore.type=PEM, or in Node NODE_EXTRA_CA_CERTS.`,

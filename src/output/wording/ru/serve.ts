@@ -156,7 +156,8 @@ export const serve = {
   tls: {
     certificate: 'он не доверяет TLS-сертификату сервера.',
     'tls-abandoned': 'он отключился во время TLS handshake; скорее всего, он не доверяет сертификату.',
-    'tls-failed': (detail) => `его TLS handshake не удался (${detail}). Нужен TLS 1.2 или 1.3.`,
+    'tls-failed': (detail) =>
+      `его TLS handshake не удался (${detail}). Проверьте его настройки TLS: сервер поддерживает TLS 1.2 и 1.3.`,
     trust: {
       kafka: (ca) =>
         `Передайте ему ${ca}: задайте ssl.ca.location, в Java — ssl.truststore.location и ssl.truststore.type=PEM, в Node — NODE_EXTRA_CA_CERTS.`,

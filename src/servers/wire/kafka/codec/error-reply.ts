@@ -128,6 +128,13 @@ const errorReplyBuilders: { readonly [A in ApiName]: ErrorReplyBuilder<A> } = {
   AlterConfigs: errorPerResource,
   IncrementalAlterConfigs: errorPerResource,
   AlterClientQuotas: ({ entries }, failure) => ({ entries: entries.map(({ entity }) => ({ entity, ...failure })) }),
+  AlterPartitionReassignments: ({ topics }, failure) => ({
+    ...failure,
+    responses: topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...failure })),
+    })),
+  }),
   AlterReplicaLogDirs: ({ dirs }, failure) => ({
     results: dirs
       .flatMap(({ topics }) => topics)
@@ -172,7 +179,6 @@ const errorReplyBuilders: { readonly [A in ApiName]: ErrorReplyBuilder<A> } = {
     })),
   }),
   AddRaftVoter: topLevelError,
-  AlterPartitionReassignments: topLevelError,
   AlterShareGroupOffsets: topLevelError,
   CreateDelegationToken: topLevelError,
   DeleteShareGroupOffsets: topLevelError,

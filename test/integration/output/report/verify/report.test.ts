@@ -224,6 +224,8 @@ const obstacles: readonly (readonly [SetupError, string[]?])[] = [
     },
   ],
   [{ kind: 'refused', server: 'kafka', rejection: { reason: 'share-groups' } }],
+  [{ kind: 'refused', server: 'kafka', rejection: { reason: 'sasl-password', username: 'inbox_sim' } }],
+  [{ kind: 'refused', server: 'postgres', rejection: { reason: 'certificate' } }],
   [{ kind: 'refused', server: 'postgres', rejection: { reason: 'replication' } }],
   [{ kind: 'slot-not-read', source: 'events' }],
   [{ kind: 'too-many-rows', table: 'cities', limit: 50_000 }],
@@ -401,6 +403,12 @@ describe.each(LANGUAGES)('in %s', (lang) => {
         return [...new Set(texts)].map((text) => [setupError.kind, text] as const);
       }),
     ));
+
+  test('a rejection that is the setup error is not also a warning', () => {
+    const request = { server: 'kafka', rejection: { reason: 'tls-abandoned' } } as const;
+    const ending = stoppedBy({ kind: 'refused', ...request }, []);
+    expect(report(ofFile).end({ ...ending, refused: [request] })).toEqual(report(ofFile).end(ending));
+  });
 
   test('a replay', () => {
     const fixes = [

@@ -1,7 +1,7 @@
 // Written by `npm run generate:kafka-codec` from Apache Kafka 4.4.0 (Apache-2.0, see NOTICE). Do not edit.
 // biome-ignore-all lint/style/noExcessiveLinesPerFile: as long as the protocol
 
-import type { ApiTable } from '../table.js';
+import type { ApiTable, Field } from '../table.js';
 import type { Requests } from './bodies.js';
 
 // biome-ignore format: one field a line
@@ -11,7 +11,7 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     minVersion: 3,
     maxVersion: 13,
     firstFlexibleVersion: 9,
-    request: [
+    get request(): readonly Field[] { return [
       ['transactionalId', 'string', '3+', { nullable: '3+', default: null }],
       ['acks', 'int16', '0+'],
       ['timeoutMs', 'int32', '0+'],
@@ -23,8 +23,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['records', 'records', '0+', { nullable: '0+' }],
         ] }],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['responses', 'struct[]', '0+', { fields: [
         ['name', 'string', '0-12'],
         ['topicId', 'uuid', '13+'],
@@ -52,14 +52,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['port', 'int32', '10+'],
         ['rack', 'string', '10+', { nullable: '10+', default: null }],
       ] }],
-    ],
+    ]; },
   },
   Fetch: {
     key: 1,
     minVersion: 4,
     maxVersion: 18,
     firstFlexibleVersion: 12,
-    request: [
+    get request(): readonly Field[] { return [
       ['clusterId', 'string', '12+', { nullable: '12+', tag: 0, default: null }],
       ['replicaId', 'int32', '0-14', { default: -1 }],
       ['replicaState', 'struct', '15+', { tag: 1, fields: [
@@ -92,8 +92,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['partitions', 'int32[]', '7+'],
       ] }],
       ['rackId', 'string', '11+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '1+'],
       ['errorCode', 'int16', '7+'],
       ['sessionId', 'int32', '7+'],
@@ -132,14 +132,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['port', 'int32', '16+'],
         ['rack', 'string', '16+', { nullable: '16+', default: null }],
       ] }],
-    ],
+    ]; },
   },
   ListOffsets: {
     key: 2,
     minVersion: 1,
     maxVersion: 11,
     firstFlexibleVersion: 6,
-    request: [
+    get request(): readonly Field[] { return [
       ['replicaId', 'int32', '0+'],
       ['isolationLevel', 'int8', '2+'],
       ['topics', 'struct[]', '0+', { fields: [
@@ -151,8 +151,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ] }],
       ] }],
       ['timeoutMs', 'int32', '10+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '2+'],
       ['topics', 'struct[]', '0+', { fields: [
         ['name', 'string', '0+'],
@@ -164,14 +164,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['leaderEpoch', 'int32', '4+', { default: -1 }],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   Metadata: {
     key: 3,
     minVersion: 0,
     maxVersion: 13,
     firstFlexibleVersion: 9,
-    request: [
+    get request(): readonly Field[] { return [
       ['topics', 'struct[]', '0+', { nullable: '1+', fields: [
         ['topicId', 'uuid', '10+'],
         ['name', 'string', '0+', { nullable: '10+' }],
@@ -179,8 +179,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ['allowAutoTopicCreation', 'bool', '4+', { default: true }],
       ['includeClusterAuthorizedOperations', 'bool', '8-10'],
       ['includeTopicAuthorizedOperations', 'bool', '8+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '3+'],
       ['brokers', 'struct[]', '0+', { fields: [
         ['nodeId', 'int32', '0+'],
@@ -208,14 +208,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ] }],
       ['clusterAuthorizedOperations', 'int32', '8-10', { default: -2147483648 }],
       ['errorCode', 'int16', '13+'],
-    ],
+    ]; },
   },
   OffsetCommit: {
     key: 8,
     minVersion: 2,
     maxVersion: 10,
     firstFlexibleVersion: 8,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupId', 'string', '0+'],
       ['generationIdOrMemberEpoch', 'int32', '1+', { default: -1 }],
       ['memberId', 'string', '1+'],
@@ -231,8 +231,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['committedMetadata', 'string', '0+', { nullable: '0+' }],
         ] }],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '3+'],
       ['topics', 'struct[]', '0+', { fields: [
         ['name', 'string', '0-9'],
@@ -242,14 +242,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['errorCode', 'int16', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   OffsetFetch: {
     key: 9,
     minVersion: 1,
     maxVersion: 10,
     firstFlexibleVersion: 6,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupId', 'string', '0-7'],
       ['topics', 'struct[]', '0-7', { nullable: '2-7', fields: [
         ['name', 'string', '0-7'],
@@ -266,8 +266,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ] }],
       ] }],
       ['requireStable', 'bool', '7+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '3+'],
       ['topics', 'struct[]', '0-7', { fields: [
         ['name', 'string', '0-7'],
@@ -295,19 +295,19 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ] }],
         ['errorCode', 'int16', '8+'],
       ] }],
-    ],
+    ]; },
   },
   FindCoordinator: {
     key: 10,
     minVersion: 0,
     maxVersion: 6,
     firstFlexibleVersion: 3,
-    request: [
+    get request(): readonly Field[] { return [
       ['key', 'string', '0-3'],
       ['keyType', 'int8', '1+'],
       ['coordinatorKeys', 'string[]', '4+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '1+'],
       ['errorCode', 'int16', '0-3'],
       ['errorMessage', 'string', '1-3', { nullable: '1-3' }],
@@ -322,14 +322,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['errorCode', 'int16', '4+'],
         ['errorMessage', 'string', '4+', { nullable: '4+' }],
       ] }],
-    ],
+    ]; },
   },
   JoinGroup: {
     key: 11,
     minVersion: 0,
     maxVersion: 9,
     firstFlexibleVersion: 6,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupId', 'string', '0+'],
       ['sessionTimeoutMs', 'int32', '0+'],
       ['rebalanceTimeoutMs', 'int32', '1+', { default: -1 }],
@@ -341,8 +341,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['metadata', 'bytes', '0+'],
       ] }],
       ['reason', 'string', '8+', { nullable: '8+', default: null }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '2+'],
       ['errorCode', 'int16', '0+'],
       ['generationId', 'int32', '0+', { default: -1 }],
@@ -356,30 +356,30 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['groupInstanceId', 'string', '5+', { nullable: '5+', default: null }],
         ['metadata', 'bytes', '0+'],
       ] }],
-    ],
+    ]; },
   },
   Heartbeat: {
     key: 12,
     minVersion: 0,
     maxVersion: 4,
     firstFlexibleVersion: 4,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupId', 'string', '0+'],
       ['generationId', 'int32', '0+'],
       ['memberId', 'string', '0+'],
       ['groupInstanceId', 'string', '3+', { nullable: '3+', default: null }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '1+'],
       ['errorCode', 'int16', '0+'],
-    ],
+    ]; },
   },
   LeaveGroup: {
     key: 13,
     minVersion: 0,
     maxVersion: 5,
     firstFlexibleVersion: 4,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupId', 'string', '0+'],
       ['memberId', 'string', '0-2'],
       ['members', 'struct[]', '3+', { fields: [
@@ -387,8 +387,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['groupInstanceId', 'string', '3+', { nullable: '3+', default: null }],
         ['reason', 'string', '5+', { nullable: '5+', default: null }],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '1+'],
       ['errorCode', 'int16', '0+'],
       ['members', 'struct[]', '3+', { fields: [
@@ -396,14 +396,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['groupInstanceId', 'string', '3+', { nullable: '3+' }],
         ['errorCode', 'int16', '3+'],
       ] }],
-    ],
+    ]; },
   },
   SyncGroup: {
     key: 14,
     minVersion: 0,
     maxVersion: 5,
     firstFlexibleVersion: 4,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupId', 'string', '0+'],
       ['generationId', 'int32', '0+'],
       ['memberId', 'string', '0+'],
@@ -414,25 +414,25 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['memberId', 'string', '0+'],
         ['assignment', 'bytes', '0+'],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '1+'],
       ['errorCode', 'int16', '0+'],
       ['protocolType', 'string', '5+', { nullable: '5+', default: null }],
       ['protocolName', 'string', '5+', { nullable: '5+', default: null }],
       ['assignment', 'bytes', '0+'],
-    ],
+    ]; },
   },
   DescribeGroups: {
     key: 15,
     minVersion: 0,
     maxVersion: 6,
     firstFlexibleVersion: 5,
-    request: [
+    get request(): readonly Field[] { return [
       ['groups', 'string[]', '0+'],
       ['includeAuthorizedOperations', 'bool', '3+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '1+'],
       ['groups', 'struct[]', '0+', { fields: [
         ['errorCode', 'int16', '0+'],
@@ -451,18 +451,18 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ] }],
         ['authorizedOperations', 'int32', '3+', { default: -2147483648 }],
       ] }],
-    ],
+    ]; },
   },
   ListGroups: {
     key: 16,
     minVersion: 0,
     maxVersion: 5,
     firstFlexibleVersion: 3,
-    request: [
+    get request(): readonly Field[] { return [
       ['statesFilter', 'string[]', '4+'],
       ['typesFilter', 'string[]', '5+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '1+'],
       ['errorCode', 'int16', '0+'],
       ['groups', 'struct[]', '0+', { fields: [
@@ -471,33 +471,33 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['groupState', 'string', '4+'],
         ['groupType', 'string', '5+'],
       ] }],
-    ],
+    ]; },
   },
   SaslHandshake: {
     key: 17,
     minVersion: 0,
     maxVersion: 1,
     firstFlexibleVersion: null,
-    request: [
+    get request(): readonly Field[] { return [
       ['mechanism', 'string', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['errorCode', 'int16', '0+'],
       ['mechanisms', 'string[]', '0+'],
-    ],
+    ]; },
   },
   ApiVersions: {
     key: 18,
     minVersion: 0,
     maxVersion: 5,
     firstFlexibleVersion: 3,
-    request: [
+    get request(): readonly Field[] { return [
       ['clientSoftwareName', 'string', '3+'],
       ['clientSoftwareVersion', 'string', '3+'],
       ['clusterId', 'string', '5+', { nullable: '5+', default: null }],
       ['nodeId', 'int32', '5+', { default: -1 }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['errorCode', 'int16', '0+'],
       ['apiKeys', 'struct[]', '0+', { fields: [
         ['apiKey', 'int16', '0+'],
@@ -517,14 +517,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['minVersionLevel', 'int16', '3+'],
       ] }],
       ['zkMigrationReady', 'bool', '3+', { tag: 3 }],
-    ],
+    ]; },
   },
   CreateTopics: {
     key: 19,
     minVersion: 2,
     maxVersion: 7,
     firstFlexibleVersion: 5,
-    request: [
+    get request(): readonly Field[] { return [
       ['topics', 'struct[]', '0+', { fields: [
         ['name', 'string', '0+'],
         ['numPartitions', 'int32', '0+'],
@@ -540,8 +540,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ] }],
       ['timeoutMs', 'int32', '0+', { default: 60000 }],
       ['validateOnly', 'bool', '1+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '2+'],
       ['topics', 'struct[]', '0+', { fields: [
         ['name', 'string', '0+'],
@@ -559,22 +559,22 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['isSensitive', 'bool', '5+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   DeleteTopics: {
     key: 20,
     minVersion: 1,
     maxVersion: 6,
     firstFlexibleVersion: 4,
-    request: [
+    get request(): readonly Field[] { return [
       ['topics', 'struct[]', '6+', { fields: [
         ['name', 'string', '6+', { nullable: '6+', default: null }],
         ['topicId', 'uuid', '6+'],
       ] }],
       ['topicNames', 'string[]', '0-5'],
       ['timeoutMs', 'int32', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '1+'],
       ['responses', 'struct[]', '0+', { fields: [
         ['name', 'string', '0+', { nullable: '6+' }],
@@ -582,14 +582,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['errorCode', 'int16', '0+'],
         ['errorMessage', 'string', '5+', { nullable: '5+', default: null }],
       ] }],
-    ],
+    ]; },
   },
   DeleteRecords: {
     key: 21,
     minVersion: 0,
     maxVersion: 2,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['topics', 'struct[]', '0+', { fields: [
         ['name', 'string', '0+'],
         ['partitions', 'struct[]', '0+', { fields: [
@@ -598,8 +598,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ] }],
       ] }],
       ['timeoutMs', 'int32', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['topics', 'struct[]', '0+', { fields: [
         ['name', 'string', '0+'],
@@ -609,36 +609,36 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['errorCode', 'int16', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   InitProducerId: {
     key: 22,
     minVersion: 0,
     maxVersion: 5,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['transactionalId', 'string', '0+', { nullable: '0+' }],
       ['transactionTimeoutMs', 'int32', '0+'],
       ['producerId', 'int64', '3+', { default: -1 }],
       ['producerEpoch', 'int16', '3+', { default: -1 }],
       ['enable2Pc', 'bool', '6+'],
       ['keepPreparedTxn', 'bool', '6+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['producerId', 'int64', '0+', { default: -1 }],
       ['producerEpoch', 'int16', '0+'],
       ['ongoingTxnProducerId', 'int64', '6+', { default: -1 }],
       ['ongoingTxnProducerEpoch', 'int16', '6+', { default: -1 }],
-    ],
+    ]; },
   },
   OffsetForLeaderEpoch: {
     key: 23,
     minVersion: 2,
     maxVersion: 4,
     firstFlexibleVersion: 4,
-    request: [
+    get request(): readonly Field[] { return [
       ['replicaId', 'int32', '3+', { default: -2 }],
       ['topics', 'struct[]', '0+', { fields: [
         ['topic', 'string', '0+'],
@@ -648,8 +648,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['leaderEpoch', 'int32', '0+'],
         ] }],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '2+'],
       ['topics', 'struct[]', '0+', { fields: [
         ['topic', 'string', '0+'],
@@ -660,14 +660,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['endOffset', 'int64', '0+', { default: -1 }],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   DescribeConfigs: {
     key: 32,
     minVersion: 1,
     maxVersion: 4,
     firstFlexibleVersion: 4,
-    request: [
+    get request(): readonly Field[] { return [
       ['resources', 'struct[]', '0+', { fields: [
         ['resourceType', 'int8', '0+'],
         ['resourceName', 'string', '0+'],
@@ -675,8 +675,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ] }],
       ['includeSynonyms', 'bool', '1+'],
       ['includeDocumentation', 'bool', '3+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['results', 'struct[]', '0+', { fields: [
         ['errorCode', 'int16', '0+'],
@@ -698,14 +698,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['documentation', 'string', '3+', { nullable: '0+' }],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   CreatePartitions: {
     key: 37,
     minVersion: 0,
     maxVersion: 3,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['topics', 'struct[]', '0+', { fields: [
         ['name', 'string', '0+'],
         ['count', 'int32', '0+'],
@@ -715,44 +715,44 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ] }],
       ['timeoutMs', 'int32', '0+'],
       ['validateOnly', 'bool', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['results', 'struct[]', '0+', { fields: [
         ['name', 'string', '0+'],
         ['errorCode', 'int16', '0+'],
         ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
       ] }],
-    ],
+    ]; },
   },
   DeleteGroups: {
     key: 42,
     minVersion: 0,
     maxVersion: 3,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupsNames', 'string[]', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['results', 'struct[]', '0+', { fields: [
         ['groupId', 'string', '0+'],
         ['errorCode', 'int16', '0+'],
         ['errorMessage', 'string', '3+', { nullable: '3+', default: null }],
       ] }],
-    ],
+    ]; },
   },
   DescribeCluster: {
     key: 60,
     minVersion: 0,
     maxVersion: 2,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['includeClusterAuthorizedOperations', 'bool', '0+'],
       ['endpointType', 'int8', '1+', { default: 1 }],
       ['includeFencedBrokers', 'bool', '2+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
@@ -767,14 +767,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['isFenced', 'bool', '2+'],
       ] }],
       ['clusterAuthorizedOperations', 'int32', '0+', { default: -2147483648 }],
-    ],
+    ]; },
   },
   ConsumerGroupHeartbeat: {
     key: 68,
     minVersion: 0,
     maxVersion: 1,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupId', 'string', '0+'],
       ['memberId', 'string', '0+'],
       ['memberEpoch', 'int32', '0+'],
@@ -788,8 +788,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['topicId', 'uuid', '0+'],
         ['partitions', 'int32[]', '0+'],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
@@ -802,21 +802,21 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['partitions', 'int32[]', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   ShareGroupHeartbeat: {
     key: 76,
     minVersion: 1,
     maxVersion: 1,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupId', 'string', '0+'],
       ['memberId', 'string', '0+'],
       ['memberEpoch', 'int32', '0+'],
       ['rackId', 'string', '0+', { nullable: '0+', default: null }],
       ['subscribedTopicNames', 'string[]', '0+', { nullable: '0+', default: null }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
@@ -829,14 +829,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['partitions', 'int32[]', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   AddPartitionsToTxn: {
     key: 24,
     minVersion: 0,
     maxVersion: 3,
     firstFlexibleVersion: 3,
-    request: [
+    get request(): readonly Field[] { return [
       ['transactions', 'struct[]', '4+', { fields: [
         ['transactionalId', 'string', '4+'],
         ['producerId', 'int64', '4+'],
@@ -854,8 +854,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['name', 'string', '0+'],
         ['partitions', 'int32[]', '0+'],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '4+'],
       ['resultsByTransaction', 'struct[]', '4+', { fields: [
@@ -875,48 +875,48 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['partitionErrorCode', 'int16', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   AddOffsetsToTxn: {
     key: 25,
     minVersion: 0,
     maxVersion: 4,
     firstFlexibleVersion: 3,
-    request: [
+    get request(): readonly Field[] { return [
       ['transactionalId', 'string', '0+'],
       ['producerId', 'int64', '0+'],
       ['producerEpoch', 'int16', '0+'],
       ['groupId', 'string', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
-    ],
+    ]; },
   },
   EndTxn: {
     key: 26,
     minVersion: 0,
     maxVersion: 5,
     firstFlexibleVersion: 3,
-    request: [
+    get request(): readonly Field[] { return [
       ['transactionalId', 'string', '0+'],
       ['producerId', 'int64', '0+'],
       ['producerEpoch', 'int16', '0+'],
       ['committed', 'bool', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['producerId', 'int64', '5+', { default: -1 }],
       ['producerEpoch', 'int16', '5+', { default: -1 }],
-    ],
+    ]; },
   },
   TxnOffsetCommit: {
     key: 28,
     minVersion: 0,
     maxVersion: 6,
     firstFlexibleVersion: 3,
-    request: [
+    get request(): readonly Field[] { return [
       ['transactionalId', 'string', '0+'],
       ['groupId', 'string', '0+'],
       ['producerId', 'int64', '0+'],
@@ -934,8 +934,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['committedMetadata', 'string', '0+', { nullable: '0+' }],
         ] }],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['topics', 'struct[]', '0+', { fields: [
         ['name', 'string', '0-5'],
@@ -945,29 +945,29 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['errorCode', 'int16', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   SaslAuthenticate: {
     key: 36,
     minVersion: 0,
     maxVersion: 2,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['authBytes', 'bytes', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+' }],
       ['authBytes', 'bytes', '0+'],
       ['sessionLifetimeMs', 'int64', '1+'],
-    ],
+    ]; },
   },
   AlterConfigs: {
     key: 33,
     minVersion: 0,
     maxVersion: 2,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['resources', 'struct[]', '0+', { fields: [
         ['resourceType', 'int8', '0+'],
         ['resourceName', 'string', '0+'],
@@ -977,8 +977,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ] }],
       ] }],
       ['validateOnly', 'bool', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['responses', 'struct[]', '0+', { fields: [
         ['errorCode', 'int16', '0+'],
@@ -986,14 +986,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['resourceType', 'int8', '0+'],
         ['resourceName', 'string', '0+'],
       ] }],
-    ],
+    ]; },
   },
   IncrementalAlterConfigs: {
     key: 44,
     minVersion: 0,
     maxVersion: 1,
     firstFlexibleVersion: 1,
-    request: [
+    get request(): readonly Field[] { return [
       ['resources', 'struct[]', '0+', { fields: [
         ['resourceType', 'int8', '0+'],
         ['resourceName', 'string', '0+'],
@@ -1004,8 +1004,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ] }],
       ] }],
       ['validateOnly', 'bool', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['responses', 'struct[]', '0+', { fields: [
         ['errorCode', 'int16', '0+'],
@@ -1013,14 +1013,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['resourceType', 'int8', '0+'],
         ['resourceName', 'string', '0+'],
       ] }],
-    ],
+    ]; },
   },
   AddRaftVoter: {
     key: 80,
     minVersion: 0,
     maxVersion: 1,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['clusterId', 'string', '0+', { nullable: '0+' }],
       ['timeoutMs', 'int32', '0+'],
       ['voterId', 'int32', '0+'],
@@ -1031,19 +1031,19 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['port', 'uint16', '0+'],
       ] }],
       ['ackWhenCommitted', 'bool', '1+', { default: true }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+' }],
-    ],
+    ]; },
   },
   AlterClientQuotas: {
     key: 49,
     minVersion: 0,
     maxVersion: 1,
     firstFlexibleVersion: 1,
-    request: [
+    get request(): readonly Field[] { return [
       ['entries', 'struct[]', '0+', { fields: [
         ['entity', 'struct[]', '0+', { fields: [
           ['entityType', 'string', '0+'],
@@ -1056,8 +1056,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ] }],
       ] }],
       ['validateOnly', 'bool', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['entries', 'struct[]', '0+', { fields: [
         ['errorCode', 'int16', '0+'],
@@ -1067,14 +1067,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['entityName', 'string', '0+', { nullable: '0+' }],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   AlterPartitionReassignments: {
     key: 45,
     minVersion: 0,
     maxVersion: 1,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['timeoutMs', 'int32', '0+', { default: 60000 }],
       ['allowReplicationFactorChange', 'bool', '1+', { default: true }],
       ['topics', 'struct[]', '0+', { fields: [
@@ -1084,8 +1084,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['replicas', 'int32[]', '0+', { nullable: '0+', default: null }],
         ] }],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['allowReplicationFactorChange', 'bool', '1+', { default: true }],
       ['errorCode', 'int16', '0+'],
@@ -1098,14 +1098,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['errorMessage', 'string', '0+', { nullable: '0+' }],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   AlterReplicaLogDirs: {
     key: 34,
     minVersion: 1,
     maxVersion: 2,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['dirs', 'struct[]', '0+', { fields: [
         ['path', 'string', '0+'],
         ['topics', 'struct[]', '0+', { fields: [
@@ -1113,8 +1113,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['partitions', 'int32[]', '0+'],
         ] }],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['results', 'struct[]', '0+', { fields: [
         ['topicName', 'string', '0+'],
@@ -1123,14 +1123,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['errorCode', 'int16', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   AlterShareGroupOffsets: {
     key: 91,
     minVersion: 0,
     maxVersion: 0,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupId', 'string', '0+'],
       ['topics', 'struct[]', '0+', { fields: [
         ['topicName', 'string', '0+'],
@@ -1139,8 +1139,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['startOffset', 'int64', '0+'],
         ] }],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
@@ -1153,14 +1153,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   AlterUserScramCredentials: {
     key: 51,
     minVersion: 0,
     maxVersion: 0,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['deletions', 'struct[]', '0+', { fields: [
         ['name', 'string', '0+'],
         ['mechanism', 'int8', '0+'],
@@ -1172,22 +1172,22 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['salt', 'bytes', '0+'],
         ['saltedPassword', 'bytes', '0+'],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['results', 'struct[]', '0+', { fields: [
         ['user', 'string', '0+'],
         ['errorCode', 'int16', '0+'],
         ['errorMessage', 'string', '0+', { nullable: '0+' }],
       ] }],
-    ],
+    ]; },
   },
   CreateAcls: {
     key: 30,
     minVersion: 1,
     maxVersion: 3,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['creations', 'struct[]', '0+', { fields: [
         ['resourceType', 'int8', '0+'],
         ['resourceName', 'string', '0+'],
@@ -1197,21 +1197,21 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['operation', 'int8', '0+'],
         ['permissionType', 'int8', '0+'],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['results', 'struct[]', '0+', { fields: [
         ['errorCode', 'int16', '0+'],
         ['errorMessage', 'string', '0+', { nullable: '0+' }],
       ] }],
-    ],
+    ]; },
   },
   CreateDelegationToken: {
     key: 38,
     minVersion: 1,
     maxVersion: 3,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['ownerPrincipalType', 'string', '3+', { nullable: '3+' }],
       ['ownerPrincipalName', 'string', '3+', { nullable: '3+' }],
       ['renewers', 'struct[]', '0+', { fields: [
@@ -1219,8 +1219,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['principalName', 'string', '0+'],
       ] }],
       ['maxLifetimeMs', 'int64', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['errorCode', 'int16', '0+'],
       ['principalType', 'string', '0+'],
       ['principalName', 'string', '0+'],
@@ -1232,14 +1232,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ['tokenId', 'string', '0+'],
       ['hmac', 'bytes', '0+'],
       ['throttleTimeMs', 'int32', '0+'],
-    ],
+    ]; },
   },
   DeleteAcls: {
     key: 31,
     minVersion: 1,
     maxVersion: 3,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['filters', 'struct[]', '0+', { fields: [
         ['resourceTypeFilter', 'int8', '0+'],
         ['resourceNameFilter', 'string', '0+', { nullable: '0+' }],
@@ -1249,8 +1249,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['operation', 'int8', '0+'],
         ['permissionType', 'int8', '0+'],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['filterResults', 'struct[]', '0+', { fields: [
         ['errorCode', 'int16', '0+'],
@@ -1267,20 +1267,20 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['permissionType', 'int8', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   DeleteShareGroupOffsets: {
     key: 92,
     minVersion: 0,
     maxVersion: 0,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupId', 'string', '0+'],
       ['topics', 'struct[]', '0+', { fields: [
         ['topicName', 'string', '0+'],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
@@ -1290,14 +1290,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['errorCode', 'int16', '0+'],
         ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
       ] }],
-    ],
+    ]; },
   },
   DescribeAcls: {
     key: 29,
     minVersion: 1,
     maxVersion: 3,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['resourceTypeFilter', 'int8', '0+'],
       ['resourceNameFilter', 'string', '0+', { nullable: '0+' }],
       ['patternTypeFilter', 'int8', '1+', { default: 3 }],
@@ -1305,8 +1305,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ['hostFilter', 'string', '0+', { nullable: '0+' }],
       ['operation', 'int8', '0+'],
       ['permissionType', 'int8', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+' }],
@@ -1321,22 +1321,22 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['permissionType', 'int8', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   DescribeClientQuotas: {
     key: 48,
     minVersion: 0,
     maxVersion: 1,
     firstFlexibleVersion: 1,
-    request: [
+    get request(): readonly Field[] { return [
       ['components', 'struct[]', '0+', { fields: [
         ['entityType', 'string', '0+'],
         ['matchType', 'int8', '0+'],
         ['match', 'string', '0+', { nullable: '0+' }],
       ] }],
       ['strict', 'bool', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+' }],
@@ -1350,20 +1350,20 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['value', 'float64', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   DescribeDelegationToken: {
     key: 41,
     minVersion: 1,
     maxVersion: 3,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['owners', 'struct[]', '0+', { nullable: '0+', fields: [
         ['principalType', 'string', '0+'],
         ['principalName', 'string', '0+'],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['errorCode', 'int16', '0+'],
       ['tokens', 'struct[]', '0+', { fields: [
         ['principalType', 'string', '0+'],
@@ -1381,20 +1381,20 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ] }],
       ] }],
       ['throttleTimeMs', 'int32', '0+'],
-    ],
+    ]; },
   },
   DescribeLogDirs: {
     key: 35,
     minVersion: 1,
     maxVersion: 5,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['topics', 'struct[]', '0+', { nullable: '0+', fields: [
         ['topic', 'string', '0+'],
         ['partitions', 'int32[]', '0+'],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '3+'],
       ['results', 'struct[]', '0+', { fields: [
@@ -1413,20 +1413,20 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['usableBytes', 'int64', '4+', { default: -1 }],
         ['isCordoned', 'bool', '5+'],
       ] }],
-    ],
+    ]; },
   },
   DescribeProducers: {
     key: 61,
     minVersion: 0,
     maxVersion: 0,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['topics', 'struct[]', '0+', { fields: [
         ['name', 'string', '0+'],
         ['partitionIndexes', 'int32[]', '0+'],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['topics', 'struct[]', '0+', { fields: [
         ['name', 'string', '0+'],
@@ -1444,22 +1444,22 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ] }],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   DescribeQuorum: {
     key: 55,
     minVersion: 0,
     maxVersion: 2,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['topics', 'struct[]', '0+', { fields: [
         ['topicName', 'string', '0+'],
         ['partitions', 'struct[]', '0+', { fields: [
           ['partitionIndex', 'int32', '0+'],
         ] }],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '2+', { nullable: '2+' }],
       ['topics', 'struct[]', '0+', { fields: [
@@ -1495,14 +1495,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['port', 'uint16', '2+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   DescribeShareGroupOffsets: {
     key: 90,
     minVersion: 0,
     maxVersion: 1,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['groups', 'struct[]', '0+', { fields: [
         ['groupId', 'string', '0+'],
         ['topics', 'struct[]', '0+', { nullable: '0+', fields: [
@@ -1510,8 +1510,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['partitions', 'int32[]', '0+'],
         ] }],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['groups', 'struct[]', '0+', { fields: [
         ['groupId', 'string', '0+'],
@@ -1530,17 +1530,17 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['errorCode', 'int16', '0+'],
         ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
       ] }],
-    ],
+    ]; },
   },
   DescribeTransactions: {
     key: 65,
     minVersion: 0,
     maxVersion: 0,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['transactionalIds', 'string[]', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['transactionStates', 'struct[]', '0+', { fields: [
         ['errorCode', 'int16', '0+'],
@@ -1555,19 +1555,19 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['partitions', 'int32[]', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   DescribeUserScramCredentials: {
     key: 50,
     minVersion: 0,
     maxVersion: 0,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['users', 'struct[]', '0+', { nullable: '0+', fields: [
         ['name', 'string', '0+'],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+' }],
@@ -1580,22 +1580,22 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['iterations', 'int32', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   ElectLeaders: {
     key: 43,
     minVersion: 0,
     maxVersion: 2,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['electionType', 'int8', '1+'],
       ['topicPartitions', 'struct[]', '0+', { nullable: '0+', fields: [
         ['topic', 'string', '0+'],
         ['partitions', 'int32[]', '0+'],
       ] }],
       ['timeoutMs', 'int32', '0+', { default: 60000 }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '1+'],
       ['replicaElectionResults', 'struct[]', '0+', { fields: [
@@ -1606,53 +1606,53 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['errorMessage', 'string', '0+', { nullable: '0+' }],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   ExpireDelegationToken: {
     key: 40,
     minVersion: 1,
     maxVersion: 2,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['hmac', 'bytes', '0+'],
       ['expiryTimePeriodMs', 'int64', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['errorCode', 'int16', '0+'],
       ['expiryTimestampMs', 'int64', '0+'],
       ['throttleTimeMs', 'int32', '0+'],
-    ],
+    ]; },
   },
   ListConfigResources: {
     key: 74,
     minVersion: 0,
     maxVersion: 1,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['resourceTypes', 'int8[]', '1+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['configResources', 'struct[]', '0+', { fields: [
         ['resourceName', 'string', '0+'],
         ['resourceType', 'int8', '1+', { default: 16 }],
       ] }],
-    ],
+    ]; },
   },
   ListPartitionReassignments: {
     key: 46,
     minVersion: 0,
     maxVersion: 0,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['timeoutMs', 'int32', '0+', { default: 60000 }],
       ['topics', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
         ['name', 'string', '0+'],
         ['partitionIndexes', 'int32[]', '0+'],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+' }],
@@ -1665,20 +1665,20 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['removingReplicas', 'int32[]', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   ListTransactions: {
     key: 66,
     minVersion: 0,
     maxVersion: 2,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['stateFilters', 'string[]', '0+'],
       ['producerIdFilters', 'int64[]', '0+'],
       ['durationFilter', 'int64', '1+', { default: -1 }],
       ['transactionalIdPattern', 'string', '2+', { nullable: '2+', default: null }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['unknownStateFilters', 'string[]', '0+'],
@@ -1687,14 +1687,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['producerId', 'int64', '0+'],
         ['transactionState', 'string', '0+'],
       ] }],
-    ],
+    ]; },
   },
   OffsetDelete: {
     key: 47,
     minVersion: 0,
     maxVersion: 0,
     firstFlexibleVersion: null,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupId', 'string', '0+'],
       ['topics', 'struct[]', '0+', { fields: [
         ['name', 'string', '0+'],
@@ -1702,8 +1702,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['partitionIndex', 'int32', '0+'],
         ] }],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['errorCode', 'int16', '0+'],
       ['throttleTimeMs', 'int32', '0+'],
       ['topics', 'struct[]', '0+', { fields: [
@@ -1713,49 +1713,49 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['errorCode', 'int16', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   RemoveRaftVoter: {
     key: 81,
     minVersion: 0,
     maxVersion: 0,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['clusterId', 'string', '0+', { nullable: '0+' }],
       ['voterId', 'int32', '0+'],
       ['voterDirectoryId', 'uuid', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+' }],
-    ],
+    ]; },
   },
   RenewDelegationToken: {
     key: 39,
     minVersion: 1,
     maxVersion: 2,
     firstFlexibleVersion: 2,
-    request: [
+    get request(): readonly Field[] { return [
       ['hmac', 'bytes', '0+'],
       ['renewPeriodMs', 'int64', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['errorCode', 'int16', '0+'],
       ['expiryTimestampMs', 'int64', '0+'],
       ['throttleTimeMs', 'int32', '0+'],
-    ],
+    ]; },
   },
   ShareGroupDescribe: {
     key: 77,
     minVersion: 1,
     maxVersion: 1,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupIds', 'string[]', '0+'],
       ['includeAuthorizedOperations', 'bool', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['groups', 'struct[]', '0+', { fields: [
         ['errorCode', 'int16', '0+'],
@@ -1782,19 +1782,19 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ] }],
         ['authorizedOperations', 'int32', '0+', { default: -2147483648 }],
       ] }],
-    ],
+    ]; },
   },
   StreamsGroupDescribe: {
     key: 89,
     minVersion: 0,
     maxVersion: 1,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupIds', 'string[]', '0+'],
       ['includeAuthorizedOperations', 'bool', '0+'],
       ['includeTopologyDescription', 'bool', '1+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['groups', 'struct[]', '0+', { fields: [
         ['errorCode', 'int16', '0+'],
@@ -1921,14 +1921,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['topologyDescriptionStatus', 'int8', '1+'],
         ['assignorName', 'string', '1+', { nullable: '1+', default: null }],
       ] }],
-    ],
+    ]; },
   },
   StreamsGroupHeartbeat: {
     key: 88,
     minVersion: 0,
     maxVersion: 1,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['groupId', 'string', '0+'],
       ['memberId', 'string', '0+'],
       ['memberEpoch', 'int32', '0+'],
@@ -2000,8 +2000,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['offset', 'int64', '0+'],
       ] }],
       ['shutdownApplication', 'bool', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
@@ -2043,42 +2043,42 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['partitions', 'int32[]', '0+'],
         ] }],
       ] }],
-    ],
+    ]; },
   },
   UnregisterBroker: {
     key: 64,
     minVersion: 0,
     maxVersion: 0,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['brokerId', 'int32', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+' }],
-    ],
+    ]; },
   },
   UnregisterController: {
     key: 94,
     minVersion: 0,
     maxVersion: 0,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['controllerId', 'int32', '0+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+' }],
-    ],
+    ]; },
   },
   UpdateFeatures: {
     key: 57,
     minVersion: 0,
     maxVersion: 2,
     firstFlexibleVersion: 0,
-    request: [
+    get request(): readonly Field[] { return [
       ['timeoutMs', 'int32', '0+', { default: 60000 }],
       ['featureUpdates', 'struct[]', '0+', { fields: [
         ['feature', 'string', '0+'],
@@ -2087,8 +2087,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['upgradeType', 'int8', '1+', { default: 1 }],
       ] }],
       ['validateOnly', 'bool', '1+'],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['throttleTimeMs', 'int32', '0+'],
       ['errorCode', 'int16', '0+'],
       ['errorMessage', 'string', '0+', { nullable: '0+' }],
@@ -2097,14 +2097,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['errorCode', 'int16', '0+'],
         ['errorMessage', 'string', '0+', { nullable: '0+' }],
       ] }],
-    ],
+    ]; },
   },
   WriteTxnMarkers: {
     key: 27,
     minVersion: 1,
     maxVersion: 2,
     firstFlexibleVersion: 1,
-    request: [
+    get request(): readonly Field[] { return [
       ['markers', 'struct[]', '0+', { fields: [
         ['producerId', 'int64', '0+'],
         ['producerEpoch', 'int16', '0+'],
@@ -2116,8 +2116,8 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
         ['coordinatorEpoch', 'int32', '0+'],
         ['transactionVersion', 'int8', '2+'],
       ] }],
-    ],
-    reply: [
+    ]; },
+    get reply(): readonly Field[] { return [
       ['markers', 'struct[]', '0+', { fields: [
         ['producerId', 'int64', '0+'],
         ['topics', 'struct[]', '0+', { fields: [
@@ -2128,6 +2128,6 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ] }],
         ] }],
       ] }],
-    ],
+    ]; },
   },
 };
