@@ -118,6 +118,28 @@ it('states a loss once, marks its lines until the code changes, and folds the in
   expect(await page.locator('[data-wrong]').count()).toBe(0);
 });
 
+it('lists the generated inputs, and steps through the shortest sequence that fails', { tags: 'slow' }, async () => {
+  const student = await studentAt('get-past-the-bad-order', 'laptop');
+  const { page } = student;
+  expect(await page.locator('.challenge-goal').textContent()).toContain('invalid-order: event_id = a new id');
+  const start = await student.textOf(code);
+  const section =
+    'on bad data\nINSERT INTO bad_orders VALUES (:event_id, :value) ON CONFLICT DO NOTHING\ncommit offset';
+  await student.press(student.editor(code));
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.insertText(`${start.replace(':amount', 'round(:amount::numeric)')}\n${section}`);
+  expect(await student.attack()).toBe('lost');
+  const verdict = await student.result.textContent();
+  expect(verdict).toContain('billing.payments has an unexpected row {event_id: order-2, customer: Boris, amount: 11}.');
+  expect(verdict).toContain('generated inputs: invalid-order {event_id: order-2, customer: Boris, amount: 10.5}.');
+  const rows = page.locator('.place tr', { hasText: '11' });
+  await student.press(page.locator('[data-watch=start]'));
+  await expect.poll(() => rows.count()).toBe(0);
+  await student.press(page.locator('[data-watch=end]'));
+  await expect.poll(() => rows.count()).toBe(1);
+  expect(await axeFindings(page)).toEqual([]);
+});
+
 it('wins a break challenge with a fault on a line of code', async () => {
   const student = await studentAt('make-boris-pay-twice', 'laptop');
   const { page } = student;
@@ -185,7 +207,7 @@ it.each(['en', 'ru'])(
     await student.press(student.page.locator('.challenge-goal summary'));
     await student.action('attack').focus();
     const items = await student.page.locator('.challenge-goal li').all();
-    expect(await Promise.all(items.map((item) => item.evaluate(isOnTop)))).toEqual(Array(10).fill(true));
+    expect(await Promise.all(items.map((item) => item.evaluate(isOnTop)))).toEqual(Array(12).fill(true));
     // The button does not hide the editor that has the focus.
     await student.editor(code).focus();
     expect(await student.editor(code).evaluate(isOnTop)).toBe(true);

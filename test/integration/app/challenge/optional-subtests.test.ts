@@ -67,7 +67,7 @@ describe('grading', { tags: 'slow', timeout: 60_000 }, () => {
       published: await grade(load(withoutSolutions(text, loaded.scenario.challenge!, lists)), texts),
       publishedWithoutList: await grade(load(withoutSolutions(text, loaded.scenario.challenge!)), texts),
     }).toEqual({
-      lists: { skippedSubtests: [], addedSubtests },
+      lists: { skippedSubtests: [], addedSubtests, storedResults: {} },
       original: expected,
       published: expected,
       publishedWithoutList: 'won',
