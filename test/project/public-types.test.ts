@@ -1,5 +1,4 @@
-// The public API is supported for good. Review a changed snapshot as a compatibility decision: it may only gain
-// exports, optional options and result properties.
+// Review a changed snapshot as a compatibility decision. Anything but an addition needs an upgrade step in the changelog.
 
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
