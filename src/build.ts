@@ -4,21 +4,21 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { bundledPath } from './app/catalog.js';
 import { copyDeclarations, removeOrphanedModules } from './build/compiler-output.js';
 import { writeNodeBundle } from './build/node-bundle.js';
 import { writePageBundles } from './build/page-bundles.js';
 import { checkPglite } from './build/pglite-check.js';
 import { Bug } from './common/base/assert.js';
-import { collectLessonTexts } from './output/explain/lesson-search.js';
-import { traceSchema } from './output/json-trace/document-schema.js';
-import { renderDiagnostics } from './output/report/errors/diagnostics.js';
+import { loadCourse } from './course/course-file/load.js';
+import { courseSchema } from './course/course-file/schema.js';
+import { collectLessonTexts } from './explain/lesson-search.js';
 import { archivePath, createArchive } from './servers/postgres/pglite/archive.js';
-import { toCatalogEntry } from './simulator/course/catalog-entry.js';
-import type { CatalogEntry, Course } from './simulator/course/course.js';
-import { loadCourse } from './simulator/course/load.js';
-import { courseSchema } from './simulator/course/schema.js';
-import { testCases } from './simulator/grade/lessons.js';
+import { bundledPath } from './simulator/catalog/catalog.js';
+import { toCatalogEntry } from './simulator/catalog/catalog-entry.js';
+import { testCases } from './simulator/catalog/check-lessons.js';
+import type { CatalogEntry, Course } from './simulator/catalog/course.js';
+import { traceSchema } from './simulator/json-trace/document-schema.js';
+import { renderDiagnostics } from './simulator/report/errors/diagnostics.js';
 import { loadScenario } from './simulator/scenario/load.js';
 import type { Scenario } from './simulator/scenario/scenario.js';
 import { scenarioSchema } from './simulator/scenario/schema.js';
@@ -57,7 +57,7 @@ async function emptyDist(): Promise<void> {
 function copyTestCases(): void {
   mkdirSync(new URL('dist/trials', root));
   for (const id of testCases)
-    copyFileSync(new URL(`src/simulator/grade/trials/${id}.yaml`, root), new URL(`dist/trials/${id}.yaml`, root));
+    copyFileSync(new URL(`src/course/check/trials/${id}.yaml`, root), new URL(`dist/trials/${id}.yaml`, root));
 }
 
 function loadFolder(folder: string): Scenario[] {

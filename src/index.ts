@@ -1,13 +1,13 @@
 // The public API. What only some callers need is loaded on demand, to keep the import fast.
 
-import { checkAndRun } from './library/scenarios/run-scenario.js';
-import type { ExplorationResult, ExploreOptions } from './library/types/exploration.js';
-import type { ScenarioOptions, ScenarioResult, ScenarioSource } from './library/types/scenario.js';
-import type { ValidateOptions, ValidationResult } from './library/types/validation.js';
-import type { VerificationResult, VerifyOptions } from './library/types/verification.js';
+import type { ExplorationResult, ExploreOptions } from './explore/api/exploration-types.js';
+import { checkAndRun } from './simulator/api/run-scenario.js';
+import type { ScenarioOptions, ScenarioResult, ScenarioSource } from './simulator/api/scenario-types.js';
+import type { ValidateOptions, ValidationResult } from './simulator/api/validation-types.js';
+import type { VerificationResult, VerifyOptions } from './verify/api/verification-types.js';
 
+export { ScenarioError, ServiceError } from './common/api/errors.js';
 export type { InvariantVerdict, Outcome } from './common/model/names.js';
-export { ScenarioError, ServiceError } from './library/types/errors.js';
 export type {
   Endpoint,
   EndpointResponse,
@@ -17,7 +17,7 @@ export type {
   Poller,
   ProgramContext,
   Programs,
-} from './modules/program-types.js';
+} from './javascript/program-types.js';
 export type {
   BranchDocument,
   ChangesDocument,
@@ -36,9 +36,9 @@ export type {
   RowDocument,
   StepDocument,
   TraceDocument,
-} from './output/json-trace/document.js';
-export type { KafkaChangesDocument, KafkaFinalDocument } from './output/json-trace/kafka-document.js';
-export type { Picture } from './output/picture/picture.js';
+} from './simulator/json-trace/document.js';
+export type { KafkaChangesDocument, KafkaFinalDocument } from './simulator/json-trace/kafka-document.js';
+export type { Picture } from './simulator/picture/picture.js';
 export type { ClientView, ServerView } from './simulator/trace/event.js';
 export type {
   ExplorationResult,
@@ -93,7 +93,7 @@ export async function exploreScenario(
   scenario: ScenarioSource,
   options: ExploreOptions = {},
 ): Promise<ExplorationResult> {
-  const { checkAndExplore } = await import('./library/scenarios/explore-scenario.js');
+  const { checkAndExplore } = await import('./explore/api/explore-scenario.js');
   return checkAndExplore(scenario, options);
 }
 
@@ -107,7 +107,7 @@ export async function validateScenario(
   scenario: ScenarioSource,
   options: ValidateOptions = {},
 ): Promise<ValidationResult> {
-  const { checkAndValidate } = await import('./library/scenarios/validate-scenario.js');
+  const { checkAndValidate } = await import('./simulator/api/validate-scenario.js');
   return checkAndValidate(scenario, options);
 }
 
@@ -124,6 +124,6 @@ export async function verifyService(
   serviceFile: string | URL,
   options: VerifyOptions = {},
 ): Promise<VerificationResult> {
-  const { checkAndVerify } = await import('./library/verify/verify-service.js');
+  const { checkAndVerify } = await import('./verify/api/verify-service.js');
   return checkAndVerify(serviceFile, options);
 }

@@ -31,7 +31,12 @@ const commonOptions = {
 } satisfies BuildOptions;
 
 export async function writeNodeBundle(): Promise<void> {
-  const entryPoints = ['src/cli/main.ts', 'src/index.ts', 'src/servers.ts', 'src/library/workers/subtest-worker.ts'];
+  const entryPoints = [
+    'src/cli/main.ts',
+    'src/index.ts',
+    'src/servers.ts',
+    'src/explore/api/workers/subtest-worker.ts',
+  ];
   // Each `import()` becomes a chunk, so a command loads only its own code.
   const { metafile } = await build({ ...commonOptions, entryPoints, splitting: true });
   const scripts = new Set(findScripts(metafile));

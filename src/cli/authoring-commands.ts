@@ -1,10 +1,10 @@
 import { Argument, type Command, Option } from 'commander';
-import { cliMessages } from '../app/cli-messages.js';
-import type { NewFlags } from './commands/new/new.js';
-import { TEMPLATES } from './commands/new/templates/template.js';
-import type { ValidateFlags } from './commands/validate.js';
+import { entryOption, type ModuleFlags, moduleOption, withModuleFlag } from '../javascript/commands/module-option.js';
+import type { ValidateFlags } from '../simulator/commands/validate.js';
 import { exitCodesHelp } from './help.js';
-import { entryOption, type ModuleFlags, moduleOption, withModuleFlag } from './modules/module-option.js';
+import { cliMessages } from './messages/cli-messages.js';
+import type { NewFlags } from './new/new.js';
+import { TEMPLATES } from './new/templates/template.js';
 import { languageOption } from './shared-options.js';
 
 /** Defines `validate`, `new` and `schema`. */
@@ -21,7 +21,7 @@ export function addAuthoringCommands(program: Command, setExitCode: (code: numbe
     .addOption(entryOption())
     .addHelpText('after', exitCodesHelp('validate'))
     .action(async (paths: string[], flags: ValidateFlags & ModuleFlags) => {
-      const start = async () => (await import('./commands/validate.js')).validate(paths, flags);
+      const start = async () => (await import('../simulator/commands/validate.js')).validate(paths, flags);
       setExitCode(await withModuleFlag(flags, { target: null, showsConsole: false }, start));
     });
 
@@ -35,7 +35,7 @@ export function addAuthoringCommands(program: Command, setExitCode: (code: numbe
     .addOption(languageOption())
     .option('--no-input', help.new.noInput)
     .action(async (id: string | undefined, flags: NewFlags) =>
-      setExitCode(await (await import('./commands/new/new.js')).newScenario(id, flags)),
+      setExitCode(await (await import('./new/new.js')).newScenario(id, flags)),
     );
 
   program
@@ -45,6 +45,6 @@ export function addAuthoringCommands(program: Command, setExitCode: (code: numbe
       new Argument('[kind]', help.schema.kind).choices(['scenario', 'service', 'course']).default('scenario'),
     )
     .action(async (kind: 'scenario' | 'service' | 'course') =>
-      setExitCode(await (await import('./commands/schema.js')).schema(kind)),
+      setExitCode(await (await import('../simulator/commands/schema.js')).schema(kind)),
     );
 }

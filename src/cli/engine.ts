@@ -1,10 +1,10 @@
-import { cliMessages } from '../app/cli-messages.js';
-import { type EngineOptions, openEngine, type PostgresEngine } from '../app/engine.js';
-import { UsageError } from '../app/errors.js';
 import { assertDefined } from '../common/base/assert.js';
+import { UsageError } from '../common/model/errors.js';
 import { postponeOptimization } from '../common/platform/node/compiler-flags.js';
-import { localServer } from '../library/local-postgres/option.js';
+import { type EngineOptions, openEngine, type PostgresEngine } from '../servers/engine.js';
+import { localServer } from '../servers/local-postgres/option.js';
 import { onInterrupt } from './interrupt.js';
+import { cliMessages } from './messages/cli-messages.js';
 import { writeStderr } from './stderr.js';
 
 /** Starts PostgreSQL in the background. The caller must close the engine if it is a server. */
@@ -27,7 +27,7 @@ export function startEngines(flags: EngineOptions, workers: number): Promise<Pos
 }
 
 async function startLocalEngines(flags: EngineOptions, workers: number): Promise<PostgresEngine[]> {
-  const { openLocalEngines } = await import('../library/local-postgres/local-engines.js');
+  const { openLocalEngines } = await import('../servers/local-postgres/local-engines.js');
   const { withStartupStatus } = await import('./startup-status.js');
   return withStartupStatus(localServer, openLocalEngines(flags, workers));
 }

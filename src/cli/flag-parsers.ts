@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from 'commander';
-import { cliMessages } from '../app/cli-messages.js';
-import { limitRanges } from '../app/limits.js';
 import { formatDuration, parseDuration } from '../common/base/time.js';
+import { limitRanges } from '../servers/postgres/limit-options.js';
+import { cliMessages } from './messages/cli-messages.js';
 
 /** Parses a wall-clock duration into milliseconds. @throws InvalidArgumentError */
 export function parseTimeout(text: string): number {

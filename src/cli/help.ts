@@ -1,9 +1,9 @@
 import { type Command, Help } from 'commander';
-import { cliMessages } from '../app/cli-messages.js';
-import { UsageError } from '../app/errors.js';
+import { UsageError } from '../common/model/errors.js';
 import { LANGUAGES, type Language } from '../common/model/text.js';
-import type { HelpWording } from '../output/wording/en/help.js';
-import type { Translation } from '../output/wording/en/usage.js';
+import { cliMessages } from './messages/cli-messages.js';
+import type { HelpWording } from './messages/help.en.js';
+import type { Translation } from './messages/usage.en.js';
 import { resolveLanguage } from './terminal/terminal.js';
 
 /**

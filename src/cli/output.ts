@@ -13,9 +13,9 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
-import { cliMessages, fileErrorText } from '../app/cli-messages.js';
-import { UsageError } from '../app/errors.js';
+import { UsageError } from '../common/model/errors.js';
 import { escapeCiCommands, escapeControlChars } from '../common/text/visible.js';
+import { cliMessages, fileErrorText } from './messages/cli-messages.js';
 
 /** The destination of a command's result: stdout or a file. */
 export interface Output<Chunk = string> {

@@ -1,13 +1,7 @@
 import { Command, Option } from 'commander';
-import { cliMessages, setLanguage } from '../app/cli-messages.js';
-import { courseMessages } from '../app/course-messages.js';
-import { exploreBounds } from '../app/explore-defaults.js';
+import { launchCommand, withLauncher } from '../common/api/launcher.js';
 import { defaultSearchFaults } from '../common/model/fault.js';
-import { launchCommand, withLauncher } from '../library/launcher.js';
-import { SUITE_REPORTERS } from '../output/report/reporters/reporter.js';
-import { addAuthoringCommands } from './authoring-commands.js';
-import { type CheckFlags, defineCheck } from './commands/check/check-flags.js';
-import type { CompareFlags } from './commands/compare/compare-flags.js';
+import { type CheckFlags, defineCheck } from '../course/commands/check/check-flags.js';
 import {
   addCourseOption,
   defineList,
@@ -15,16 +9,21 @@ import {
   type ListFlags,
   type ResultsFlags,
   useCourse,
-} from './commands/course/course-flags.js';
-import type { ExplainFlags } from './commands/explain.js';
-import { type ExploreFlags, parseBudget, parseFaults, parseProcesses } from './commands/explore/explore-flags.js';
-import type { MenuFlags } from './commands/menu.js';
-import { defineOpen, defineSite, type OpenFlags, type SiteFlags } from './commands/pages/page-flags.js';
-import type { PlayFlags } from './commands/play/play.js';
-import { definePlay } from './commands/play/play-flags.js';
-import { RUN_FORMATS, type RunFlags, solutionConflicts, splitOperands } from './commands/run/run-flags.js';
-import { defineServe, type ServeFlags } from './commands/serve/serve-flags.js';
-import type { ShowFlags } from './commands/show.js';
+} from '../course/commands/course-flags.js';
+import type { MenuFlags } from '../course/commands/menu.js';
+import { defineOpen, defineSite, type OpenFlags, type SiteFlags } from '../course/commands/pages/page-flags.js';
+import { courseMessages } from '../course/messages/course-messages.js';
+import type { ExplainFlags } from '../explain/commands/explain.js';
+import { type ExploreFlags, parseBudget, parseFaults, parseProcesses } from '../explore/commands/explore-flags.js';
+import { exploreBounds } from '../explore/explore-defaults.js';
+import { entryOption, moduleOption, withModuleFlag } from '../javascript/commands/module-option.js';
+import { defineServe, type ServeFlags } from '../serve/commands/serve-flags.js';
+import type { CompareFlags } from '../simulator/commands/compare/compare-flags.js';
+import { programOption, programTimeoutOption } from '../simulator/commands/external-handler/program-options.js';
+import type { PlayFlags } from '../simulator/commands/play/play.js';
+import { definePlay } from '../simulator/commands/play/play-flags.js';
+import { RUN_FORMATS, type RunFlags, solutionConflicts, splitOperands } from '../simulator/commands/run/run-flags.js';
+import type { ShowFlags } from '../simulator/commands/show.js';
 import {
   defaultMutantCount,
   parseFilter,
@@ -33,12 +32,13 @@ import {
   parseReporter,
   parseWorkers,
   type TestFlags,
-} from './commands/test/test-flags.js';
-import { defineVerify, type VerifyFlags } from './commands/verify/verify-flags.js';
-import { programOption, programTimeoutOption } from './external-handler/program-options.js';
+} from '../simulator/commands/test/test-flags.js';
+import { SUITE_REPORTERS } from '../simulator/report/reporters/reporter.js';
+import { defineVerify, type VerifyFlags } from '../verify/commands/verify-flags.js';
+import { addAuthoringCommands } from './authoring-commands.js';
 import { parseInteger, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
-import { entryOption, moduleOption, withModuleFlag } from './modules/module-option.js';
+import { cliMessages, setLanguage } from './messages/cli-messages.js';
 import { addEngineOptions, forceOption, languageOption, postgresOption, separatorOption } from './shared-options.js';
 import { writeStderr } from './stderr.js';
 import { resolveLanguage } from './terminal/terminal.js';
@@ -71,22 +71,22 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
 
   program.commandsGroup(help.program.groups.teach);
   defineSite(program).action(async (folder: string, flags: SiteFlags) =>
-    setExitCode(await (await import('./commands/pages/site.js')).site(folder, flags)),
+    setExitCode(await (await import('../course/commands/pages/site.js')).site(folder, flags)),
   );
   defineResults(program).action(async (paths: string[], flags: ResultsFlags) =>
-    setExitCode(await (await import('./commands/course/results.js')).results(paths, flags)),
+    setExitCode(await (await import('../course/commands/results.js')).results(paths, flags)),
   );
   addAuthoringCommands(program, setExitCode);
 
   program.commandsGroup(help.program.groups.test);
   defineCheck(program).action(async (command: string, lessons: string[], flags: CheckFlags) =>
-    setExitCode(await (await import('./commands/check/check.js')).check(command, lessons, flags)),
+    setExitCode(await (await import('../course/commands/check/check.js')).check(command, lessons, flags)),
   );
   defineVerify(program).action(async (_: string, flags: VerifyFlags, { args }: Command) =>
-    setExitCode(await (await import('./commands/verify/verify.js')).verify(args, flags)),
+    setExitCode(await (await import('../verify/commands/verify.js')).verify(args, flags)),
   );
   defineServe(program).action(async (scenario: string | undefined, flags: ServeFlags) =>
-    setExitCode(await (await import('./commands/serve/serve.js')).serve(scenario, flags)),
+    setExitCode(await (await import('../serve/commands/serve.js')).serve(scenario, flags)),
   );
   addExplore(program, setExitCode);
   addTest(program, setExitCode);
@@ -99,11 +99,11 @@ function addLearningCommands(program: Command, setExitCode: (code: number) => vo
   addMenu(program, setExitCode);
   addRun(program, setExitCode);
   defineOpen(program).action(async (target: string | undefined, flags: OpenFlags) =>
-    setExitCode(await (await import('./commands/pages/open.js')).open(target, flags)),
+    setExitCode(await (await import('../course/commands/pages/open.js')).open(target, flags)),
   );
 
   defineList(program).action(async (chapter: string | undefined, flags: ListFlags) =>
-    setExitCode(await (await import('./commands/course/list.js')).list(chapter, flags)),
+    setExitCode(await (await import('../course/commands/list.js')).list(chapter, flags)),
   );
 
   program
@@ -112,7 +112,7 @@ function addLearningCommands(program: Command, setExitCode: (code: number) => vo
     .argument('<scenario>', help.shared.scenario)
     .addOption(languageOption())
     .action(async (scenario: string, flags: ShowFlags) =>
-      setExitCode(await (await import('./commands/show.js')).show(scenario, flags)),
+      setExitCode(await (await import('../simulator/commands/show.js')).show(scenario, flags)),
     );
 
   program
@@ -121,12 +121,12 @@ function addLearningCommands(program: Command, setExitCode: (code: number) => vo
     .argument('[term...]', help.explain.term)
     .addOption(languageOption())
     .action(async (term: string[], flags: ExplainFlags) =>
-      setExitCode(await (await import('./commands/explain.js')).explain(term, flags)),
+      setExitCode(await (await import('../explain/commands/explain.js')).explain(term, flags)),
     );
 
   addCompare(program, setExitCode);
   definePlay(program).action(async (scenario: string | undefined, flags: PlayFlags) =>
-    setExitCode(await (await import('./commands/play/play.js')).play(scenario, flags)),
+    setExitCode(await (await import('../simulator/commands/play/play.js')).play(scenario, flags)),
   );
 }
 
@@ -175,7 +175,7 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
     .action(async (_: string, flags: RunFlags) => {
       const { scenario, moreSolutions } = splitOperands(run.args, program.args.slice(1));
       const start = async () =>
-        (await import('./commands/run/run.js')).run(scenario, { ...flags, variants, moreSolutions });
+        (await import('../simulator/commands/run/run.js')).run(scenario, { ...flags, variants, moreSolutions });
       setExitCode(await withModuleFlag(flags, { target: scenario, showsConsole: true }, start));
     });
 }
@@ -201,7 +201,9 @@ function addCompare(program: Command, setExitCode: (code: number) => void): void
     .action(
       async (scenario: string, left: string, right: string | undefined, flags: CompareFlags, command: Command) => {
         if (right === undefined && !flags.program) command.error("error: missing required argument 'other'");
-        setExitCode(await (await import('./commands/compare/compare.js')).compare(scenario, left, right, flags));
+        setExitCode(
+          await (await import('../simulator/commands/compare/compare.js')).compare(scenario, left, right, flags),
+        );
       },
     );
 }
@@ -240,7 +242,7 @@ function addTest(program: Command, setExitCode: (code: number) => void): void {
     .addOption(languageOption())
     .addHelpText('after', exitCodesHelp('test'))
     .action(async (paths: string[], flags: TestFlags) => {
-      const start = async () => (await import('./commands/test/test.js')).test({ ...flags, paths });
+      const start = async () => (await import('../simulator/commands/test/test.js')).test({ ...flags, paths });
       setExitCode(await withModuleFlag(flags, { target: null, showsConsole: false }, start));
     });
 }
@@ -256,7 +258,7 @@ function addMenu(program: Command, setExitCode: (code: number) => void): void {
     .addOption(languageOption())
     .action(async (flags: MenuFlags) => {
       if (process.stdin.isTTY && process.stdout.isTTY)
-        setExitCode(await (await import('./commands/menu.js')).menu(flags));
+        setExitCode(await (await import('../course/commands/menu.js')).menu(flags));
       else program.outputHelp();
     });
 }
@@ -306,7 +308,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .option('--memory-limit <MiB>', help.shared.memoryLimit, parseMemoryLimit)
     .addHelpText('after', exitCodesHelp('explore'))
     .action(async (scenario: string, flags: ExploreFlags) => {
-      const start = async () => (await import('./commands/explore/explore.js')).explore(scenario, flags);
+      const start = async () => (await import('../explore/commands/explore.js')).explore(scenario, flags);
       setExitCode(await withModuleFlag(flags, { target: scenario, showsConsole: false, reportsCrashes: true }, start));
     });
 }

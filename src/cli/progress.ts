@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { cliMessages } from '../app/cli-messages.js';
 import { decodeText } from '../common/base/encoding.js';
 import { LANGUAGES, type Language } from '../common/model/text.js';
-import { bundledCourseId } from '../simulator/course/course.js';
-import { type CourseProgress, isObject, toProgress } from '../simulator/course/progress.js';
+import { type CourseProgress, isObject, toProgress } from '../course/progress.js';
+import { bundledCourseId } from '../simulator/catalog/course.js';
 import { statePath, tryStateChange, writeState } from './files/state-folder.js';
+import { cliMessages } from './messages/cli-messages.js';
 import { writeStderr } from './stderr.js';
 
 export interface TerminalProgress extends CourseProgress {

@@ -1,8 +1,8 @@
 import { type Command, Option } from 'commander';
-import { cliMessages } from '../app/cli-messages.js';
-import { courseMessages } from '../app/course-messages.js';
 import { LANGUAGES } from '../common/model/text.js';
+import { courseMessages } from '../course/messages/course-messages.js';
 import { parseMaxRows, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
+import { cliMessages } from './messages/cli-messages.js';
 
 export function addEngineOptions(command: Command): Command {
   const { help } = cliMessages();

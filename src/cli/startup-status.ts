@@ -1,5 +1,5 @@
-import { cliMessages } from '../app/cli-messages.js';
-import { localServer } from '../library/local-postgres/option.js';
+import { localServer } from '../servers/local-postgres/option.js';
+import { cliMessages } from './messages/cli-messages.js';
 import { StatusLine } from './terminal/status-line.js';
 
 /** Shows progress until `starting` settles, if `postgres` asks for a temporary server. */

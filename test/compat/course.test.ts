@@ -1,10 +1,10 @@
 // Data that teachers and students saved with release v0.3.0.
 
 import { expect, test } from 'vitest';
-import { parseCourseFile } from '../../src/app/load-course.js';
+import { parseCourseFile } from '../../src/course/course-file/load-course.js';
+import { parseResultsFile, renderResultsFile } from '../../src/course/results-file.js';
 import { Drafts } from '../../src/page/playground/state/drafts.js';
 import { WorkStore } from '../../src/page/work/work-store.js';
-import { parseResultsFile, renderResultsFile } from '../../src/simulator/course/results-file.js';
 import { MemoryStorage } from '../support/browser/storage.js';
 import { cli } from '../support/cli.js';
 import { toForwardSlashes } from '../support/paths.js';

@@ -2,9 +2,9 @@
 
 import { Ajv } from 'ajv';
 import { afterAll, describe, expect, test } from 'vitest';
-import { readTraceFile } from '../../src/app/trace-file.js';
-import { traceSchema } from '../../src/output/json-trace/document-schema.js';
-import { extractPictures } from '../../src/output/json-trace/pictures.js';
+import { readTraceFile } from '../../src/course/site/trace-file.js';
+import { traceSchema } from '../../src/simulator/json-trace/document-schema.js';
+import { extractPictures } from '../../src/simulator/json-trace/pictures.js';
 import { cli } from '../support/cli.js';
 import { openServer } from '../support/server.js';
 import { openLink, summarizeRun } from './open-link.js';

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { readStep } from '../../src/cli/commands/play/typed-step.js';
 import { packRun } from '../../src/page/playground/state/link.js';
-import { toCatalogEntry } from '../../src/simulator/course/catalog-entry.js';
+import { toCatalogEntry } from '../../src/simulator/catalog/catalog-entry.js';
+import { readStep } from '../../src/simulator/commands/play/typed-step.js';
 import { loadScenario } from '../../src/simulator/scenario/load.js';
 import { bundledScenario, bundledScenarios } from '../support/bundled.js';
 import { openServer } from '../support/server.js';

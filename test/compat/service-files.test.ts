@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { parseServiceFile } from '../../src/app/load-service.js';
-import { createSecretMask } from '../../src/library/verify/secret-mask.js';
+import { parseServiceFile } from '../../src/verify/api/load-service.js';
+import { createSecretMask } from '../../src/verify/api/secret-mask.js';
 import { pathOf, stored } from './stored.js';
 
 test.each(['service', 'defaults'])('%s.yaml loads as the same service', (name) => {

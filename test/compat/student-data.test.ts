@@ -3,12 +3,12 @@
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { validateChallenge } from '../../src/app/challenge/soundness.js';
-import { loadFile } from '../../src/app/load.js';
-import { readScenario } from '../../src/app/scenario-files.js';
+import { validateChallenge } from '../../src/course/challenge/soundness.js';
+import { renderResultsFile } from '../../src/course/results-file.js';
 import { Drafts } from '../../src/page/playground/state/drafts.js';
 import { WorkStore } from '../../src/page/work/work-store.js';
-import { renderResultsFile } from '../../src/simulator/course/results-file.js';
+import { loadFile } from '../../src/simulator/load/load.js';
+import { readScenario } from '../../src/simulator/load/scenario-files.js';
 import { MemoryStorage } from '../support/browser/storage.js';
 import { cli, inFolder } from '../support/cli.js';
 import { openServer } from '../support/server.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EXAMPLES } from '../../src/cli/commands/new/templates/template.js';
+import { EXAMPLES } from '../../src/cli/new/templates/template.js';
 import { type BrokenRule, brokenRules } from '../support/examples/broken-rules.js';
 import { applyEdit, edits } from '../support/examples/edits.js';
 import { readSolution } from '../support/examples/project.js';

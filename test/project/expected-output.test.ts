@@ -3,14 +3,14 @@ import { findFilesWith, findSnapshotTests } from '../../scripts/expected-output.
 import { readText } from '../support/pages.js';
 
 test.each([
-  ['test/integration/cli/commands/run/step.test.ts', ['test/integration/cli/commands/run/step.test.ts']],
+  ['test/integration/simulator/commands/run/step.test.ts', ['test/integration/simulator/commands/run/step.test.ts']],
   [
-    'test/integration/cli/commands/run/__snapshots__/step.test.ts.snap',
-    ['test/integration/cli/commands/run/step.test.ts'],
+    'test/integration/simulator/commands/run/__snapshots__/step.test.ts.snap',
+    ['test/integration/simulator/commands/run/step.test.ts'],
   ],
   [
     'test/integration/output/report/compare/texts/any.txt',
-    ['test/integration/output/report/compare/comparison.test.ts'],
+    ['test/integration/simulator/report/compare/comparison.test.ts'],
   ],
   [
     'scenarios/__snapshots__/duplicate-900.txt',
@@ -23,7 +23,7 @@ test.each([
 });
 
 test('npm run test:update finds words across a line break', () => {
-  const file = 'test/integration/cli/commands/check/check.en.txt';
+  const file = 'test/integration/course/commands/check/check.en.txt';
   const [words = ''] = /\w+ \w+\n *\w+ \w+/.exec(readText(file)) ?? [];
   expect(findFilesWith([words.replace(/\s+/g, ' ')])).toContain(file);
 });

@@ -2,19 +2,19 @@
 
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
-import { UsageError } from '../../src/app/errors.js';
-import { baseToExplore } from '../../src/app/explore.js';
-import { type LoadedScenario, loadFile } from '../../src/app/load.js';
-import { readScenario } from '../../src/app/scenario-files.js';
-import { searchSchedules } from '../../src/library/scenarios/search-schedules.js';
-import { verdictText } from '../../src/output/report/explore/summary.js';
-import { evaluateExploration, isGuaranteed, violatedInvariants } from '../../src/output/report/explore/verdict.js';
-import { wordings } from '../../src/output/wording/wordings.js';
+import { UsageError } from '../../src/common/model/errors.js';
+import { searchSchedules } from '../../src/explore/api/search-schedules.js';
+import type { Exploration } from '../../src/explore/exploration.js';
+import { verdictText } from '../../src/explore/report/summary.js';
+import { evaluateExploration, isGuaranteed, violatedInvariants } from '../../src/explore/report/verdict.js';
+import { baseToExplore } from '../../src/explore/search-scenario.js';
 import type { DatabaseServer } from '../../src/servers/postgres/database.js';
 import { runBranch } from '../../src/simulator/engine/run.js';
 import { ScenarioFailed } from '../../src/simulator/engine/scenario-failed.js';
 import { StepRefused } from '../../src/simulator/engine/step-runner.js';
-import type { Exploration } from '../../src/simulator/explore/exploration.js';
+import { type LoadedScenario, loadFile } from '../../src/simulator/load/load.js';
+import { readScenario } from '../../src/simulator/load/scenario-files.js';
+import { wordings } from '../../src/simulator/messages/wordings.js';
 import type { BranchSpec } from '../../src/simulator/scenario/scenario.js';
 import { root } from './pages.js';
 

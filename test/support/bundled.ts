@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { courseLessons } from '../../src/simulator/course/course.js';
-import { bundledCourse } from '../../src/simulator/course/current-course.js';
+import { courseLessons } from '../../src/simulator/catalog/course.js';
+import { bundledCourse } from '../../src/simulator/catalog/current-course.js';
 import type { Scenario } from '../../src/simulator/scenario/scenario.js';
 import { loadValidScenario } from './play.js';
 

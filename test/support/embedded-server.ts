@@ -5,13 +5,13 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import pg from 'pg';
 import { nodeHost } from '../../src/common/platform/node/host.js';
-import { findInstallation } from '../../src/library/local-postgres/installation.js';
+import { findInstallation } from '../../src/servers/local-postgres/installation.js';
 import {
   type LocalServer,
   type StartOptions,
   startLocalServer,
-} from '../../src/library/local-postgres/local-server.js';
-import { pickServerUser } from '../../src/library/local-postgres/server-user.js';
+} from '../../src/servers/local-postgres/local-server.js';
+import { pickServerUser } from '../../src/servers/local-postgres/server-user.js';
 import { openPostgres } from '../../src/servers/postgres/server/open-postgres.js';
 import type { PostgresServer } from '../../src/servers/postgres/server/postgres-server.js';
 

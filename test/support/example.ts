@@ -1,6 +1,6 @@
-import { readAttached } from '../../src/app/attached-files.js';
-import { diagnoseScenario } from '../../src/app/diagnosis/scenario.js';
 import { type Diagnostic, SERVICE_CODES } from '../../src/common/model/diagnostic.js';
+import { diagnoseScenario } from '../../src/simulator/diagnosis/scenario.js';
+import { readAttached } from '../../src/simulator/load/attached-files.js';
 import { loadScenario } from '../../src/simulator/scenario/load.js';
 import { loadService } from '../../src/verify/service-file/load.js';
 import type { LoaderHost } from '../../src/verify/service-file/service-files.js';

@@ -1,15 +1,15 @@
-import type { DatabaseServer } from '../../src/servers/postgres/database.js';
-import { actorCallSites } from '../../src/simulator/explore/explored-actors.js';
-import { prepareSetup } from '../../src/simulator/explore/free-run/setup.js';
-import type { StateTracker } from '../../src/simulator/explore/reply-cache/server-state.js';
-import type { FaultBound } from '../../src/simulator/explore/search/bound.js';
-import { Explorer } from '../../src/simulator/explore/search/explorer.js';
+import { actorCallSites } from '../../src/explore/explored-actors.js';
+import { prepareSetup } from '../../src/explore/free-run/setup.js';
+import type { StateTracker } from '../../src/explore/reply-cache/server-state.js';
+import type { FaultBound } from '../../src/explore/search/bound.js';
+import { Explorer } from '../../src/explore/search/explorer.js';
 import {
   buildFaultMatrix,
   collectUnavoidable,
   countSchedules,
   postOrder,
-} from '../../src/simulator/explore/search/state-graph.js';
+} from '../../src/explore/search/state-graph.js';
+import type { DatabaseServer } from '../../src/servers/postgres/database.js';
 import { loadValidScenario } from './play.js';
 
 export const noFaults: FaultBound = { faults: [], maxFaults: 0, crashes: 0 };

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import type { ExplorationDocument } from '../../src/explore/report/json.js';
 import type { ExploreOptions } from '../../src/index.js';
-import type { ExplorationDocument } from '../../src/output/report/explore/json.js';
 import { cli, inFolder } from './cli.js';
 
 /** Turns off the default conditions, for a test of the ordinary search or of the conditions that it asks for. */

@@ -1,6 +1,6 @@
+import type { Exploration, ExploreOptions } from '../../src/explore/exploration.js';
+import { explore } from '../../src/explore/explore.js';
 import type { DatabaseServer } from '../../src/servers/postgres/database.js';
-import type { Exploration, ExploreOptions } from '../../src/simulator/explore/exploration.js';
-import { explore } from '../../src/simulator/explore/explore.js';
 import type { BaseScenario } from '../../src/simulator/scenario/generate/scenario-yaml.js';
 import { loadValidScenario } from './play.js';
 

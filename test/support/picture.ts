@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { assertDefined } from '../../src/common/base/assert.js';
-import type { FinalDocument, TraceDocument } from '../../src/output/json-trace/document.js';
-import type { Picture } from '../../src/output/picture/picture.js';
-import { sceneAt } from '../../src/output/picture/scene.js';
+import type { FinalDocument, TraceDocument } from '../../src/simulator/json-trace/document.js';
+import type { Picture } from '../../src/simulator/picture/picture.js';
+import { sceneAt } from '../../src/simulator/picture/scene.js';
 
 /** Checks each branch's picture against the rest of the trace. */
 export function expectPicturesToFit(document: TraceDocument): void {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { relativeFileReader } from '../../src/app/scenario-files.js';
+import { relativeFileReader } from '../../src/simulator/load/scenario-files.js';
 import { detectFileKind } from '../../src/simulator/scenario/expand/definitions.js';
 import { loadScenario } from '../../src/simulator/scenario/load.js';
 import { declaredCases, type SuiteCase } from '../../src/simulator/suite/cases.js';

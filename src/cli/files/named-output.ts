@@ -1,8 +1,8 @@
 import { type BigIntStats, existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { cliMessages } from '../../app/cli-messages.js';
-import { UsageError } from '../../app/errors.js';
+import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
+import { cliMessages } from '../messages/cli-messages.js';
 import { fileOutput, type Output, resolveDestination, withWriteError } from '../output.js';
 import { detectProtection, type Protection } from './protection.js';
 

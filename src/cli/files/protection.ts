@@ -6,8 +6,8 @@ import { basename, dirname } from 'node:path';
 import { detectEncoding } from '../../common/base/encoding.js';
 import { limits } from '../../common/base/limits.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { storedWords } from '../../output/stored/words/en.js';
-import { parseResultsFile } from '../../simulator/course/results-file.js';
+import { parseResultsFile } from '../../course/results-file.js';
+import { storedWords } from '../../simulator/stored/words/en.js';
 import { isUneditedSave } from './saved-mark.js';
 import { scenarioIdIn } from './scenario-id.js';
 

@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { cliMessages, fileErrorText } from '../../app/cli-messages.js';
 import { escapeControlChars } from '../../common/text/visible.js';
+import { cliMessages, fileErrorText } from '../messages/cli-messages.js';
 
 /**
  * Returns a path in inbox-sim's state directory (see the XDG Base Directory Specification), or null if there is none.

@@ -1,9 +1,9 @@
 import type { Key } from 'node:readline';
-import { cliMessages } from '../../app/cli-messages.js';
 import type { Language } from '../../common/model/text.js';
 import { createPalette } from '../../common/text/paint.js';
-import { wordings } from '../../output/wording/wordings.js';
+import { wordings } from '../../simulator/messages/wordings.js';
 import { exitCodes } from '../exit-codes.js';
+import { cliMessages } from '../messages/cli-messages.js';
 import type { Output } from '../output.js';
 import { holdPaste, KeyReader, setKeyMode } from './key-reader.js';
 import { PromptCancelled } from './prompt-cancelled.js';

@@ -1,10 +1,10 @@
 import { input, select } from '@inquirer/prompts';
-import { cliMessages } from '../../app/cli-messages.js';
 import { assertDefined } from '../../common/base/assert.js';
 import { wrapValue } from '../../common/text/layout.js';
 import { createPalette } from '../../common/text/paint.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { exitCodes } from '../exit-codes.js';
+import { cliMessages } from '../messages/cli-messages.js';
 import { LineInput } from './line-input.js';
 import { PromptCancelled, PromptDismissed } from './prompt-cancelled.js';
 import { wrapPromptText, wrapSuffix } from './prompt-layout.js';

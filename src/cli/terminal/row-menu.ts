@@ -1,10 +1,10 @@
 // A menu on one line, which leaves the screen to the panel above it. The panel disappears with the menu.
 
 import { createPrompt, isEnterKey, useKeypress, useState } from '@inquirer/core';
-import { cliMessages } from '../../app/cli-messages.js';
 import { assertDefined } from '../../common/base/assert.js';
 import { packItems } from '../../common/text/layout.js';
 import { createPalette } from '../../common/text/paint.js';
+import { cliMessages } from '../messages/cli-messages.js';
 import { wrapPromptText, wrapSuffix } from './prompt-layout.js';
 import { detectDisplay } from './terminal.js';
 

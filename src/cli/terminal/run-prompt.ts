@@ -1,8 +1,8 @@
 // Runs an Inquirer prompt. On its own, it would end at the first pasted line break, and drop the other lines.
 
 import { PassThrough } from 'node:stream';
-import { cliMessages } from '../../app/cli-messages.js';
 import { exitCodes } from '../exit-codes.js';
+import { cliMessages } from '../messages/cli-messages.js';
 import { holdPaste, type Keypress, KeyReader, setKeyMode, takeHeldPaste } from './key-reader.js';
 import { PromptCancelled, PromptDismissed } from './prompt-cancelled.js';
 

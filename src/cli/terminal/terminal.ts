@@ -1,9 +1,9 @@
 import type { ColorSupportLevel } from 'chalk';
 import ciInfo from 'ci-info';
-import { UsageError } from '../../app/errors.js';
 import { limits } from '../../common/base/limits.js';
+import { UsageError } from '../../common/model/errors.js';
 import { LANGUAGES, type Language } from '../../common/model/text.js';
-import type { DiagnosticLayout } from '../../output/report/errors/diagnostics.js';
+import type { DiagnosticLayout } from '../../simulator/report/errors/diagnostics.js';
 import { openProgressFile, type ProgressStore } from '../progress.js';
 
 /** The width and color support of an output. For pipes and files they are the same on every machine. */

@@ -257,7 +257,7 @@ export interface WarningArgs {
 export type DiagnosticArgs = ErrorArgs & WarningArgs;
 export type DiagnosticCode = keyof DiagnosticArgs;
 
-/** An error or a warning about a scenario. The messages are in `src/output/wording`. */
+/** An error or a warning about a scenario. The messages are in `src/simulator/messages`. */
 export type Diagnostic<C extends DiagnosticCode = DiagnosticCode> = {
   readonly [K in C]: { readonly code: K; readonly args: DiagnosticArgs[K]; readonly span: Span };
 }[C] &

@@ -92,7 +92,7 @@ export const PLAIN_EXPECTATIONS = [
 ] as const;
 export type PlainExpectation = (typeof PLAIN_EXPECTATIONS)[number];
 
-/** The "expected ..." part of a diagnostic about a wrong value. The messages are in `src/output/wording`. */
+/** The "expected ..." part of a diagnostic about a wrong value. The messages are in `src/simulator/messages`. */
 export type Expected =
   | PlainExpectation
   | { readonly is: 'described'; readonly text: LocalText }

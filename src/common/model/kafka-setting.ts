@@ -1,4 +1,4 @@
-/** Why a Kafka setting, or one of its values, is not simulated. The messages are in `src/output/wording`. */
+/** Why a Kafka setting, or one of its values, is not simulated. The messages are in `src/simulator/messages`. */
 export type NotSimulatedReason =
   | 'batch-of-one'
   | 'classic-protocol'

@@ -1,4 +1,4 @@
-/** Why a word that users often try as a step or key is not valid. The messages are in `src/output/wording`. */
+/** Why a word that users often try as a step or key is not valid. The messages are in `src/simulator/messages`. */
 export type InvalidStepReason =
   | 'share-groups'
   | 'consumer-protocol'

@@ -1,5 +1,5 @@
 // A JavaScript function that replaces the code of a process. Only the caller of inbox-sim supplies one, so a scenario
-// file can never load code. `src/modules` runs it.
+// file can never load code. `src/javascript` runs it.
 
 import type { Language, LocalText } from './text.js';
 

@@ -1,4 +1,4 @@
-/** Why inbox-sim rejects a statement. The messages are in `src/output/wording`. */
+/** Why inbox-sim rejects a statement. The messages are in `src/simulator/messages`. */
 export const UNSUPPORTED_SQL_CODES = [
   /** COPY needs a data stream from the client, or a file or program on the host. */
   'copy',

@@ -1,9 +1,9 @@
 // Shows the user's progress in the table of contents, and exports it as a results file.
 
 import type { Language } from '../../common/model/text.js';
-import { type AnswerKey, scoreLessons } from '../../simulator/course/lesson-scores.js';
-import type { Score } from '../../simulator/course/progress.js';
-import { cleanName, renderResultsFile, resultsFileName } from '../../simulator/course/results-file.js';
+import { type AnswerKey, scoreLessons } from '../../course/gradebook/lesson-scores.js';
+import type { Score } from '../../course/progress.js';
+import { cleanName, renderResultsFile, resultsFileName } from '../../course/results-file.js';
 import { openStore } from '../work/open-store.js';
 import { showPath, showWins } from './path-progress.js';
 

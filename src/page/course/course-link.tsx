@@ -1,5 +1,5 @@
 import type { Language } from '../../common/model/text.js';
-import type { PageCourse } from '../../output/json-trace/page-data.js';
+import type { PageCourse } from '../../simulator/json-trace/page-data.js';
 import { labels } from '../player/labels.js';
 
 /** The link to the table of contents, and the page's position in the course. */

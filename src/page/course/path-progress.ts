@@ -1,8 +1,8 @@
 // Shows the user's position on the learning path in the table of contents.
 
 import type { Language } from '../../common/model/text.js';
-import { pathWordings } from '../../output/wording/path-wordings.js';
-import { findPathPosition } from '../../simulator/course/path.js';
+import { pathWordings } from '../../course/messages/path-wordings.js';
+import { findPathPosition } from '../../course/path.js';
 import type { PageProgress } from '../work/work-store.js';
 
 const pathItems = [...document.querySelectorAll<HTMLElement>('.path [data-minutes]')].map((card) => ({

@@ -1,5 +1,5 @@
-import { clientId, externalSystemId } from '../../output/picture/nodes.js';
-import type { PictureNode } from '../../output/picture/picture.js';
+import { clientId, externalSystemId } from '../../simulator/picture/nodes.js';
+import type { PictureNode } from '../../simulator/picture/picture.js';
 import { Prose } from '../popup/terms.js';
 import { Broker, Database, ExternalCalls } from './stores.js';
 import { titleOf, type View } from './view.js';

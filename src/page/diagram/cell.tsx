@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { durationText } from '../../common/text/duration.js';
-import type { PictureViolation } from '../../output/picture/picture.js';
-import { elapsedAt, type Scene } from '../../output/picture/scene.js';
-import type { ScenePartition, SceneRecord } from '../../output/picture/scene-partition.js';
+import type { PictureViolation } from '../../simulator/picture/picture.js';
+import { elapsedAt, type Scene } from '../../simulator/picture/scene.js';
+import type { ScenePartition, SceneRecord } from '../../simulator/picture/scene-partition.js';
 import { useOpenPopup } from '../popup/popup.js';
 import { Term } from '../popup/terms.js';
 import { prettyPrintValue } from './record-value.js';

@@ -1,7 +1,7 @@
 import { Fragment } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { isSqlOperation } from '../../common/model/names.js';
-import { highlight, type SyntaxSpan } from '../../output/report/challenge/highlight.js';
+import { highlight, type SyntaxSpan } from '../../course/report/challenge/highlight.js';
 import { CodeLine } from './code-line.js';
 import { useFaultMenu } from './fault-menu.js';
 import type { Participant } from './layout.js';

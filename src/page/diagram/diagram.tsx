@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'preact/hooks';
-import type { PictureNode } from '../../output/picture/picture.js';
+import type { PictureNode } from '../../simulator/picture/picture.js';
 import { Card } from './card.js';
 import { Exchange } from './exchange.js';
 import { FlowLine } from './flow-line.js';

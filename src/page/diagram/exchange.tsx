@@ -1,4 +1,4 @@
-import { clientId } from '../../output/picture/nodes.js';
+import { clientId } from '../../simulator/picture/nodes.js';
 import { messageLegs, replyLabel, requestLabel } from './legs.js';
 import { shortenIds } from './short-id.js';
 import { nameOf, type View } from './view.js';

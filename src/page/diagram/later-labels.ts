@@ -1,6 +1,6 @@
 import { useMemo } from 'preact/hooks';
-import type { Picture } from '../../output/picture/picture.js';
-import { createTermFinder } from '../../output/wording/term-finder.js';
+import { createTermFinder } from '../../simulator/messages/term-finder.js';
+import type { Picture } from '../../simulator/picture/picture.js';
 import type { View } from './view.js';
 
 /** The labels of a log, and their glossary terms. A pointer's label is also the kind of change that moves it. */

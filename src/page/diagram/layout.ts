@@ -1,7 +1,7 @@
 // Gives every card its place for the whole run: the servers above, and the programs below, both in data flow order.
 
-import { activeNodes, brokerId, clientId, databaseId } from '../../output/picture/nodes.js';
-import type { Picture, PictureNode } from '../../output/picture/picture.js';
+import { activeNodes, brokerId, clientId, databaseId } from '../../simulator/picture/nodes.js';
+import type { Picture, PictureNode } from '../../simulator/picture/picture.js';
 import { emptyTableSpace, type ReservedSpace, topicsIn, topicWidth } from './reserved-space.js';
 import { describeColumns, firstColumnWidth, informativeWidth } from './table-columns.js';
 

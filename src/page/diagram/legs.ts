@@ -1,6 +1,6 @@
 import { effectOnRequest } from '../../common/model/fault.js';
-import { clientId, findReplication, isLocalCall } from '../../output/picture/nodes.js';
-import type { Message } from '../../output/picture/picture.js';
+import { clientId, findReplication, isLocalCall } from '../../simulator/picture/nodes.js';
+import type { Message } from '../../simulator/picture/picture.js';
 import type { Labels } from './labels.js';
 import type { View } from './view.js';
 

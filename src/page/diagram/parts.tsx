@@ -1,4 +1,4 @@
-import type { PictureViolation } from '../../output/picture/picture.js';
+import type { PictureViolation } from '../../simulator/picture/picture.js';
 import type { Labels } from './labels.js';
 import type { View } from './view.js';
 

@@ -1,4 +1,4 @@
-import type { Moment } from '../../output/picture/picture.js';
+import type { Moment } from '../../simulator/picture/picture.js';
 import type { Participant } from './layout.js';
 import { shortenIds } from './short-id.js';
 import { nameOf, type View } from './view.js';

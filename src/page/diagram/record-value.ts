@@ -1,5 +1,5 @@
 import { isJsonNumber, isJsonObject, parseJson, stringifyJson } from '../../common/model/json.js';
-import type { PictureRecord } from '../../output/picture/picture.js';
+import type { PictureRecord } from '../../simulator/picture/picture.js';
 import { shortenIds } from './short-id.js';
 
 type Fields = Readonly<Record<string, unknown>>;

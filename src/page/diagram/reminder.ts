@@ -1,8 +1,8 @@
 // What a code panel recalls between two lines: why the program repeats its work, or how long it stood still.
 
 import { durationText } from '../../common/text/duration.js';
-import type { Moment } from '../../output/picture/picture.js';
-import { elapsedAt } from '../../output/picture/scene.js';
+import type { Moment } from '../../simulator/picture/picture.js';
+import { elapsedAt } from '../../simulator/picture/scene.js';
 import { silenceLabel } from './legs.js';
 import { shortenIds } from './short-id.js';
 import { nameOf, type View } from './view.js';

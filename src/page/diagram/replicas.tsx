@@ -1,5 +1,5 @@
-import type { PictureReplicas } from '../../output/picture/picture.js';
-import type { ScenePartition } from '../../output/picture/scene-partition.js';
+import type { PictureReplicas } from '../../simulator/picture/picture.js';
+import type { ScenePartition } from '../../simulator/picture/scene-partition.js';
 import { inSyncBrokers } from '../../simulator/trace/log-event.js';
 import { Term } from '../popup/terms.js';
 import { recordName } from './cell.js';

@@ -2,11 +2,11 @@
 // shifts.
 
 import type { Row } from '../../common/model/sql.js';
-import { databaseId } from '../../output/picture/nodes.js';
-import type { Moment, Picture } from '../../output/picture/picture.js';
-import { advance, type Scene, type SceneTable, sceneAt } from '../../output/picture/scene.js';
-import type { ScenePartition } from '../../output/picture/scene-partition.js';
-import { findViolatingMoments } from '../../output/picture/violating-moments.js';
+import { databaseId } from '../../simulator/picture/nodes.js';
+import type { Moment, Picture } from '../../simulator/picture/picture.js';
+import { advance, type Scene, type SceneTable, sceneAt } from '../../simulator/picture/scene.js';
+import type { ScenePartition } from '../../simulator/picture/scene-partition.js';
+import { findViolatingMoments } from '../../simulator/picture/violating-moments.js';
 import { listOwners } from './owners.js';
 import { shortenIds } from './short-id.js';
 import { buildTableLines, buildTableNotes, countNoteLines, measureHeight } from './table-lines.js';

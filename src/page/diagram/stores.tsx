@@ -1,7 +1,7 @@
 // The contents of the servers' cards.
 
-import type { PictureNode } from '../../output/picture/picture.js';
-import type { Scene } from '../../output/picture/scene.js';
+import type { PictureNode } from '../../simulator/picture/picture.js';
+import type { Scene } from '../../simulator/picture/scene.js';
 import { Term } from '../popup/terms.js';
 import { emptyTableSpace, topicsIn } from './reserved-space.js';
 import { Table } from './table.js';

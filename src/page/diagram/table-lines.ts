@@ -1,7 +1,7 @@
 import type { Row } from '../../common/model/sql.js';
-import { databaseId } from '../../output/picture/nodes.js';
-import type { Picture, PictureViolation } from '../../output/picture/picture.js';
-import { isSameRow, type Scene, type SceneTable, sceneAt } from '../../output/picture/scene.js';
+import { databaseId } from '../../simulator/picture/nodes.js';
+import type { Picture, PictureViolation } from '../../simulator/picture/picture.js';
+import { isSameRow, type Scene, type SceneTable, sceneAt } from '../../simulator/picture/scene.js';
 
 export interface Line {
   readonly values: Row;

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import { databaseId } from '../../output/picture/nodes.js';
+import { databaseId } from '../../simulator/picture/nodes.js';
 import type { Labels } from './labels.js';
 import { ShowAll, scrollableProps, ViolationNote } from './parts.js';
 import type { TableSpace } from './reserved-space.js';

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
-import { sceneAt } from '../../output/picture/scene.js';
-import type { OffsetPointer, ScenePartition } from '../../output/picture/scene-partition.js';
+import { sceneAt } from '../../simulator/picture/scene.js';
+import type { OffsetPointer, ScenePartition } from '../../simulator/picture/scene-partition.js';
 import { Prose, Term } from '../popup/terms.js';
 import { Cell, violationsIn } from './cell.js';
 import { listOwners } from './owners.js';

@@ -1,8 +1,8 @@
 import { useMemo } from 'preact/hooks';
 import type { Language } from '../../common/model/text.js';
-import { clientId } from '../../output/picture/nodes.js';
-import type { Moment, Picture, PictureNode } from '../../output/picture/picture.js';
-import { type Scene, sceneAt } from '../../output/picture/scene.js';
+import { clientId } from '../../simulator/picture/nodes.js';
+import type { Moment, Picture, PictureNode } from '../../simulator/picture/picture.js';
+import { type Scene, sceneAt } from '../../simulator/picture/scene.js';
 import { EventIndex } from './events.js';
 import { type Labels, labels } from './labels.js';
 import { type Flow, traceFlow } from './layout.js';

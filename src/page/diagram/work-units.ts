@@ -1,7 +1,7 @@
 // Splits each participant's moments into units of work, and derives what its code panel shows at one moment.
 
-import type { Moment, Picture } from '../../output/picture/picture.js';
-import type { Scene } from '../../output/picture/scene.js';
+import type { Moment, Picture } from '../../simulator/picture/picture.js';
+import type { Scene } from '../../simulator/picture/scene.js';
 import type { EventIndex } from './events.js';
 import type { Participant } from './layout.js';
 

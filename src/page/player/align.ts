@@ -1,5 +1,5 @@
 import { align } from '../../common/base/align.js';
-import type { Moment } from '../../output/picture/picture.js';
+import type { Moment } from '../../simulator/picture/picture.js';
 
 /** Longer runs are paired by position, because computing the score table would freeze the page. */
 const MAX_SCORES = 1_000_000;

@@ -1,4 +1,4 @@
-import type { PictureEnd } from '../../output/picture/picture.js';
+import type { PictureEnd } from '../../simulator/picture/picture.js';
 import { courseSuggestions, sectionLink } from '../course/lesson-page.js';
 import { Prose, Term } from '../popup/terms.js';
 import { branchName, type Run, siblingBranches, siblingVariants } from './runs.js';

@@ -1,8 +1,8 @@
 import './narration.css';
 import { useContext } from 'preact/hooks';
 import { durationText } from '../../common/text/duration.js';
-import type { Moment, PictureRoutine, PictureViolation } from '../../output/picture/picture.js';
-import { elapsedAt } from '../../output/picture/scene.js';
+import type { Moment, PictureRoutine, PictureViolation } from '../../simulator/picture/picture.js';
+import { elapsedAt } from '../../simulator/picture/scene.js';
 import { FaultInjection } from '../diagram/fault-menu.js';
 import { Prose } from '../popup/terms.js';
 import { End } from './end.js';

@@ -1,5 +1,5 @@
-import { unpackJson } from '../../output/json-trace/packed-json.js';
-import type { PageData } from '../../output/json-trace/page-data.js';
+import { unpackJson } from '../../common/html/packed-json.js';
+import type { PageData } from '../../simulator/json-trace/page-data.js';
 import { readerLanguage } from '../course/language.js';
 
 /** Reads the data embedded in the page, with `lang` set to the initial language. */

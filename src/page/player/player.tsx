@@ -1,9 +1,9 @@
 import './player.css';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import type { PageData } from '../../output/json-trace/page-data.js';
-import { lastDeferredViolation, revealDeferredViolations } from '../../output/picture/deferred-violations.js';
-import { findFirstAppearances } from '../../output/picture/first-appearances.js';
+import type { PageData } from '../../simulator/json-trace/page-data.js';
+import { lastDeferredViolation, revealDeferredViolations } from '../../simulator/picture/deferred-violations.js';
+import { findFirstAppearances } from '../../simulator/picture/first-appearances.js';
 import { Diagram } from '../diagram/diagram.js';
 import { scrollableProps } from '../diagram/parts.js';
 import { Request } from '../diagram/request.js';

@@ -1,4 +1,4 @@
-import type { PictureQuestion } from '../../output/picture/picture.js';
+import type { PictureQuestion } from '../../simulator/picture/picture.js';
 import { Prose } from '../popup/terms.js';
 import type { Playback } from './use-playback.js';
 import './quiz.css';

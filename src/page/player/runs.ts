@@ -1,7 +1,7 @@
 import type { Language } from '../../common/model/text.js';
-import type { TraceDocument } from '../../output/json-trace/document.js';
-import { extractPictures } from '../../output/json-trace/pictures.js';
-import type { Picture } from '../../output/picture/picture.js';
+import type { TraceDocument } from '../../simulator/json-trace/document.js';
+import { extractPictures } from '../../simulator/json-trace/pictures.js';
+import type { Picture } from '../../simulator/picture/picture.js';
 import { labels } from './labels.js';
 
 /** One branch of one variant. A name is empty if the scenario has no branches or no variants. */

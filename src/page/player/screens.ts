@@ -1,4 +1,4 @@
-import type { Moment, PictureQuestion, PictureRoutine } from '../../output/picture/picture.js';
+import type { Moment, PictureQuestion, PictureRoutine } from '../../simulator/picture/picture.js';
 import { alignRuns, sharedPairs } from './align.js';
 
 /** What the player shows between two presses of Next. The arrays have one entry for each side. */

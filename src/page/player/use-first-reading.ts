@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'preact/hooks';
-import type { PageCourse } from '../../output/json-trace/page-data.js';
+import type { PageCourse } from '../../simulator/json-trace/page-data.js';
 import { openStore } from '../work/open-store.js';
 
 /** Whether the user is reading the path's first lesson for the first time. Stays false once `needsTools` was true. */

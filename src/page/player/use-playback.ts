@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
 import { LANGUAGES, type Language } from '../../common/model/text.js';
-import type { PageCourse, PageData } from '../../output/json-trace/page-data.js';
+import type { PageCourse, PageData } from '../../simulator/json-trace/page-data.js';
 import { rememberLanguage } from '../course/language.js';
 import { isChallengePage } from '../course/lesson-page.js';
 import { isEmbeddedPage } from '../site/embedding.js';

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
-import type { PageCourse } from '../../output/json-trace/page-data.js';
-import type { PictureQuestion } from '../../output/picture/picture.js';
+import type { PageCourse } from '../../simulator/json-trace/page-data.js';
+import type { PictureQuestion } from '../../simulator/picture/picture.js';
 import { findQuestionKey } from '../course/lesson-page.js';
 import { useStore } from '../work/use-store.js';
 import { isOpenQuestion } from '../work/work-store.js';

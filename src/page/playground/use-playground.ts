@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useReducer, useState } from 'preact/hooks';
-import type { RunSpec } from '../../app/playground/run-spec.js';
+import type { RunSpec } from '../../course/playground/run-spec.js';
 import { resolveLanguage, usePlayback } from '../player/use-playback.js';
 import { isEmbeddedPage } from '../site/embedding.js';
 import { PlaygroundClient } from './client/client.js';

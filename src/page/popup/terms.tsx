@@ -1,8 +1,8 @@
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext, useMemo } from 'preact/hooks';
 import type { Language, LocalText } from '../../common/model/text.js';
-import type { PictureTerm } from '../../output/picture/picture.js';
-import { createTermFinder } from '../../output/wording/term-finder.js';
+import { createTermFinder } from '../../simulator/messages/term-finder.js';
+import type { PictureTerm } from '../../simulator/picture/picture.js';
 import { useOpenPopup } from './popup.js';
 
 interface TermsProps {

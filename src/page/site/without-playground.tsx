@@ -3,8 +3,8 @@
 import './without-playground.css';
 import { useLayoutEffect } from 'preact/hooks';
 import type { Language, LocalText } from '../../common/model/text.js';
-import type { PageChallenge } from '../../output/json-trace/page-challenge.js';
-import type { PageData } from '../../output/json-trace/page-data.js';
+import type { PageChallenge } from '../../simulator/json-trace/page-challenge.js';
+import type { PageData } from '../../simulator/json-trace/page-data.js';
 import { CourseLink } from '../course/course-link.js';
 import { rememberLanguage } from '../course/language.js';
 import { LanguageChoice } from '../player/header.js';

@@ -2,11 +2,11 @@ import { useMemo } from 'preact/hooks';
 import type { Language } from '../../common/model/text.js';
 import { durationText } from '../../common/text/duration.js';
 import { escapeControlChars } from '../../common/text/visible.js';
-import type { Moment, Picture } from '../../output/picture/picture.js';
-import { symbolLabels } from '../../output/report/timeline/labels.js';
-import { HEADER, type Layout, layOut } from '../../output/report/timeline/layout.js';
-import { drawSection } from '../../output/report/timeline/section.js';
-import { drawLegendSample, mark, SAMPLE, type Shape } from '../../output/report/timeline/shapes.js';
+import type { Moment, Picture } from '../../simulator/picture/picture.js';
+import { symbolLabels } from '../../simulator/report/timeline/labels.js';
+import { HEADER, type Layout, layOut } from '../../simulator/report/timeline/layout.js';
+import { drawSection } from '../../simulator/report/timeline/section.js';
+import { drawLegendSample, mark, SAMPLE, type Shape } from '../../simulator/report/timeline/shapes.js';
 import { useScroller } from './use-scroller.js';
 import './timeline.css';
 

@@ -1,7 +1,7 @@
 import '../theme.css';
 import { render } from 'preact';
-import { unpackJson } from '../../output/json-trace/packed-json.js';
-import type { VerificationData } from '../../output/report/html/verification-data.js';
+import { unpackJson } from '../../common/html/packed-json.js';
+import type { VerificationData } from '../../verify/report/page/verification-data.js';
 import { Report } from './report.js';
 import { Verification } from './verification.js';
 import './report.css';

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Language } from '../../common/model/text.js';
-import type { Picture } from '../../output/picture/picture.js';
-import type { VerificationData } from '../../output/report/html/verification-data.js';
+import type { Picture } from '../../simulator/picture/picture.js';
+import type { VerificationData } from '../../verify/report/page/verification-data.js';
 import { PlayerView } from '../player/player.js';
 import { type UrlState, useAddress } from '../player/use-address.js';
 import { resolveLanguage, usePlayback } from '../player/use-playback.js';

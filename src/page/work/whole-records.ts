@@ -1,6 +1,6 @@
 // Releases up to 0.13.0 stored a course's progress in one record, and each challenge in another. They are never rewritten.
 
-import { isObject, toProgress } from '../../simulator/course/progress.js';
+import { isObject, toProgress } from '../../course/progress.js';
 import type { FieldStorage } from './field-storage.js';
 
 const progressKey = (course: string) => `inbox-sim:progress:${course}`;

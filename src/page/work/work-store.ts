@@ -1,7 +1,7 @@
 // The one record of a student's work in a course. Every page reads it, and changes it field by field.
 
-import type { PageMove } from '../../output/json-trace/page-challenge.js';
-import { type CourseProgress, isObject, toProgress } from '../../simulator/course/progress.js';
+import { type CourseProgress, isObject, toProgress } from '../../course/progress.js';
+import type { PageMove } from '../../simulator/json-trace/page-challenge.js';
 import { type BrowserStorage, FieldStorage } from './field-storage.js';
 import { listWholeRecordKeys, readWholeRecords } from './whole-records.js';
 

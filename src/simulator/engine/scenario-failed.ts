@@ -1,7 +1,7 @@
 import type { EngineBroken, LimitExceeded } from '../../servers/postgres/database.js';
 import type { MissingValue } from '../trace/missing-value.js';
 
-/** A problem in a scenario, which src/output/report formats as text. `message` comes from PostgreSQL. */
+/** A problem in a scenario, which src/simulator/report formats as text. `message` comes from PostgreSQL. */
 export type ScenarioProblem =
   | { readonly kind: 'postgres'; readonly message: string; readonly missingValue?: MissingValue | null }
   /** The definition contains unsupported SQL, quoted in `words`. */

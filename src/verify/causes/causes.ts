@@ -1,5 +1,5 @@
 // The causes that a report can name. A suggestion consists of the sentences of its facts, and then the cause's advice.
-// Both are in `src/output/wording/*/verify-causes.ts`. No cause is a default: a schedule that fits none, or two, gets none.
+// Both are in `src/simulator/messages/*/verify-causes.ts`. No cause is a default: a schedule that fits none, or two, gets none.
 // The rows are in `table`, each with a comment that describes the bug in the user's service.
 
 import { duplicatedWorkCauses } from './table/duplicated-work.js';

@@ -260,7 +260,7 @@ it('underlines mistakes without PostgreSQL, in an editor with 80 columns and ind
 });
 
 it('adds the faulty line below an unchanged verdict, and marks its clause or its gap', async () => {
-  const student = await studentAt('test/integration/app/challenge/culprit/ledger.yaml', 'laptop');
+  const student = await studentAt('test/integration/course/challenge/culprit/ledger.yaml', 'laptop');
   const { page } = student;
   const insert = (amount: string) => `INSERT INTO payments VALUES (:event_id, ${amount}) ON CONFLICT DO NOTHING`;
   await student.write(code, `${insert('0')}\ncommit offset`);

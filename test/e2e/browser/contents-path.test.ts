@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { courseChallenges, courseLessons } from '../../../src/simulator/course/course.js';
-import { bundledCourse } from '../../../src/simulator/course/current-course.js';
+import { courseChallenges, courseLessons } from '../../../src/simulator/catalog/course.js';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
 import { startOpen } from '../../support/browser/files.js';
 import { Player } from '../../support/browser/player.js';

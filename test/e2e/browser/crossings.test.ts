@@ -4,8 +4,8 @@
 
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { courseChallenges } from '../../../src/simulator/course/course.js';
-import { bundledCourse } from '../../../src/simulator/course/current-course.js';
+import { courseChallenges } from '../../../src/simulator/catalog/course.js';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
 import { useBrowser } from '../../support/browser/browser.js';
 import { readers, Student } from '../../support/browser/challenge.js';
 import { servePlayground } from '../../support/browser/files.js';

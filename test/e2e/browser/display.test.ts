@@ -4,9 +4,9 @@
 
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import type { Moment } from '../../../src/output/picture/picture.js';
 import { extractRuns } from '../../../src/page/player/runs.js';
-import { bundledCourse } from '../../../src/simulator/course/current-course.js';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
+import type { Moment } from '../../../src/simulator/picture/picture.js';
 import { axeFindings, phone, useBrowser } from '../../support/browser/browser.js';
 import { servePlayground, startOpen, traceOf, writePage } from '../../support/browser/files.js';
 import { Player } from '../../support/browser/player.js';

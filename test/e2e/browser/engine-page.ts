@@ -8,11 +8,11 @@ import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import type { Frame, Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
-import type { ArgsOf } from '../../../src/app/playground/methods.js';
 import type { Language } from '../../../src/common/model/text.js';
 import type { PlaygroundClient, PlaygroundStatus } from '../../../src/page/playground/client/client.js';
 import { engineLabels } from '../../../src/page/playground/client/labels.js';
 import type { EndReason } from '../../../src/page/playground/worker/messages.js';
+import type { ArgsOf } from '../../../src/page/playground/worker/methods.js';
 import { courseFiles, tempFolder } from '../../support/browser/files.js';
 import { cli } from '../../support/cli.js';
 

@@ -2,14 +2,14 @@
 
 import { loadavg } from 'node:os';
 import { expect, it } from 'vitest';
-import { loadFile } from '../../../src/app/load.js';
-import { readScenario } from '../../../src/app/scenario-files.js';
 import { assertDefined } from '../../../src/common/base/assert.js';
 import type { Language } from '../../../src/common/model/text.js';
-import { describeFoldedGoal } from '../../../src/output/report/challenge/conditions.js';
-import { splitGoal } from '../../../src/output/report/challenge/goal.js';
-import { pathWordings } from '../../../src/output/wording/path-wordings.js';
-import { bundledCourse } from '../../../src/simulator/course/current-course.js';
+import { pathWordings } from '../../../src/course/messages/path-wordings.js';
+import { describeFoldedGoal } from '../../../src/course/report/challenge/conditions.js';
+import { splitGoal } from '../../../src/course/report/challenge/goal.js';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
+import { loadFile } from '../../../src/simulator/load/load.js';
+import { readScenario } from '../../../src/simulator/load/scenario-files.js';
 import type { Challenge } from '../../../src/simulator/scenario/challenge.js';
 import { sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
 import { readers, Student } from '../../support/browser/challenge.js';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { renderHtml } from '../../../src/output/report/html/page.js';
+import { renderHtml } from '../../../src/simulator/report/html/page.js';
 import { useBrowser } from '../../support/browser/browser.js';
 import { serve, tempFolder, traceOf, writePage } from '../../support/browser/files.js';
 import { Player } from '../../support/browser/player.js';

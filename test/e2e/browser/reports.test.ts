@@ -1,8 +1,8 @@
 // @module-tag slow
 
 import { expect, it } from 'vitest';
-import { catalog } from '../../../src/app/catalog.js';
-import { loadSource } from '../../../src/app/playground/source.js';
+import { loadSource } from '../../../src/course/playground/source.js';
+import { catalog } from '../../../src/simulator/catalog/catalog.js';
 import { listVariantNames } from '../../../src/simulator/suite/cases.js';
 import { useBrowser } from '../../support/browser/browser.js';
 import { cli } from '../../support/cli.js';

@@ -3,11 +3,11 @@
 import { readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { writeSite } from '../../../src/cli/commands/pages/site-folder.js';
-import { serviceWorkerAddress as script } from '../../../src/output/report/html/offline.js';
-import { courseSite } from '../../../src/output/report/html/site.js';
-import { courseLessons } from '../../../src/simulator/course/course.js';
-import { bundledCourse } from '../../../src/simulator/course/current-course.js';
+import { writeSite } from '../../../src/course/commands/pages/site-folder.js';
+import { serviceWorkerAddress as script } from '../../../src/course/site/offline.js';
+import { courseSite } from '../../../src/course/site/site.js';
+import { courseLessons } from '../../../src/simulator/catalog/course.js';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
 import { useBrowser } from '../../support/browser/browser.js';
 import { startHost, tempFolder } from '../../support/browser/files.js';
 

@@ -2,8 +2,8 @@
 
 import { cpSync } from 'node:fs';
 import { expect } from 'vitest';
-import { RUN_FORMATS } from '../../../src/cli/commands/run/run-flags.js';
-import { gradedLessons, testCases } from '../../../src/simulator/grade/lessons.js';
+import { gradedLessons, testCases } from '../../../src/simulator/catalog/check-lessons.js';
+import { RUN_FORMATS } from '../../../src/simulator/commands/run/run-flags.js';
 import { pathOf } from '../../compat/stored.js';
 import type { useBrowser } from '../../support/browser/browser.js';
 import { loseReply } from '../../support/browser/small-site.js';

@@ -6,7 +6,7 @@ import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 import { globSync } from 'tinyglobby';
 import { describe, expect, inject, test } from 'vitest';
-import { examples, goModuleFiles, serviceFiles } from '../../../src/cli/commands/new/examples.js';
+import { examples, goModuleFiles, serviceFiles } from '../../../src/cli/new/examples.js';
 import { type CliResult, ended } from '../../support/cli.js';
 import { springFiles } from '../../support/examples/spring-files.js';
 import { userEnv } from '../../support/npm.js';

@@ -1,7 +1,7 @@
 // A smoke test for each template, which runs the commands that `new` prints.
 
 import { expect, inject, test } from 'vitest';
-import type { ExampleName, TemplateName } from '../../../src/cli/commands/new/templates/template.js';
+import type { ExampleName, TemplateName } from '../../../src/cli/new/templates/template.js';
 import { failedComparison } from '../../support/examples/broken-rules.js';
 import { printedCommands, solveHomework } from '../../support/examples/project.js';
 import { codeBlocks, readText } from '../../support/pages.js';

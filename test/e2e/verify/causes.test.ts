@@ -4,9 +4,9 @@
 
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { parseServiceFile } from '../../../src/app/load-service.js';
-import { buildBugEntry } from '../../../src/output/report/verify/bug-entry.js';
-import { ReportView } from '../../../src/output/report/verify/view.js';
+import { parseServiceFile } from '../../../src/verify/api/load-service.js';
+import { buildBugEntry } from '../../../src/verify/report/bug-entry.js';
+import { ReportView } from '../../../src/verify/report/view.js';
 import { groupIntoBugs } from '../../../src/verify/verdict/bugs.js';
 import { ofFile } from '../../support/verify/result-fixtures.js';
 import { timeout, useOwnServer } from './own-server.js';

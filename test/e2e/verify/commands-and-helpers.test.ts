@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { loadServiceOrFail } from '../../../src/app/load-service.js';
+import { loadServiceOrFail } from '../../../src/verify/api/load-service.js';
 import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
 import type { PipelineOptions } from '../../../src/verify/model/result.js';
 import { CannotVerify, type RejectedRequest } from '../../../src/verify/model/setup-error.js';

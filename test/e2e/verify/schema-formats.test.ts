@@ -4,7 +4,7 @@
 
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { parseServiceFile } from '../../../src/app/load-service.js';
+import { parseServiceFile } from '../../../src/verify/api/load-service.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { scheduleFinding } from '../../../src/verify/verdict/symptoms.js';
 import { verdictsOf } from '../../support/verify/shop.js';

@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { parseServiceFile } from '../../../src/app/load-service.js';
+import { parseServiceFile } from '../../../src/verify/api/load-service.js';
 import { timeout, useOwnServer } from './own-server.js';
 
 const path = fileURLToPath(new URL('service.yaml', import.meta.url));

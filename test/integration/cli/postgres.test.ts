@@ -12,7 +12,7 @@ beforeAll(async () => {
 
 const root = new URL('../../../', import.meta.url);
 const transcript = (name: string) =>
-  readFileSync(new URL(`../output/report/transcripts/${name}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../simulator/report/transcripts/${name}`, import.meta.url), 'utf8');
 
 /** What a run may leave on a server: its schemas, roles and sessions. */
 async function left(server = embedded): Promise<string[][]> {

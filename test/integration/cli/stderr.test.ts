@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { writeStderr } from '../../../src/cli/stderr.js';
-import { launchCommand } from '../../../src/library/launcher.js';
+import { launchCommand } from '../../../src/common/api/launcher.js';
 
 function print(text: string, isTTY = true): string[] {
   const write = vi.fn();

@@ -63,7 +63,9 @@ export function obstaclesIn(checkout) {
   return {
     modules: missing ? `these figures import modules, and the other checkout has no ${missing}` : null,
     solution: help('run').includes('--solution') ? null : 'the other checkout has no run --solution',
-    culprit: existsSync(join(checkout, 'out/app/challenge/culprit')) ? null : 'the other checkout finds no faulty line',
+    culprit: existsSync(join(checkout, 'out/course/challenge/culprit'))
+      ? null
+      : 'the other checkout finds no faulty line',
     thorough: help('explore').includes('--thorough') ? null : 'the other checkout has no explore --thorough',
     conditions: help('explore').includes('--quick') ? null : 'the other checkout tests no condition by default',
     workers: help('explore').includes('--workers') ? null : 'the other checkout has no explore --workers',

@@ -2,12 +2,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { childProgram } from '../../../out/cli/external-handler/child-program.js';
 import { defaultFaults } from '../../../out/common/model/fault.js';
+import { startRun } from '../../../out/explore/free-run/setup.js';
+import { setupWithPrograms } from '../../../out/explore/stateless/program-setup.js';
+import { StatelessSearch } from '../../../out/explore/stateless/stateless-search.js';
 import { PgliteServer } from '../../../out/servers/postgres/pglite/pglite-server.js';
-import { startRun } from '../../../out/simulator/explore/free-run/setup.js';
-import { setupWithPrograms } from '../../../out/simulator/explore/stateless/program-setup.js';
-import { StatelessSearch } from '../../../out/simulator/explore/stateless/stateless-search.js';
+import { childProgram } from '../../../out/simulator/commands/external-handler/child-program.js';
 import { builtInSchemas } from '../../../out/simulator/programs/schemas.js';
 import { loadValidScenario } from './load.mjs';
 import { median, pathOf, timed } from './process.mjs';

@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
-import { bugPatterns } from '../../../src/output/wording/en/bug-patterns.js';
-import { gradedLessons, testCases } from '../../../src/simulator/grade/lessons.js';
+import type { ExampleName } from '../../../src/cli/new/templates/template.js';
+import { gradedLessons, testCases } from '../../../src/simulator/catalog/check-lessons.js';
+import { bugPatterns } from '../../../src/simulator/messages/bug-patterns.en.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { type BrokenRule, brokenRules, failedComparison } from '../../support/examples/broken-rules.js';
 import { edits } from '../../support/examples/edits.js';

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { challengeTemplate } from '../../../src/cli/commands/new/templates/challenge.js';
+import { challengeTemplate } from '../../../src/cli/new/templates/challenge.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { codeBlocks, readText } from '../../support/pages.js';
 import { writeFiles } from '../../support/write-files.js';

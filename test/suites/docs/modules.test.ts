@@ -1,7 +1,7 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { moduleTemplate } from '../../../src/cli/commands/new/templates/module.js';
+import { moduleTemplate } from '../../../src/cli/new/templates/module.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { codeBlocks, readText, root } from '../../support/pages.js';
 import { writeFiles } from '../../support/write-files.js';

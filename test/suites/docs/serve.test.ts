@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { ruleForKey } from '../../../src/cli/commands/serve/legend.js';
-import { parseRule } from '../../../src/library/servers/rule-parser.js';
-import { ruleText } from '../../../src/output/report/serve/rule-text.js';
-import { serve } from '../../../src/output/wording/en/serve.js';
+import { ruleForKey } from '../../../src/serve/commands/legend.js';
+import { serve } from '../../../src/serve/messages/serve.en.js';
+import { ruleText } from '../../../src/serve/report/rule-text.js';
+import { parseRule } from '../../../src/serve/rule-parser.js';
 import { maxBatchItems } from '../../../src/servers/wire/kafka/codec/batches.js';
 import { maxRequestItems } from '../../../src/servers/wire/kafka/codec/frames.js';
 import { forwardLimits } from '../../../src/servers/wire/kafka/forward/forward-limits.js';

@@ -60,7 +60,7 @@ test.each(translations)('$ru links to Russian pages where they exist', ({ en, ru
 });
 
 test('Russian messages name Russian pages', () => {
-  const folder = 'src/output/wording/ru';
+  const folder = 'src/simulator/messages/ru';
   const files = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).filter((name) =>
     name.endsWith('.ts'),
   );

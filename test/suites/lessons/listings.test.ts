@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { assertDefined } from '../../../src/common/base/assert.js';
-import { currentCourse } from '../../../src/simulator/course/current-course.js';
+import { currentCourse } from '../../../src/simulator/catalog/current-course.js';
 import { findCodePosition } from '../../../src/simulator/engine/listings/trace-code.js';
 import { historyListings } from '../../../src/simulator/programs/history/listings.js';
 import { inventoryListings } from '../../../src/simulator/programs/inventory/listings.js';

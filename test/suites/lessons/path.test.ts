@@ -1,10 +1,10 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { assertDefined } from '../../../src/common/base/assert.js';
-import { findFirstAppearances } from '../../../src/output/picture/first-appearances.js';
-import { brokerId } from '../../../src/output/picture/nodes.js';
-import { buildPicture } from '../../../src/output/report/picture/picture.js';
-import { renderText } from '../../../src/output/report/run-report/render.js';
 import { buildScreens } from '../../../src/page/player/screens.js';
+import { findFirstAppearances } from '../../../src/simulator/picture/first-appearances.js';
+import { brokerId } from '../../../src/simulator/picture/nodes.js';
+import { buildPicture } from '../../../src/simulator/report/picture/picture.js';
+import { renderText } from '../../../src/simulator/report/run-report/render.js';
 import { bundledIds, bundledScenario, bundledText } from '../../support/bundled.js';
 import { runCached } from '../../support/cached-run.js';
 import { openServer } from '../../support/server.js';

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { limits } from '../../../src/common/base/limits.js';
-import { runFindings } from '../../../src/output/stored/problems/run-findings.js';
-import { wordings } from '../../../src/output/wording/wordings.js';
-import { CachingServerPool } from '../../../src/simulator/explore/reply-cache/caching-server-pool.js';
+import { CachingServerPool } from '../../../src/explore/reply-cache/caching-server-pool.js';
+import { wordings } from '../../../src/simulator/messages/wordings.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
+import { runFindings } from '../../../src/simulator/stored/problems/run-findings.js';
 import { bundledScenario, bundledScenarios } from '../../support/bundled.js';
 import { openServer } from '../../support/server.js';
 import { brokenByOperator, type ProgramMatrix, pageOf, playVariants } from './variant-matrix.js';

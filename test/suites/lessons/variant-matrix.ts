@@ -1,5 +1,5 @@
+import type { CachingServerPool } from '../../../src/explore/reply-cache/caching-server-pool.js';
 import { type Run, runBranch } from '../../../src/simulator/engine/run.js';
-import type { CachingServerPool } from '../../../src/simulator/explore/reply-cache/caching-server-pool.js';
 import type { Program, ProgramVariant } from '../../../src/simulator/programs/program.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
 import type { Scenario } from '../../../src/simulator/scenario/scenario.js';

@@ -10,12 +10,12 @@ import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
-import { currentCourseSite } from '../../../src/app/course-site.js';
-import { playgroundAssets } from '../../../src/cli/commands/pages/playground-assets.js';
-import { serveSite } from '../../../src/cli/commands/pages/site-server.js';
 import { startEngine } from '../../../src/cli/engine.js';
-import type { TraceDocument } from '../../../src/output/json-trace/document.js';
-import type { Site } from '../../../src/output/report/html/site.js';
+import { playgroundAssets } from '../../../src/course/commands/pages/playground-assets.js';
+import { serveSite } from '../../../src/course/commands/pages/site-server.js';
+import { currentCourseSite } from '../../../src/course/site/course-site.js';
+import type { Site } from '../../../src/course/site/site.js';
+import type { TraceDocument } from '../../../src/simulator/json-trace/document.js';
 import { bin, cli, ended } from '../../support/cli.js';
 
 export function tempFolder(): string {

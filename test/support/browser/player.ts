@@ -2,8 +2,8 @@
 
 import type { FrameLocator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import type { TraceDocument } from '../../../src/output/json-trace/document.js';
-import { extractPictures } from '../../../src/output/json-trace/pictures.js';
+import type { TraceDocument } from '../../../src/simulator/json-trace/document.js';
+import { extractPictures } from '../../../src/simulator/json-trace/pictures.js';
 import { finalState, shownState } from './state.js';
 
 const selectors = {

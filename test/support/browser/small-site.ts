@@ -1,10 +1,10 @@
 import type { Page } from 'playwright-core';
-import { playgroundAssets } from '../../../src/cli/commands/pages/playground-assets.js';
-import { writeSite } from '../../../src/cli/commands/pages/site-folder.js';
 import type { Language } from '../../../src/common/model/text.js';
-import { courseSite } from '../../../src/output/report/html/site.js';
-import { courseLessons } from '../../../src/simulator/course/course.js';
-import { bundledCourse } from '../../../src/simulator/course/current-course.js';
+import { playgroundAssets } from '../../../src/course/commands/pages/playground-assets.js';
+import { writeSite } from '../../../src/course/commands/pages/site-folder.js';
+import { courseSite } from '../../../src/course/site/site.js';
+import { courseLessons } from '../../../src/simulator/catalog/course.js';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
 import { courseFiles, traceOf } from './files.js';
 
 /** Writes a site of two lessons. Another `release` gives the playground's folder another name. */

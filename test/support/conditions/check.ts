@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { resolveBound } from '../../../src/app/explore.js';
 import type { SurvivesItem } from '../../../src/common/model/survives.js';
+import { ConditionChecker, type ConditionResult } from '../../../src/explore/conditions/checklist.js';
+import type { SubtestBound } from '../../../src/explore/conditions/subtest.js';
+import { explore } from '../../../src/explore/explore.js';
+import { resolveBound } from '../../../src/explore/search-scenario.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
-import { ConditionChecker, type ConditionResult } from '../../../src/simulator/explore/conditions/checklist.js';
-import type { SubtestBound } from '../../../src/simulator/explore/conditions/subtest.js';
-import { explore } from '../../../src/simulator/explore/explore.js';
 import type { BaseScenario } from '../../../src/simulator/scenario/generate/scenario-yaml.js';
 import { loadValidScenario } from '../play.js';
 

@@ -1,4 +1,4 @@
-import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
+import type { ExampleName } from '../../../src/cli/new/templates/template.js';
 
 type Replacement = readonly [from: string, to: string];
 

@@ -1,5 +1,5 @@
-import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
-import type { BugPatternKind } from '../../../src/simulator/grade/bug-patterns.js';
+import type { ExampleName } from '../../../src/cli/new/templates/template.js';
+import type { BugPatternKind } from '../../../src/simulator/bug-patterns/bug-patterns.js';
 
 /** A small change that puts a typical bug into an example. */
 export interface Edit {

@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { examples } from '../../../src/cli/commands/new/examples.js';
-import { splitAtHandler } from '../../../src/cli/commands/new/templates/homework.js';
-import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
+import { examples } from '../../../src/cli/new/examples.js';
+import { splitAtHandler } from '../../../src/cli/new/templates/homework.js';
+import type { ExampleName } from '../../../src/cli/new/templates/template.js';
 import { type CliResult, ended, program } from '../../support/cli.js';
 import { readText } from '../pages.js';
 import { type BrokenRule, brokenRules } from './broken-rules.js';

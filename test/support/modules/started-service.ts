@@ -1,11 +1,11 @@
 import { EventEmitter } from 'node:events';
 import { join } from 'node:path';
-import { locateCaller, locateError } from '../../../src/modules/call-stack.js';
-import { loadEntry } from '../../../src/modules/entry/load-entry.js';
-import type { LoadedEntry } from '../../../src/modules/entry/loaded-entry.js';
-import type { Sandbox } from '../../../src/modules/sandbox/sandbox.js';
-import { TimerQueue } from '../../../src/modules/sandbox/timers.js';
-import { patchBuiltInModules, runTurn } from '../../../src/modules/sandbox/turn.js';
+import { locateCaller, locateError } from '../../../src/javascript/call-stack.js';
+import { loadEntry } from '../../../src/javascript/entry/load-entry.js';
+import type { LoadedEntry } from '../../../src/javascript/entry/loaded-entry.js';
+import type { Sandbox } from '../../../src/javascript/sandbox/sandbox.js';
+import { TimerQueue } from '../../../src/javascript/sandbox/timers.js';
+import { patchBuiltInModules, runTurn } from '../../../src/javascript/sandbox/turn.js';
 import { inFolder } from '../../support/cli.js';
 import { writeFiles } from '../../support/write-files.js';
 

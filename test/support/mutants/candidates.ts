@@ -1,9 +1,9 @@
 // Lists the solutions that the matrix submits to one challenge.
 
-import type { PartTexts } from '../../../src/app/challenge/edited-challenge.js';
-import { listMutants } from '../../../src/app/challenge/mutants/mutants.js';
-import { solutionTexts } from '../../../src/app/challenge/soundness.js';
 import { assertDefined } from '../../../src/common/base/assert.js';
+import type { PartTexts } from '../../../src/course/challenge/edited-challenge.js';
+import { listMutants } from '../../../src/course/challenge/mutants/mutants.js';
+import { solutionTexts } from '../../../src/course/challenge/soundness.js';
 import type { Challenge } from '../../../src/simulator/scenario/challenge.js';
 import type { Scenario } from '../../../src/simulator/scenario/scenario.js';
 

@@ -1,7 +1,6 @@
 // Handwritten `verify` results.
 
 import type { RowChange } from '../../../src/common/model/sql.js';
-import type { Invocation, ReportSubject } from '../../../src/output/report/verify/view.js';
 import { createBatch } from '../../../src/servers/kafka/protocol/record-text.js';
 import { internalClientId } from '../../../src/servers/wire/kafka/internal-client.js';
 import type { Difference, Item } from '../../../src/verify/compare/difference.js';
@@ -10,6 +9,7 @@ import type { Fault, FaultPoint, Schedule, SideEffect, Workload } from '../../..
 import { toCommitEffect } from '../../../src/verify/model/side-effect.js';
 import type { State } from '../../../src/verify/model/state.js';
 import type { TimelineEvent, UntimedEvent } from '../../../src/verify/model/timeline.js';
+import type { Invocation, ReportSubject } from '../../../src/verify/report/view.js';
 import type { Input, Service } from '../../../src/verify/service-file/service.js';
 
 const record = (value: string): Input => ({

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { parseServiceFile } from '../../../src/app/load-service.js';
+import { parseServiceFile } from '../../../src/verify/api/load-service.js';
 import type { LoadedService } from '../../../src/verify/service-file/load.js';
 import { inFolder } from '../../support/cli.js';
 import { toForwardSlashes } from '../../support/paths.js';

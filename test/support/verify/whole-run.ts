@@ -1,6 +1,5 @@
 // A whole verification, made from the sketches: every kind of schedule, two bugs and some warnings.
 
-import type { ReportedVerification } from '../../../src/output/report/verify/verdict.js';
 import {
   type BaselineSummary,
   emptyComparisonSummary,
@@ -15,6 +14,7 @@ import {
   serialWorkload,
   type Workload,
 } from '../../../src/verify/model/schedule.js';
+import type { ReportedVerification } from '../../../src/verify/report/verdict.js';
 import { changes, differs, faultPointsOf, made } from './result-fixtures.js';
 import { sketches } from './sketches.js';
 

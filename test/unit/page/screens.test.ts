@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Moment } from '../../../src/output/picture/picture.js';
 import { alignRuns, sharedLength } from '../../../src/page/player/align.js';
 import { buildScreens, firstDifferenceScreen, jumpTarget } from '../../../src/page/player/screens.js';
+import type { Moment } from '../../../src/simulator/picture/picture.js';
 
 const both = (text: string) => ({ en: text, ru: text });
 

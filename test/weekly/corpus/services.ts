@@ -1,4 +1,4 @@
-import { serviceFiles } from '../../../src/cli/commands/new/examples.js';
+import { serviceFiles } from '../../../src/cli/new/examples.js';
 import { applyEdit, type Edit } from '../../support/examples/edits.js';
 import { springFiles } from '../../support/examples/spring-files.js';
 import { readText } from '../../support/pages.js';

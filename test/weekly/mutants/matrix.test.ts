@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { gradeCode } from '../../../src/app/challenge/grade-code.js';
-import { type LoadedScenario, loadFile } from '../../../src/app/load.js';
-import { readScenario } from '../../../src/app/scenario-files.js';
+import { gradeCode } from '../../../src/course/challenge/grade-code.js';
+import { type LoadedScenario, loadFile } from '../../../src/simulator/load/load.js';
+import { readScenario } from '../../../src/simulator/load/scenario-files.js';
 import { type Candidate, type CorrectMutants, listCandidates } from '../../support/mutants/candidates.js';
 import { root } from '../../support/pages.js';
 import { openServer } from '../../support/server.js';

@@ -1,6 +1,6 @@
-import type { Choices } from '../../../app/playground/choices.js';
-import type { PlaygroundRunResult } from '../../../app/playground/play.js';
-import { type Edit, maxEdits, pointKey } from '../../../simulator/stepping/edit.js';
+import type { Choices } from '../../../course/playground/choices.js';
+import type { PlaygroundRunResult } from '../../../course/playground/play.js';
+import { type Edit, maxEdits, pointKey } from '../../../explore/stepping/edit.js';
 import type { Playground } from '../use-playground.js';
 import { labels } from './labels.js';
 import { addEdit } from './selection.js';

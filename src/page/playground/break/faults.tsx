@@ -1,5 +1,5 @@
-import type { Choices, FaultTarget } from '../../../app/playground/choices.js';
 import { type FaultKind, isDelay } from '../../../common/model/fault.js';
+import type { Choices, FaultTarget } from '../../../course/playground/choices.js';
 import type { EditContext } from './editing.js';
 import { findTarget } from './selection.js';
 

@@ -1,4 +1,4 @@
-import { faultButtons } from '../../../output/wording/fault-names.js';
+import { faultButtons } from '../../../simulator/messages/fault-names.js';
 import type { FaultInjector } from '../../diagram/fault-menu.js';
 import type { Playground } from '../use-playground.js';
 import { createEditContext, findChoices } from './editing.js';

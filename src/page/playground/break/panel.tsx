@@ -1,5 +1,5 @@
 import './break.css';
-import { maxEdits } from '../../../simulator/stepping/edit.js';
+import { maxEdits } from '../../../explore/stepping/edit.js';
 import type { Playground } from '../use-playground.js';
 import { Changes, Verdict } from './changes.js';
 import { createEditContext, findChoices } from './editing.js';

@@ -1,4 +1,4 @@
-import type { InsertionPoint } from '../../../app/playground/choices.js';
+import type { InsertionPoint } from '../../../course/playground/choices.js';
 import type { EditContext } from './editing.js';
 import { gapAfter } from './selection.js';
 

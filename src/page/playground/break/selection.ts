@@ -1,8 +1,8 @@
 // Selects the request and the insertion point (gap) that the panel offers on each screen.
 
-import type { Choices, FaultTarget, InsertionPoint } from '../../../app/playground/choices.js';
-import type { Picture } from '../../../output/picture/picture.js';
-import { type Edit, pointKey } from '../../../simulator/stepping/edit.js';
+import type { Choices, FaultTarget, InsertionPoint } from '../../../course/playground/choices.js';
+import { type Edit, pointKey } from '../../../explore/stepping/edit.js';
+import type { Picture } from '../../../simulator/picture/picture.js';
 import type { Screen } from '../../player/screens.js';
 
 /** The best operations for a first fault, because their failure leaves the client unsure of the result. */

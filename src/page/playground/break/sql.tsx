@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import type { QueryResult } from '../../../app/playground/query.js';
+import type { QueryResult } from '../../../course/playground/query.js';
 import type { Playground } from '../use-playground.js';
 import { labels } from './labels.js';
 import { useRequest } from './use-request.js';

@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
-import { formatBreakSolution } from '../../../app/challenge/solution-format.js';
+import { formatBreakSolution } from '../../../course/challenge/solution-format.js';
 import type {
   OperationLocator,
   PageChallenge,
   PageMove,
   PageOperation,
-} from '../../../output/json-trace/page-challenge.js';
+} from '../../../simulator/json-trace/page-challenge.js';
 import type { FaultInjector } from '../../diagram/fault-menu.js';
 import { Prose } from '../../popup/terms.js';
 import { EngineStatus } from '../client/status.js';

@@ -10,8 +10,8 @@ import {
 } from '@codemirror/commands';
 import { Compartment, type Range, StateEffect, StateField, type Text, Transaction } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers } from '@codemirror/view';
-import { highlight } from '../../../output/report/challenge/highlight.js';
-import type { Culprit } from '../../../output/wording/challenge-culprit.js';
+import type { Culprit } from '../../../course/messages/challenge-culprit.js';
+import { highlight } from '../../../course/report/challenge/highlight.js';
 import { type HintPlace, locateHint } from '../../../simulator/programs/inline/diagnosis/hint.js';
 import { hangingIndent } from '../write/hanging-indent.js';
 import { plainReplacement } from '../write/plain-replacement.js';

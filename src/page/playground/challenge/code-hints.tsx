@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { PartHint } from '../../../app/diagnosis/parts.js';
 import { correctionLabel } from '../../../common/model/correction.js';
 import type { Language } from '../../../common/model/text.js';
+import type { PartHint } from '../../../course/challenge/diagnose-parts.js';
 import type { Game } from './use-challenge.js';
 
 /** Long enough that a word is not underlined while it is being typed. */
@@ -13,7 +13,7 @@ export function useLiveHints({ challenge: { parts }, work: { texts } }: Game): r
   useEffect(() => {
     let isCurrent = true;
     // Without this file, the verdict still has the hints.
-    const loading = import('../../../app/diagnosis/parts.js').catch(() => null);
+    const loading = import('../../../course/challenge/diagnose-parts.js').catch(() => null);
     const timer = window.setTimeout(async () => {
       const diagnosis = await loading;
       if (diagnosis && isCurrent) setHints(diagnosis.diagnoseParts(parts, texts));

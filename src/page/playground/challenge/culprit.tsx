@@ -4,7 +4,7 @@ import {
   describeCulprit,
   describeLink,
   type LossAdvice,
-} from '../../../output/wording/challenge-culprit.js';
+} from '../../../course/messages/challenge-culprit.js';
 import { Correction } from './code-hints.js';
 import type { Game } from './use-challenge.js';
 import type { GradingResult } from './use-grading.js';

@@ -1,10 +1,10 @@
 import './editor.css';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { PartHint } from '../../../app/diagnosis/parts.js';
-import type { DiagnosedResult } from '../../../app/diagnosis/verdict.js';
 import type { Language } from '../../../common/model/text.js';
-import type { PagePart } from '../../../output/json-trace/page-challenge.js';
-import { type Culprit, isGap, listCulpritLines } from '../../../output/wording/challenge-culprit.js';
+import type { PartHint } from '../../../course/challenge/diagnose-parts.js';
+import type { DiagnosedResult } from '../../../course/challenge/diagnose-verdict.js';
+import { type Culprit, isGap, listCulpritLines } from '../../../course/messages/challenge-culprit.js';
+import type { PagePart } from '../../../simulator/json-trace/page-challenge.js';
 import type { CodeField } from './code-field.js';
 import { HintNotice, HintText } from './code-hints.js';
 import type { ChallengeLabels } from './labels.js';

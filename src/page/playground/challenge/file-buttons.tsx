@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
-import { solutionFileName } from '../../../app/challenge/solution-format.js';
-import type { PageSolution } from '../../../app/playground/load-solution.js';
 import { limits } from '../../../common/base/limits.js';
+import { solutionFileName } from '../../../course/challenge/solution-format.js';
+import type { PageSolution } from '../../../course/playground/load-solution.js';
 import { downloadYaml } from '../write/files.js';
 import type { Game } from './use-challenge.js';
 

@@ -1,7 +1,7 @@
-import { discardsEdits } from '../../../app/challenge/discarded-edits.js';
-import { formatFixSolution } from '../../../app/challenge/solution-format.js';
-import type { PagePart } from '../../../output/json-trace/page-challenge.js';
-import { listLinkedLines } from '../../../output/wording/challenge-culprit.js';
+import { discardsEdits } from '../../../course/challenge/discarded-edits.js';
+import { formatFixSolution } from '../../../course/challenge/solution-format.js';
+import { listLinkedLines } from '../../../course/messages/challenge-culprit.js';
+import type { PagePart } from '../../../simulator/json-trace/page-challenge.js';
 import { pathLinks } from '../../course/lesson-page.js';
 import type { ChallengeWork } from '../../work/work-store.js';
 import { EngineStatus, usePlaygroundStatus } from '../client/status.js';

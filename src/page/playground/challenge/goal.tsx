@@ -1,6 +1,6 @@
 import type { Language } from '../../../common/model/text.js';
-import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
-import { splitGoal } from '../../../output/report/challenge/goal.js';
+import { splitGoal } from '../../../course/report/challenge/goal.js';
+import type { PageChallenge } from '../../../simulator/json-trace/page-challenge.js';
 import { Prose } from '../../popup/terms.js';
 import type { Game } from './use-challenge.js';
 

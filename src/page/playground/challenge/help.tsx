@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { PagePart } from '../../../output/json-trace/page-challenge.js';
-import { highlight } from '../../../output/report/challenge/highlight.js';
+import { highlight } from '../../../course/report/challenge/highlight.js';
+import type { PagePart } from '../../../simulator/json-trace/page-challenge.js';
 import { describeCommands } from '../../../simulator/programs/inline/commands.js';
 import { pathLinks } from '../../course/lesson-page.js';
 import { CodeLine } from '../../diagram/code-line.js';

@@ -1,4 +1,4 @@
-import { faultButtons } from '../../../output/wording/fault-names.js';
+import { faultButtons } from '../../../simulator/messages/fault-names.js';
 
 const en = {
   /** `mend` is the stored name of a fix challenge. */

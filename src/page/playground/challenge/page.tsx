@@ -1,6 +1,6 @@
 import './challenge.css';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
+import type { PageChallenge } from '../../../simulator/json-trace/page-challenge.js';
 import { CourseLink } from '../../course/course-link.js';
 import { FaultInjection } from '../../diagram/fault-menu.js';
 import { PlayerView } from '../../player/player.js';

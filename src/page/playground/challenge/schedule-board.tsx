@@ -1,7 +1,7 @@
-import type { ScheduleAttempt } from '../../../app/challenge/schedule.js';
 import type { Language } from '../../../common/model/text.js';
-import { type BoardProcess, canRun } from '../../../output/picture/schedule-board.js';
-import { describeNextTurn, scheduleWordings } from '../../../output/wording/schedule-wordings.js';
+import type { ScheduleAttempt } from '../../../course/challenge/schedule.js';
+import { describeNextTurn, scheduleWordings } from '../../../course/messages/schedule-wordings.js';
+import { type BoardProcess, canRun } from '../../../simulator/picture/schedule-board.js';
 import { Card } from '../../diagram/card.js';
 import { Programs } from '../../diagram/programs.js';
 import { useWidth } from '../../diagram/use-width.js';

@@ -1,9 +1,9 @@
 import './schedule-page.css';
 import { useLayoutEffect } from 'preact/hooks';
-import { formatScheduleSolution } from '../../../app/challenge/solution-format.js';
 import { LANGUAGES } from '../../../common/model/text.js';
-import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
-import { scheduleWordings } from '../../../output/wording/schedule-wordings.js';
+import { formatScheduleSolution } from '../../../course/challenge/solution-format.js';
+import { scheduleWordings } from '../../../course/messages/schedule-wordings.js';
+import type { PageChallenge } from '../../../simulator/json-trace/page-challenge.js';
 import { languageNames } from '../../player/labels.js';
 import { PopupHost } from '../../popup/popup.js';
 import { TermsProvider } from '../../popup/terms.js';

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { ScheduleAttempt } from '../../../app/challenge/schedule.js';
 import type { LocalText } from '../../../common/model/text.js';
-import { canRun, type ScheduleBoard } from '../../../output/picture/schedule-board.js';
+import type { ScheduleAttempt } from '../../../course/challenge/schedule.js';
+import { canRun, type ScheduleBoard } from '../../../simulator/picture/schedule-board.js';
 import type { Game } from './use-challenge.js';
 
 type Schedule = readonly string[];

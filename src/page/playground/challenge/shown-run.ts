@@ -1,5 +1,5 @@
-import type { LossFeedback } from '../../../app/challenge/feedback/loss.js';
-import type { Picture } from '../../../output/picture/picture.js';
+import type { LossFeedback } from '../../../explore/cause/loss.js';
+import type { Picture } from '../../../simulator/picture/picture.js';
 import type { Run } from '../../player/runs.js';
 import { type ChallengeLabels, labels } from './labels.js';
 

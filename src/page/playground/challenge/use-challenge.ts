@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { assertDefined } from '../../../common/base/assert.js';
-import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
-import type { Picture } from '../../../output/picture/picture.js';
+import type { PageChallenge } from '../../../simulator/json-trace/page-challenge.js';
+import type { Picture } from '../../../simulator/picture/picture.js';
 import { useAddress } from '../../player/use-address.js';
 import { usePlayback } from '../../player/use-playback.js';
 import { isEmbeddedPage } from '../../site/embedding.js';

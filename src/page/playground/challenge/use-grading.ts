@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import type { FixAttemptResult, GradingProgress } from '../../../app/playground/challenge.js';
+import type { FixAttemptResult, GradingProgress } from '../../../course/playground/challenge.js';
 import type { ChallengeWork } from '../../work/work-store.js';
 import { labels } from './labels.js';
 import { withOneViolation } from './shown-run.js';

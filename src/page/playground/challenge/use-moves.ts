@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { BreakAttemptResult } from '../../../app/playground/challenge.js';
-import type { PageMove } from '../../../output/json-trace/page-challenge.js';
+import type { BreakAttemptResult } from '../../../course/playground/challenge.js';
+import type { PageMove } from '../../../simulator/json-trace/page-challenge.js';
 import type { Game } from './use-challenge.js';
 
 export interface Turn {

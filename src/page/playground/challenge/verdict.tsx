@@ -2,8 +2,8 @@
 
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Picture } from '../../../output/picture/picture.js';
-import { sceneAt } from '../../../output/picture/scene.js';
+import type { Picture } from '../../../simulator/picture/picture.js';
+import { sceneAt } from '../../../simulator/picture/scene.js';
 import { type PathLink, pathLinks } from '../../course/lesson-page.js';
 import { Prose } from '../../popup/terms.js';
 import { faultMoments, findViolatingMoment } from './shown-run.js';

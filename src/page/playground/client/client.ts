@@ -1,7 +1,7 @@
-import type { ArgsOf, MethodName, ProgressOf, ResultOf } from '../../../app/playground/methods.js';
 import type { Language } from '../../../common/model/text.js';
 import { Countdown } from '../worker/countdown.js';
 import type { EndReason, FromSimulator, PostgresState } from '../worker/messages.js';
+import type { ArgsOf, MethodName, ProgressOf, ResultOf } from '../worker/methods.js';
 import { Connection } from './connection.js';
 import { Downloads } from './downloads.js';
 import { type PlaygroundError, playgroundError } from './playground-error.js';

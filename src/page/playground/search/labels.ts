@@ -1,5 +1,5 @@
 import type { Language } from '../../../common/model/text.js';
-import { faultNames } from '../../../output/wording/fault-names.js';
+import { faultNames } from '../../../simulator/messages/fault-names.js';
 
 const en = {
   start: 'Find a way to break it',

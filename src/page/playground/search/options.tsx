@@ -1,7 +1,7 @@
-import { defaultBudget } from '../../../app/explore-defaults.js';
-import type { SearchOptions } from '../../../app/playground/search.js';
 import { defaultSearchFaults, REBALANCE, SEARCH_FAULTS, type SearchFault } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
+import type { SearchOptions } from '../../../course/playground/search.js';
+import { defaultBudget } from '../../../explore/explore-defaults.js';
 import { searchLabels } from './labels.js';
 
 /** Only an entry can rebalance, and the page cannot run one. */

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import type { SearchTarget } from '../../../app/playground/search.js';
+import type { SearchTarget } from '../../../course/playground/search.js';
 import { isSameSource } from '../state/run-set.js';
 import type { Playground } from '../use-playground.js';
 import { searchLabels } from './labels.js';

@@ -1,7 +1,7 @@
 import { Fragment } from 'preact';
-import type { SearchResult } from '../../../app/playground/search.js';
-import type { StepSummary } from '../../../output/report/explore/counterexample.js';
-import type { CounterexampleView } from '../../../output/report/explore/first-example.js';
+import type { SearchResult } from '../../../course/playground/search.js';
+import type { StepSummary } from '../../../explore/report/counterexample.js';
+import type { CounterexampleView } from '../../../explore/report/first-example.js';
 import type { Playground } from '../use-playground.js';
 import { searchLabels } from './labels.js';
 import { Checklist, FaultTable, Statistics } from './tables.js';

@@ -1,5 +1,5 @@
-import type { SearchResult } from '../../../app/playground/search.js';
 import type { Language } from '../../../common/model/text.js';
+import type { SearchResult } from '../../../course/playground/search.js';
 import { searchLabels } from './labels.js';
 import { CounterexampleSteps } from './result.js';
 import type { RunningSearch, Search } from './use-search.js';

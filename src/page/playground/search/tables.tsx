@@ -1,4 +1,4 @@
-import type { ExplorationView } from '../../../output/report/explore/view.js';
+import type { ExplorationView } from '../../../explore/report/view.js';
 
 export function Checklist({ checklist }: Pick<ExplorationView, 'checklist'>) {
   if (checklist.length === 0) return null;

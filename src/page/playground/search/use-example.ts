@@ -1,4 +1,4 @@
-import type { RunSpec } from '../../../app/playground/run-spec.js';
+import type { RunSpec } from '../../../course/playground/run-spec.js';
 import { textOf } from '../state/run-set.js';
 import type { PlaygroundState, TextState } from '../state/store.js';
 import type { Playground } from '../use-playground.js';

@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'preact/hooks';
-import type { SearchOptions, SearchProgress, SearchResult, SearchTarget } from '../../../app/playground/search.js';
+import type { SearchOptions, SearchProgress, SearchResult, SearchTarget } from '../../../course/playground/search.js';
 import type { PlaygroundError } from '../client/playground-error.js';
 import type { Playground } from '../use-playground.js';
 import { createPageState } from './page-state.js';

@@ -1,8 +1,8 @@
-import type { PlaygroundRunResult } from '../../../app/playground/play.js';
-import type { RunSpec, Source } from '../../../app/playground/run-spec.js';
 import { canonicalJson } from '../../../common/base/canonical.js';
-import type { TraceDocument } from '../../../output/json-trace/document.js';
-import type { PageData } from '../../../output/json-trace/page-data.js';
+import type { PlaygroundRunResult } from '../../../course/playground/play.js';
+import type { RunSpec, Source } from '../../../course/playground/run-spec.js';
+import type { TraceDocument } from '../../../simulator/json-trace/document.js';
+import type { PageData } from '../../../simulator/json-trace/page-data.js';
 import { extractRuns, type Run } from '../../player/runs.js';
 
 export type ExecuteRun = (spec: RunSpec) => Promise<PlaygroundRunResult>;

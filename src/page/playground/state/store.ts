@@ -1,5 +1,5 @@
-import type { PlaygroundRunResult } from '../../../app/playground/play.js';
-import type { RunSpec, Source } from '../../../app/playground/run-spec.js';
+import type { PlaygroundRunResult } from '../../../course/playground/play.js';
+import type { RunSpec, Source } from '../../../course/playground/run-spec.js';
 import { sharedLength } from '../../player/align.js';
 import type { UrlState } from '../../player/use-address.js';
 import { type Draft, Drafts } from './drafts.js';

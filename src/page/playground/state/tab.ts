@@ -1,4 +1,4 @@
-import type { RunSpec } from '../../../app/playground/run-spec.js';
+import type { RunSpec } from '../../../course/playground/run-spec.js';
 import { readUrlState, type UrlState, writeUrlState } from '../../player/use-address.js';
 
 /** The origin of the displayed scenario. */

@@ -1,6 +1,6 @@
 import { LANGUAGES } from '../../../common/model/text.js';
-import { diagnosticWordings } from '../../../output/report/errors/diagnostics.js';
-import { wordings } from '../../../output/wording/wordings.js';
+import { wordings } from '../../../simulator/messages/wordings.js';
+import { diagnosticWordings } from '../../../simulator/report/errors/diagnostics.js';
 
 const serverCommand = {
   en: '“inbox-sim run FILE --postgres local” in a terminal',

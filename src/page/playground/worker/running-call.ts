@@ -1,11 +1,11 @@
-import { setLanguage } from '../../../app/cli-messages.js';
-import type { PostgresEngine } from '../../../app/engine.js';
-import { SetupAborted, UsageError } from '../../../app/errors.js';
-import { toEngineLimits, withoutScenarioTimeout } from '../../../app/limits.js';
-import type { PlaygroundContext } from '../../../app/playground/context.js';
-import { type MethodName, playgroundMethods } from '../../../app/playground/methods.js';
+import { setLanguage } from '../../../cli/messages/cli-messages.js';
+import { SetupAborted, UsageError } from '../../../common/model/errors.js';
+import type { PlaygroundContext } from '../../../course/playground/context.js';
+import type { PostgresEngine } from '../../../servers/engine.js';
+import { toEngineLimits, withoutScenarioTimeout } from '../../../servers/postgres/limit-options.js';
 import { Countdown } from './countdown.js';
 import { type Call, type FailureKind, type FromSimulator, SimulatorStopped, toEndReason } from './messages.js';
+import { type MethodName, playgroundMethods } from './methods.js';
 import type { SharedPostgres } from './shared-postgres.js';
 
 /**

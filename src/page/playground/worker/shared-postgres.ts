@@ -1,4 +1,4 @@
-import type { PostgresEngine } from '../../../app/engine.js';
+import type { PostgresEngine } from '../../../servers/engine.js';
 import { type Database, LimitExceeded } from '../../../servers/postgres/database.js';
 import { PgliteServer } from '../../../servers/postgres/pglite/pglite-server.js';
 import { extensionBundles, splitExtensions } from '../../../servers/postgres/sql/extensions.js';

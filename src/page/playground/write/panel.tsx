@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { PlaygroundRunResult } from '../../../app/playground/play.js';
-import { extractPictures } from '../../../output/json-trace/pictures.js';
+import type { PlaygroundRunResult } from '../../../course/playground/play.js';
+import { extractPictures } from '../../../simulator/json-trace/pictures.js';
 import { changedRun } from '../state/run-set.js';
 import type { Playground } from '../use-playground.js';
 import { Editor } from './editor.js';

@@ -1,4 +1,4 @@
-import type { Moment } from '../../../output/picture/picture.js';
+import type { Moment } from '../../../simulator/picture/picture.js';
 import type { Screen } from '../../player/screens.js';
 
 export interface RunWithLines {

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { TextProblem } from '../../../app/playground/text-problem.js';
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
+import type { TextProblem } from '../../../course/playground/text-problem.js';
 import type { Editor } from './editor.js';
 import { labels } from './labels.js';
 

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { PlaygroundRunResult } from '../../../app/playground/play.js';
-import type { TextProblem } from '../../../app/playground/text-problem.js';
+import type { PlaygroundRunResult } from '../../../course/playground/play.js';
+import type { TextProblem } from '../../../course/playground/text-problem.js';
 import { PlaygroundError } from '../client/playground-error.js';
 import type { Playground } from '../use-playground.js';
 import type { WriteLabels } from './labels.js';

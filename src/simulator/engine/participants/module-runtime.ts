@@ -1,4 +1,4 @@
-// What the engine needs from the code that runs modules. That code needs Node, so it is in `src/modules`.
+// What the engine needs from the code that runs modules. That code needs Node, so it is in `src/javascript`.
 
 import type { FaultKind } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';

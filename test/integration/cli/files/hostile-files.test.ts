@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { readScenario, relativeFileReader } from '../../../../src/app/scenario-files.js';
 import { limits } from '../../../../src/common/base/limits.js';
+import { readScenario, relativeFileReader } from '../../../../src/simulator/load/scenario-files.js';
 import { cli } from '../../../support/cli.js';
 import { withPosixRows } from '../../../support/tagged-rows.js';
 

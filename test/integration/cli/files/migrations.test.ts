@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { relativeFileReader } from '../../../../src/app/scenario-files.js';
 import { findUp } from '../../../../src/common/platform/node/files.js';
+import { relativeFileReader } from '../../../../src/simulator/load/scenario-files.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { withSlowRows } from '../../../support/slow.js';

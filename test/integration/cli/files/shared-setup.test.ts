@@ -1,8 +1,8 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadFile } from '../../../../src/app/load.js';
-import { readScenario } from '../../../../src/app/scenario-files.js';
+import { loadFile } from '../../../../src/simulator/load/load.js';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
 import { generateScenarioYaml } from '../../../../src/simulator/scenario/generate/scenario-yaml.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { cli, inFolder } from '../../../support/cli.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { printAboveMenu } from '../../../../src/cli/terminal/run-prompt.js';
-import { challengeWordings } from '../../../../src/output/wording/challenge-wordings.js';
+import { challengeWordings } from '../../../../src/course/messages/challenge-wordings.js';
 import { inFolder } from '../../../support/cli.js';
 import { Student } from '../../../support/student.js';
 

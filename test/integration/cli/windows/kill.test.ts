@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ProcessGroup } from '../../../../src/cli/external-handler/process-group.js';
 import { ProcessTree } from '../../../../src/common/processes/process-tree.js';
+import { ProcessGroup } from '../../../../src/simulator/commands/external-handler/process-group.js';
 import { usePlatform } from './use-platform.js';
 
 async function startProgram(): Promise<ProcessGroup> {

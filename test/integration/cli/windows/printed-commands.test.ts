@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { toCmdSyntax } from '../../../../src/common/text/windows-shell.js';
-import { suggestCommand } from '../../../../src/library/suggest-command.js';
+import { suggestCommand } from '../../../../src/simulator/api/suggest-command.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { writeFiles } from '../../../support/write-files.js';
 import { usePlatform } from './use-platform.js';

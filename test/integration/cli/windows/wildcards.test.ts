@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { expandTargets } from '../../../../src/cli/scenario-paths.js';
+import { expandTargets } from '../../../../src/simulator/commands/scenario-paths.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { writeFiles } from '../../../support/write-files.js';
 import { usePlatform } from './use-platform.js';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { evidenceNotes } from '../../../../src/output/report/findings/evidence-notes.js';
-import { wordings } from '../../../../src/output/wording/wordings.js';
+import { wordings } from '../../../../src/simulator/messages/wordings.js';
+import { evidenceNotes } from '../../../../src/simulator/report/findings/evidence-notes.js';
 import { runStory } from './warnings/stories.js';
 
 const story = (steps: string) => `id: story

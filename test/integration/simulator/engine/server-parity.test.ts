@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { normalizeSource } from '../../../../src/common/yaml/normalize-source.js';
-import { traceDocument } from '../../../../src/output/report/json-trace.js';
-import { renderSnapshot } from '../../../../src/output/stored/snapshot/snapshot.js';
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
+import { traceDocument } from '../../../../src/simulator/report/json-trace.js';
 import type { Scenario } from '../../../../src/simulator/scenario/scenario.js';
+import { renderSnapshot } from '../../../../src/simulator/stored/snapshot/snapshot.js';
 import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
 import { compactJson } from '../../../support/compact-json.js';
 import { openSharedServer } from '../../../support/embedded-server.js';
@@ -50,7 +50,7 @@ withSlowRows(test, { except: ['cdc-relay'] }).each(cases)(
   },
 );
 
-/** The scenarios of `test/integration/output/report/transcripts` show every kind of result that a run can have. */
+/** The scenarios of `test/integration/simulator/report/transcripts` show every kind of result that a run can have. */
 const transcripts = ['outbox-by-hand', 'members-by-hand', 'processes-and-replicas', 'other-than-announced'];
 
 withSlowRows(test, { except: ['processes-and-replicas'] }).each(transcripts)(

@@ -1,9 +1,9 @@
 import { compareStrings } from '../../../../src/common/base/compare.js';
-import type { FinalDocument } from '../../../../src/output/json-trace/document.js';
-import { traceDocument } from '../../../../src/output/report/json-trace.js';
 import { exceptionOf } from '../../../../src/servers/kafka/errors.js';
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
 import type { Run } from '../../../../src/simulator/engine/run.js';
+import type { FinalDocument } from '../../../../src/simulator/json-trace/document.js';
+import { traceDocument } from '../../../../src/simulator/report/json-trace.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../../../src/simulator/trace/event.js';

@@ -1,11 +1,11 @@
-// Whether real Node exits after a loop has died. `test/integration/modules/postgres/handles.test.ts` expects the same.
+// Whether real Node exits after a loop has died. `test/integration/javascript/postgres/handles.test.ts` expects the same.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, test } from 'vitest';
-import { startOnThisMachine } from '../../../../src/library/local-postgres/this-machine.js';
+import { startOnThisMachine } from '../../../../src/servers/local-postgres/this-machine.js';
 import { inFolder } from '../../../support/cli.js';
 import { deadLoops, writeDeadLoop } from '../../../support/modules/dead-loops.js';
 import { sweepingPool } from '../../../support/modules/sweeping-pool.js';

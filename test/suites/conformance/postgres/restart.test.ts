@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { runScenario } from '../../../../src/index.js';
-import { startOnThisMachine } from '../../../../src/library/local-postgres/this-machine.js';
+import { startOnThisMachine } from '../../../../src/servers/local-postgres/this-machine.js';
 
 type Observations = Record<string, string[]>;
 

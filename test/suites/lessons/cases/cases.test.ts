@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { traceDocument } from '../../../../src/output/report/json-trace.js';
-import { renderSnapshot } from '../../../../src/output/stored/snapshot/snapshot.js';
 import { overallVerdict } from '../../../../src/simulator/engine/run.js';
+import { traceDocument } from '../../../../src/simulator/report/json-trace.js';
+import { renderSnapshot } from '../../../../src/simulator/stored/snapshot/snapshot.js';
 import { runCached } from '../../../support/cached-run.js';
 import { expectPicturesToFit } from '../../../support/picture.js';
 import { openServer } from '../../../support/server.js';

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../../../src/common/base/limits.js';
-import { runFindings } from '../../../../src/output/stored/problems/run-findings.js';
-import { wordings } from '../../../../src/output/wording/wordings.js';
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
 import { overallVerdict } from '../../../../src/simulator/engine/run.js';
+import { wordings } from '../../../../src/simulator/messages/wordings.js';
+import { runFindings } from '../../../../src/simulator/stored/problems/run-findings.js';
 import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
 import { openSharedServer } from '../../../support/embedded-server.js';
 import { casesIn } from '../../../support/suite.js';

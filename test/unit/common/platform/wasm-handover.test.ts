@@ -31,7 +31,7 @@ test('a thread reuses the module of the previous one, and compiles it if that on
 test('a debugger in the main thread does not see the code of PostgreSQL', { tags: 'slow' }, async () => {
   const result = await script(`
     import { Session } from 'node:inspector';
-    import { startPglite } from '${new URL('../../../../out/app/engine.js', import.meta.url)}';
+    import { startPglite } from '${new URL('../../../../out/servers/engine.js', import.meta.url)}';
     await startPglite({}).startedFromArchive();
     const session = new Session();
     session.connect();

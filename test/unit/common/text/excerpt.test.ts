@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { excerpt } from '../../../../src/common/text/excerpt.js';
-import { wordings } from '../../../../src/output/wording/wordings.js';
+import { wordings } from '../../../../src/simulator/messages/wordings.js';
 
 test.each([
   ['abcde', 'abcde'],

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../../src/common/base/random.js';
-import type { PageMove } from '../../../../src/output/json-trace/page-challenge.js';
 import { WorkStore } from '../../../../src/page/work/work-store.js';
+import type { PageMove } from '../../../../src/simulator/json-trace/page-challenge.js';
 import { MemoryStorage } from '../../../support/browser/storage.js';
 
 type Random = ReturnType<typeof seededRandom>;

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { diagnosticSentence } from '../../../../src/output/report/errors/diagnostics.js';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { openServer } from '../../../support/server.js';
 import { commandOn, send, shop, verdictTexts } from '../../../support/shop.js';

@@ -1,11 +1,11 @@
 import { Ajv } from 'ajv';
 import { afterAll, describe, expect, test } from 'vitest';
 import { defaultFaults } from '../../../../src/common/model/fault.js';
-import { traceSchema } from '../../../../src/output/json-trace/document-schema.js';
-import { violatedInvariants } from '../../../../src/output/report/explore/verdict.js';
-import { traceDocument } from '../../../../src/output/report/json-trace.js';
-import { renderSnapshot } from '../../../../src/output/stored/snapshot/snapshot.js';
+import { violatedInvariants } from '../../../../src/explore/report/verdict.js';
+import { traceSchema } from '../../../../src/simulator/json-trace/document-schema.js';
+import { traceDocument } from '../../../../src/simulator/report/json-trace.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
+import { renderSnapshot } from '../../../../src/simulator/stored/snapshot/snapshot.js';
 import { createCase } from '../../../../src/simulator/suite/cases.js';
 import { explored } from '../../../support/explore.js';
 import { loadValidScenario, operationLines, outcomes, play } from '../../../support/play.js';

@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { extractEventId } from '../../../../src/common/model/event-id.js';
 import { defaultFaults } from '../../../../src/common/model/fault.js';
-import { renderDiagnostics } from '../../../../src/output/report/errors/diagnostics.js';
-import { violatedInvariants } from '../../../../src/output/report/explore/verdict.js';
+import { violatedInvariants } from '../../../../src/explore/report/verdict.js';
+import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { explored } from '../../../support/explore.js';
 import { play } from '../../../support/play.js';

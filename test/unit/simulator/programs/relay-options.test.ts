@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { extractEventId } from '../../../../src/common/model/event-id.js';
-import type { TraceDocument } from '../../../../src/output/json-trace/document.js';
+import type { TraceDocument } from '../../../../src/simulator/json-trace/document.js';
 import { type GapMemory, rowsBeforeGap } from '../../../../src/simulator/programs/relay/gaps.js';
 import { type CliResult, cli, inFolder } from '../../../support/cli.js';
 

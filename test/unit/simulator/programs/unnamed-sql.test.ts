@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { findStops } from '../../../../src/simulator/stepping/stops.js';
+import { findStops } from '../../../../src/explore/stepping/stops.js';
 import { operationLines, outcomes, play, smallWorld } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 

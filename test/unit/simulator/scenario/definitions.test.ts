@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadSuite } from '../../../../src/cli/commands/test/suite-files.js';
-import { diagnosticBlocks } from '../../../../src/output/report/errors/diagnostics.js';
-import { stepText } from '../../../../src/output/report/listing/step-text.js';
+import { loadSuite } from '../../../../src/simulator/commands/test/suite-files.js';
+import { diagnosticBlocks } from '../../../../src/simulator/report/errors/diagnostics.js';
+import { stepText } from '../../../../src/simulator/report/listing/step-text.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { branchInVariant } from '../../../../src/simulator/scenario/variants.js';
 import { cli, inFolder } from '../../../support/cli.js';

@@ -1,5 +1,5 @@
 import type { Language } from '../../../../src/common/model/text.js';
-import { diagnosticSentence } from '../../../../src/output/report/errors/diagnostics.js';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
 import { explainErrors } from '../../../../src/simulator/scenario/load.js';
 
 /** The errors and warnings as an author sees them, each in the form `LINE CODE: TEXT`. */

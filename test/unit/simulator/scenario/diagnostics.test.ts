@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type DiagnosticCode, ERROR_CODES, SERVICE_CODES } from '../../../../src/common/model/diagnostic.js';
-import { renderDiagnostics } from '../../../../src/output/report/errors/diagnostics.js';
+import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { stepMistakes } from '../../../support/step-mistakes.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '../../../../src/common/base/limits.js';
 import { normalizeSource } from '../../../../src/common/yaml/normalize-source.js';
-import { diagnosticSentence } from '../../../../src/output/report/errors/diagnostics.js';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 
 /** A valid scenario. Each test makes it invalid by changing `from` into `to`. */

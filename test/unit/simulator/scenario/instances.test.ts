@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { applyPartTexts } from '../../../../src/app/challenge/edited-challenge.js';
-import { loadFile } from '../../../../src/app/load.js';
-import { complete } from '../../../../src/app/playground/complete.js';
-import { readScenario } from '../../../../src/app/scenario-files.js';
-import { diagnosticSentence } from '../../../../src/output/report/errors/diagnostics.js';
+import { applyPartTexts } from '../../../../src/course/challenge/edited-challenge.js';
+import { complete } from '../../../../src/explain/completion/complete.js';
+import { loadFile } from '../../../../src/simulator/load/load.js';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
 import { generateScenarioYaml } from '../../../../src/simulator/scenario/generate/scenario-yaml.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import type { ProcessSpec } from '../../../../src/simulator/scenario/setup.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { diagnosticSentence } from '../../../../src/output/report/errors/diagnostics.js';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { loadValidScenario } from '../../../support/play.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagnosticSentence } from '../../../../src/output/report/errors/diagnostics.js';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { loadValidScenario } from '../../../support/play.js';
 

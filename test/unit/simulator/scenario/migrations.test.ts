@@ -2,13 +2,13 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { readAttached } from '../../../../src/app/attached-files.js';
-import { relativeFileReader } from '../../../../src/app/scenario-files.js';
 import { limits } from '../../../../src/common/base/limits.js';
 import type { ReadFile } from '../../../../src/common/yaml/read-file.js';
-import { renderScript } from '../../../../src/output/report/listing/script.js';
 import { withoutDownSections } from '../../../../src/servers/postgres/migrations/down-sections.js';
 import { fileAt } from '../../../../src/servers/postgres/migrations/files.js';
+import { readAttached } from '../../../../src/simulator/load/attached-files.js';
+import { relativeFileReader } from '../../../../src/simulator/load/scenario-files.js';
+import { renderScript } from '../../../../src/simulator/report/listing/script.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { inFolder } from '../../../support/cli.js';
 

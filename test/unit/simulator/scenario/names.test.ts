@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { renderScript } from '../../../../src/output/report/listing/script.js';
 import { runBranch } from '../../../../src/simulator/engine/run.js';
+import { renderScript } from '../../../../src/simulator/report/listing/script.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { loadValidScenario } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { renderDiagnostics } from '../../../../src/output/report/errors/diagnostics.js';
+import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { stepMistakes, stepMistakesSetup } from '../../../support/step-mistakes.js';
 

@@ -1,6 +1,6 @@
 import { Ajv } from 'ajv';
 import { expect, test, vi } from 'vitest';
-import { traceSchema } from '../../../../src/output/json-trace/document-schema.js';
+import { traceSchema } from '../../../../src/simulator/json-trace/document-schema.js';
 import { scenarioSchema } from '../../../../src/simulator/scenario/schema.js';
 
 test.each([

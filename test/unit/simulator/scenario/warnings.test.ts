@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { SERVICE_CODES, WARNING_CODES } from '../../../../src/common/model/diagnostic.js';
-import { diagnosticExamples } from '../../../../src/output/explain/diagnostic-examples.js';
-import { renderDiagnostics } from '../../../../src/output/report/errors/diagnostics.js';
+import { diagnosticExamples } from '../../../../src/explain/diagnostic-examples.js';
 import { programs } from '../../../../src/simulator/programs/registry.js';
+import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { maxSendsInUnit } from '../../../../src/simulator/scenario/max-sends.js';
 import { bundledIds, bundledText } from '../../../support/bundled.js';
@@ -270,7 +270,7 @@ describe('likely errors', () => {
 
   test('every warning has a case', () => {
     const codes = new Set(rows.flatMap(([, ...said]) => said.map((line) => line.split(/[ :]/)[2])));
-    // The loader never reports those; see test/integration/app/diagnosis.
+    // The loader never reports those; see test/integration/simulator/diagnosis.
     expect(WARNING_CODES.filter((code) => !codes.has(code) && !SERVICE_CODES.includes(code))).toEqual([
       'suspicious-code',
       'unknown-placeholder',

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { UsageError } from '../../../../src/app/errors.js';
-import { loadServiceOrFail, type ServiceArguments } from '../../../../src/app/load-service.js';
+import { UsageError } from '../../../../src/common/model/errors.js';
+import { loadServiceOrFail, type ServiceArguments } from '../../../../src/verify/api/load-service.js';
 import { serviceSchema } from '../../../../src/verify/service-file/schema.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { smallWorld } from '../../../support/play.js';

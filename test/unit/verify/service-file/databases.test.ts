@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { diagnosticBlocks } from '../../../../src/output/report/errors/diagnostics.js';
+import { diagnosticBlocks } from '../../../../src/simulator/report/errors/diagnostics.js';
 import { perRunSetupSteps } from '../../../../src/verify/database/database-group.js';
 import { addressValues, valueFor } from '../../../../src/verify/launch/addresses.js';
 import { referencedTables } from '../../../../src/verify/model/statement.js';

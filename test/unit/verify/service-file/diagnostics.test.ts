@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { diagnosticBlocks } from '../../../../src/output/report/errors/diagnostics.js';
+import { diagnosticBlocks } from '../../../../src/simulator/report/errors/diagnostics.js';
 import { loadAmong, serviceAround } from '../../../support/verify/service-file.js';
 
 const files = {

@@ -1,8 +1,8 @@
 import { join, relative } from 'node:path';
 import { expect } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { createFileReader } from '../../../../src/app/scenario-files.js';
 import type { Language } from '../../../../src/common/model/text.js';
+import { createFileReader } from '../../../../src/simulator/load/scenario-files.js';
 import { draftService } from '../../../../src/verify/service-file/draft/draft.js';
 import { loadService } from '../../../../src/verify/service-file/load.js';
 import { fillTemplate } from '../../../../src/verify/service-file/template.js';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { createSecretMask } from '../../../../src/library/verify/secret-mask.js';
+import { createSecretMask } from '../../../../src/verify/api/secret-mask.js';
 import { cli, inFolder, program } from '../../../support/cli.js';
 import { writeFiles } from '../../../support/write-files.js';
 import { loadIn } from './draft-support.js';

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { knownText } from '../../../../src/output/report/verify/known.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
+import { knownText } from '../../../../src/verify/report/known.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { loadAmong, serviceAround } from '../../../support/verify/service-file.js';
 

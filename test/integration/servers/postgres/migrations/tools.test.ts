@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { parseServiceFile } from '../../../../../src/app/load-service.js';
+import { parseServiceFile } from '../../../../../src/verify/api/load-service.js';
 import { type Databases, openDatabases } from '../../../../../src/verify/database/databases.js';
 import { cli, inFolder } from '../../../../support/cli.js';
 import { sharedServer } from '../../../../support/embedded-server.js';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { renderText } from '../../../../../src/output/report/run-report/render.js';
 import type { Run } from '../../../../../src/simulator/engine/run.js';
+import { renderText } from '../../../../../src/simulator/report/run-report/render.js';
 import { loadValidScenario, operationLines, play } from '../../../../support/play.js';
 import { openServer } from '../../../../support/server.js';
 

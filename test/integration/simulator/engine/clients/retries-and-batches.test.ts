@@ -2,10 +2,10 @@
 
 import { Ajv } from 'ajv';
 import { afterAll, expect, test } from 'vitest';
-import { traceSchema } from '../../../../../src/output/json-trace/document-schema.js';
-import { traceDocument } from '../../../../../src/output/report/json-trace.js';
-import { classifyLegs } from '../../../../../src/output/report/timeline/legs.js';
 import type { Run } from '../../../../../src/simulator/engine/run.js';
+import { traceSchema } from '../../../../../src/simulator/json-trace/document-schema.js';
+import { traceDocument } from '../../../../../src/simulator/report/json-trace.js';
+import { classifyLegs } from '../../../../../src/simulator/report/timeline/legs.js';
 import { handlerWith, relayWith } from '../../../../support/client-scenarios.js';
 import { expectPicturesToFit } from '../../../../support/picture.js';
 import { loadValidScenario, operationLines, play } from '../../../../support/play.js';

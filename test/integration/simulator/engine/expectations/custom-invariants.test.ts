@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { storedWords } from '../../../../../src/output/stored/words/en.js';
-import { wordings } from '../../../../../src/output/wording/wordings.js';
 import type { DatabaseServer } from '../../../../../src/servers/postgres/database.js';
 import type { Evidence } from '../../../../../src/simulator/invariants/invariant.js';
+import { wordings } from '../../../../../src/simulator/messages/wordings.js';
+import { storedWords } from '../../../../../src/simulator/stored/words/en.js';
 import { play } from '../../../../support/play.js';
 import { openServer } from '../../../../support/server.js';
 

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
-import { renderSnapshot } from '../../../../../src/output/stored/snapshot/snapshot.js';
 import { acceptingInvalidSql } from '../../../../../src/simulator/engine/run.js';
+import { renderSnapshot } from '../../../../../src/simulator/stored/snapshot/snapshot.js';
 import { createCase } from '../../../../../src/simulator/suite/cases.js';
 import { executeCase } from '../../../../../src/simulator/suite/execute-case.js';
 import { eventsOf } from '../../../../../src/simulator/trace/steps.js';

@@ -2,10 +2,10 @@
 
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { assertDefined } from '../../../../../src/common/base/assert.js';
-import { unsupportedSentence } from '../../../../../src/output/report/errors/failures.js';
-import { programFailureText } from '../../../../../src/output/wording/program-failure.js';
-import { wordings } from '../../../../../src/output/wording/wordings.js';
 import { type Run, runBranch } from '../../../../../src/simulator/engine/run.js';
+import { programFailureText } from '../../../../../src/simulator/messages/program-failure.js';
+import { wordings } from '../../../../../src/simulator/messages/wordings.js';
+import { unsupportedSentence } from '../../../../../src/simulator/report/errors/failures.js';
 import { withExternalHandlers } from '../../../../../src/simulator/scenario/external-handlers.js';
 import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
 import {

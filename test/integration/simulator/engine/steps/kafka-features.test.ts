@@ -1,9 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
 import { FAULT_KINDS } from '../../../../../src/common/model/fault.js';
 import { TRANSACTION_OPERATIONS } from '../../../../../src/common/model/names.js';
+import { possibleFaults } from '../../../../../src/explore/stepping/manual-run.js';
+import { findStops } from '../../../../../src/explore/stepping/stops.js';
 import type { Run } from '../../../../../src/simulator/engine/run.js';
-import { possibleFaults } from '../../../../../src/simulator/stepping/manual-run.js';
-import { findStops } from '../../../../../src/simulator/stepping/stops.js';
 import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
 import { operationLine, operationLines, play } from '../../../../support/play.js';
 import { openServer } from '../../../../support/server.js';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { branchDocument } from '../../../../../src/output/stored/trace-document.js';
-import { wordings } from '../../../../../src/output/wording/wordings.js';
+import { wordings } from '../../../../../src/simulator/messages/wordings.js';
+import { branchDocument } from '../../../../../src/simulator/stored/trace-document.js';
 import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
 import { runStory } from '../warnings/stories.js';
 

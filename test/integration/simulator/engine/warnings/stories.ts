@@ -1,10 +1,10 @@
 import { afterAll, beforeAll } from 'vitest';
 import { isEffectWarning } from '../../../../../src/common/model/diagnostic.js';
 import type { Language } from '../../../../../src/common/model/text.js';
-import { diagnosticSentence } from '../../../../../src/output/report/errors/diagnostics.js';
-import { describeFailureHints, listRunWarnings } from '../../../../../src/output/report/findings/run-warnings.js';
 import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
 import { overallVerdict } from '../../../../../src/simulator/engine/run.js';
+import { diagnosticSentence } from '../../../../../src/simulator/report/errors/diagnostics.js';
+import { describeFailureHints, listRunWarnings } from '../../../../../src/simulator/report/findings/run-warnings.js';
 import { loadScenario } from '../../../../../src/simulator/scenario/load.js';
 import { runAllBranches } from '../../../../../src/simulator/suite/run-all-branches.js';
 import { openServer } from '../../../../support/server.js';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { describeVocabulary } from '../../../../../src/app/challenge/fields.js';
-import { meaningLines } from '../../../../../src/output/report/challenge/keywords.js';
-import { Formatter } from '../../../../../src/output/report/formatter.js';
+import { describeVocabulary } from '../../../../../src/course/challenge/fields.js';
+import { meaningLines } from '../../../../../src/course/report/challenge/keywords.js';
 import { commandList, isAction } from '../../../../../src/simulator/programs/inline/commands.js';
 import { splitInstructions } from '../../../../../src/simulator/programs/inline/split.js';
+import { Formatter } from '../../../../../src/simulator/report/formatter.js';
 import { loadScenario } from '../../../../../src/simulator/scenario/load.js';
 
 test.each(commandList.flatMap((command) => command.forms.map((form) => [form, command] as const)))(

@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { assertDefined } from '../../../../../src/common/base/assert.js';
-import { insertBefore, runManually } from '../../../../../src/simulator/stepping/manual-run.js';
-import { findStops } from '../../../../../src/simulator/stepping/stops.js';
+import { insertBefore, runManually } from '../../../../../src/explore/stepping/manual-run.js';
+import { findStops } from '../../../../../src/explore/stepping/stops.js';
 import type { TraceEvent } from '../../../../../src/simulator/trace/event.js';
 import { groupBySteps } from '../../../../../src/simulator/trace/steps.js';
 import { loadValidScenario, play } from '../../../../support/play.js';

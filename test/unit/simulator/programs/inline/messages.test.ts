@@ -3,8 +3,8 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { limits } from '../../../../../src/common/base/limits.js';
 import { responseText } from '../../../../../src/common/model/response.js';
-import { buildPicture } from '../../../../../src/output/report/picture/picture.js';
 import type { Run } from '../../../../../src/simulator/engine/run.js';
+import { buildPicture } from '../../../../../src/simulator/report/picture/picture.js';
 import { loadScenario } from '../../../../../src/simulator/scenario/load.js';
 import { receivedResponse } from '../../../../../src/simulator/trace/step-facts.js';
 import { eventsOf } from '../../../../../src/simulator/trace/steps.js';

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { nodeHost } from '../../../../../src/common/platform/node/host.js';
+import { applyReplayToken, encodeReplayToken } from '../../../../../src/explore/replay.js';
+import { CachingServerPool } from '../../../../../src/explore/reply-cache/caching-server-pool.js';
 import type { DatabaseServer } from '../../../../../src/servers/postgres/database.js';
 import { openPostgres } from '../../../../../src/servers/postgres/server/open-postgres.js';
-import { applyReplayToken, encodeReplayToken } from '../../../../../src/simulator/explore/replay.js';
-import { CachingServerPool } from '../../../../../src/simulator/explore/reply-cache/caching-server-pool.js';
 import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
 import { sharedServer } from '../../../../support/embedded-server.js';
 import { codeScenario, exploreCode, listReplies, requestStep, runCode } from '../../../../support/inline-code.js';

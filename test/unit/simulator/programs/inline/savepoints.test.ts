@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
-import { loadFile } from '../../../../../src/app/load.js';
 import { runBranch } from '../../../../../src/simulator/engine/run.js';
+import { loadFile } from '../../../../../src/simulator/load/load.js';
 import { leavesTransactionOpen, parseCode } from '../../../../../src/simulator/programs/inline/code.js';
 import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
 import { openServer } from '../../../../support/server.js';

@@ -1,0 +1,34 @@
+import { join } from 'node:path';
+import { withCmdShim } from '../../common/api/path-lookup.js';
+import { UsageError } from '../../common/model/errors.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import { buildTarball } from '../../course/commands/pages/packed-package.js';
+import { commandInFolder, pathArgument } from '../../simulator/api/suggest-command.js';
+import { cliMessages, currentLanguage } from '../messages/cli-messages.js';
+import { version } from '../version.js';
+import { type ExampleFlags, relativeToShell } from './new-example.js';
+import { createFiles, pathExists } from './new-files.js';
+import { handlerFile, moduleTemplate } from './templates/module.js';
+
+/** Writes a vitest project into the new folder `id`. Returns the text to print: the files and the next commands. */
+export async function newModule(id: string, { dir }: ExampleFlags): Promise<string> {
+  if (pathExists(join(dir, id))) throw new UsageError(cliMessages().fileExists(escapeControlChars(join(dir, id))));
+  const tarball = `inbox-sim-${version()}.tgz`;
+  const files = Object.entries({
+    ...moduleTemplate(id, tarball, currentLanguage()),
+    [tarball]: await buildTarball(),
+  }).map(([name, content]) => ({ path: join(dir, id, name), content }));
+  createFiles(files);
+  const { folder } = relativeToShell(dir, id);
+  const texts = cliMessages().examples;
+  return [
+    ...files.map(({ path }) => escapeControlChars(path)),
+    '',
+    texts.testNext,
+    `  ${commandInFolder(folder, 'npm install')}`,
+    `  ${withCmdShim(`npm test --prefix ${pathArgument(folder)}`)}`,
+    '',
+    texts.findBug(escapeControlChars(join(folder, handlerFile))),
+    texts.checkAgain,
+  ].join('\n');
+}

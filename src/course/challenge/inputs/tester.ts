@@ -1,0 +1,102 @@
+// Runs a solution on the generated sequences of a challenge, and shortens the first one that fails.
+
+import { limits } from '../../../common/base/limits.js';
+import type { LocalText } from '../../../common/model/text.js';
+import { worksForever } from '../../../explore/cause/loss.js';
+import { hasFailed, loadScript } from '../../../explore/conditions/single-run.js';
+import { acceptingInvalidSql } from '../../../simulator/engine/run.js';
+import type { LoadedScenario } from '../../../simulator/load/load.js';
+import { formatInput } from '../../../simulator/report/listing/generated-inputs.js';
+import type { InputDeclaration } from '../../../simulator/scenario/challenge-inputs.js';
+import type { CheckedRun, Grader, Setback } from '../grader.js';
+import { joinSentences } from '../texts.js';
+import { findRunStop } from '../undecided.js';
+import { AuthorsResults } from './authors-results.js';
+import { findDifference } from './comparison.js';
+import { ScriptWriter } from './script.js';
+import { generateSequences, resolveFields, type Sequence } from './sequences.js';
+import { shrinkSequence } from './shrink.js';
+import { inputTexts } from './texts.js';
+
+interface SequenceResult {
+  readonly verdict: 'passed' | 'failed' | 'stopped';
+  readonly source: string;
+  readonly checked: CheckedRun;
+  /** How the result differs from that of the author's solution. */
+  readonly difference?: LocalText;
+}
+
+export class InputTester {
+  readonly #writer: ScriptWriter;
+  readonly #authorsResults: AuthorsResults;
+  /** By the source of the scenario. Shrinking tries many sequences more than once. */
+  readonly #results = new Map<string, SequenceResult>();
+
+  constructor(
+    private readonly grader: Grader,
+    loaded: LoadedScenario,
+    private readonly inputs: InputDeclaration,
+  ) {
+    const { source, scenario } = grader.record.edited;
+    this.#writer = new ScriptWriter(source, scenario);
+    this.#authorsResults = new AuthorsResults(loaded, inputs, grader.server);
+  }
+
+  /** Returns null if the code passes every sequence. @throws StudentCodeError */
+  async test(): Promise<Setback | null> {
+    const { grader } = this;
+    for (const sequence of generateSequences(this.inputs)) {
+      const interruption = await grader.checkInterruption();
+      if (interruption) return interruption;
+      const { verdict, checked } = await this.#judge(sequence);
+      if (verdict === 'failed') return this.#explainFailure(sequence);
+      const stop = grader.explainStoppedRun(checked.run);
+      if (stop) return stop;
+    }
+    return grader.checkInterruption();
+  }
+
+  async #explainFailure(failing: Sequence): Promise<Setback> {
+    const { grader } = this;
+    const fails = async (sequence: Sequence) =>
+      this.#results.size < limits.inputs.runs &&
+      !(await grader.checkInterruption()) &&
+      (await this.#judge(sequence)).verdict === 'failed';
+    const shortest = await shrinkSequence(failing, this.inputs.kinds, fails);
+    const { source, checked, difference } = await this.#judge(shortest);
+    const shown = shortest.map(({ input }) => formatInput(input.kind.name, resolveFields(input)));
+    const loss = await grader.toLoss(checked.run.branch, { source, branch: null }, checked);
+    if (loss.kind !== 'lost') return loss;
+    const why = joinSentences(inputTexts.failed(shown.join('; ')), loss.why);
+    return { ...loss, what: difference ?? loss.what, why, isGenerated: true };
+  }
+
+  async #judge(sequence: Sequence): Promise<SequenceResult> {
+    const source = this.#writer.write(sequence);
+    const result = this.#results.get(source) ?? (await this.#runAndCompare(sequence, source));
+    this.#results.set(source, result);
+    return result;
+  }
+
+  async #runAndCompare(sequence: Sequence, source: string): Promise<SequenceResult> {
+    const result = await this.#run(source);
+    const expected = result.verdict === 'passed' && (await this.#authorsResults.find(sequence));
+    const difference = expected && findDifference(this.inputs.comparisons, expected, result.checked.run.world);
+    if (!difference) return result;
+    // As an expectation of the scenario, the difference shows wherever the run is repeated.
+    return { ...(await this.#run(this.#writer.write(sequence, difference.end))), difference: difference.what };
+  }
+
+  async #run(source: string): Promise<SequenceResult> {
+    const { record } = this.grader;
+    const { scenario, branch } = loadScript(source);
+    const checked = await this.grader.run(scenario, branch);
+    record.runCount++;
+    // The grader has already looked for invalid SQL, and knows which fields may be missing.
+    const run = acceptingInvalidSql(checked.run);
+    const isLost = checked.hiddenError || hasFailed(run) || worksForever(run, record.edited.scenario, record.challenge);
+    const verdict = isLost ? 'failed' : 'passed';
+    const isStopped = findRunStop(run, record.edited.scenario) !== null;
+    return { verdict: isStopped ? 'stopped' : verdict, source, checked: { ...checked, run } };
+  }
+}

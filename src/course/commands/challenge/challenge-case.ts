@@ -1,0 +1,47 @@
+import type { Language, LocalText } from '../../../common/model/text.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import type { SuiteEntry } from '../../../simulator/commands/test/suite-files.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { CaseResult, Finding } from '../../../simulator/report/reporters/result.js';
+import { applyPartTexts } from '../../challenge/edited-challenge.js';
+import { mutantTexts } from '../../challenge/mutants/texts.js';
+import { solutionTexts, validateChallenge } from '../../challenge/soundness.js';
+import { describeUncheckedTable, findUncheckedTables } from '../../challenge/unchecked-tables.js';
+import type { MutantTester } from './mutant-tester.js';
+
+export interface CaseContext {
+  readonly lang: Language;
+  readonly server: DatabaseServer;
+  /** Null without `--mutants`. */
+  readonly mutantTester: MutantTester | null;
+  /** Receives the result to report if the run is interrupted now. */
+  readonly onPartialResult: (result: CaseResult) => void;
+}
+
+/**
+ * Fails the test if the challenge is solved from the start, or if the author's solution does not solve it. Otherwise it
+ * adds the holes of a fix challenge, which do not change the status.
+ */
+export async function withChallengeProblems(
+  result: CaseResult,
+  { source, suiteCase: { scenario } }: SuiteEntry & { readonly kind: 'case' },
+  [starterRun]: readonly Run[],
+  { lang, server, mutantTester, onPartialResult }: CaseContext,
+): Promise<CaseResult> {
+  const { challenge } = scenario;
+  const file = { target: source.target, path: source.path, name: source.file, text: source.lineIndex.text };
+  const loaded = { scenario, file, lang, warnings: '' };
+  const toFinding = (code: Finding['code'], text: LocalText) => ({ code, line: null, text: text[lang], frame: [] });
+  const flaws = await validateChallenge(loaded, server);
+  const status = flaws.length === 0 || result.status === 'invalid' ? result.status : 'failed';
+  const findings = [...result.findings, ...flaws.map((flaw) => toFinding('challenge', flaw))];
+  if (challenge?.kind !== 'fix') return { ...result, status, findings };
+  if (flaws.length === 0 && starterRun) {
+    const tables = findUncheckedTables(applyPartTexts(loaded, solutionTexts(challenge)).scenario, starterRun.world);
+    findings.push(...tables.map((table) => toFinding('warning', describeUncheckedTable(table))));
+  }
+  if (mutantTester && status === 'passed')
+    return mutantTester.extend({ ...result, findings }, loaded, server, onPartialResult);
+  if (mutantTester) findings.push(toFinding('warning', mutantTexts.needsPass));
+  return { ...result, status, findings };
+}

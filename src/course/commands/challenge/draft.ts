@@ -1,0 +1,70 @@
+import { createHash } from 'node:crypto';
+import { readFileSync, rmSync } from 'node:fs';
+import { statePath, tryStateChange, writeState } from '../../../cli/files/state-folder.js';
+import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
+import type { PartTexts } from '../../challenge/edited-challenge.js';
+import { isObject } from '../../progress.js';
+
+/**
+ * Returns the draft's path. It includes a hash of the starter code, because two courses may share a challenge id and an
+ * author may change that code.
+ */
+export function draftPath(id: string, parts: readonly ChallengePart[]): string | null {
+  const starterCode = parts.map((part) => [part.id, part.start]);
+  const hash = createHash('sha256').update(JSON.stringify([id, starterCode]));
+  const safeId = id.replace(/[^\w-]/g, '_').slice(0, 60);
+  const shortHash = hash.digest('hex').slice(0, 8);
+  return statePath(process.env, 'challenges', `${safeId}-${shortHash}.json`);
+}
+
+/**
+ * A student's edits. Each change is saved immediately, so Ctrl-C loses nothing. With a null path, they stay in memory.
+ */
+export class Draft {
+  /** The parts that differ from the starter code. */
+  texts: PartTexts = {};
+  /** Whether the texts were changed after the solution had been shown. */
+  followsSolution = false;
+  /** Why the last change could not be saved. */
+  saveFailure: string | null = null;
+
+  constructor(
+    private readonly parts: readonly ChallengePart[],
+    readonly path: string | null,
+  ) {
+    try {
+      const stored: unknown = path === null ? null : JSON.parse(readFileSync(path, 'utf8'));
+      if (!isObject(stored) || !isObject(stored.texts)) return;
+      this.texts = this.#onlyChanged(stored.texts);
+      this.followsSolution = this.isChanged && stored.followsSolution === true;
+    } catch {
+      // Treat an unreadable file as no draft.
+    }
+  }
+
+  get isChanged(): boolean {
+    return Object.keys(this.texts).length > 0;
+  }
+
+  textOf({ id, start }: ChallengePart): string {
+    return this.texts[id] ?? start;
+  }
+
+  change(texts: PartTexts, hasSeenSolution: boolean): void {
+    this.texts = this.#onlyChanged({ ...this.texts, ...texts });
+    this.followsSolution = this.isChanged && (this.followsSolution || hasSeenSolution);
+    this.saveFailure = tryStateChange(this.path, (path) => {
+      if (this.isChanged) writeState(path, { version: 1, texts: this.texts, followsSolution: this.followsSolution });
+      else rmSync(path, { force: true });
+    });
+  }
+
+  #onlyChanged(texts: Readonly<Record<string, unknown>>): PartTexts {
+    return Object.fromEntries(
+      this.parts.flatMap(({ id, start }) => {
+        const text = texts[id];
+        return typeof text === 'string' && text.trimEnd() !== start.trimEnd() ? [[id, text]] : [];
+      }),
+    );
+  }
+}

@@ -1,0 +1,14 @@
+import { availableParallelism } from 'node:os';
+import { limits } from '../../../common/base/limits.js';
+import { type EngineOptions, startPglite } from '../../../servers/engine.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { toEngineLimits } from '../../../servers/postgres/limit-options.js';
+
+/** Starts another embedded PostgreSQL if a core is free for it, and the memory limit leaves room. */
+export function openExtraServer(flags: EngineOptions, serverCount: number): DatabaseServer | null {
+  const engineLimits = toEngineLimits(flags);
+  const { residentBytes = limits.engine.residentBytes } = engineLimits;
+  const hasMemory = (serverCount + 1) * limits.grading.bytesPerServer <= residentBytes;
+  const hasRoom = hasMemory && serverCount < availableParallelism();
+  return hasRoom && flags.postgres === undefined ? startPglite(engineLimits) : null;
+}

@@ -1,0 +1,190 @@
+import type { Choice } from '../../../cli/terminal/prompter.js';
+import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
+import { discardsEdits } from '../../challenge/discarded-edits.js';
+import type { PartTexts } from '../../challenge/edited-challenge.js';
+import { formatFixSolution } from '../../challenge/solution-format.js';
+import { solutionTexts } from '../../challenge/soundness.js';
+import { Draft, draftPath } from './draft.js';
+import { DraftGrader } from './draft-grader.js';
+import { CodeEditor, type EditTask } from './editor/code-editor.js';
+import { configuredEditor, editInFile } from './editor/external-editor.js';
+import { LineEditor } from './editor/line-editor.js';
+import { FileMenu, type PendingLoad } from './file-menu.js';
+import { FixView } from './fix-view.js';
+import type { Game, GameContext } from './game.js';
+import { showViolations } from './grading-report.js';
+import { Hints } from './hints.js';
+import type { Action } from './screen.js';
+
+/** A fix challenge: the student edits the code, and the explorer searches for a schedule that breaks it. */
+export class FixGame implements Game {
+  readonly #hints: Hints;
+  readonly #fileMenu: FileMenu;
+  readonly #draft: Draft;
+  /** The parts that the student may change, the code first. */
+  readonly #editableParts: readonly ChallengePart[];
+  readonly #view: FixView;
+  readonly #grader: DraftGrader;
+  #editor: CodeEditor | null = null;
+
+  constructor(
+    private readonly context: GameContext,
+    private readonly challenge: FixChallenge,
+    private readonly savesDraft: boolean,
+  ) {
+    const partsWithSolution = challenge.parts.filter(({ solution }) => solution !== null);
+    const sortRank = ({ kind }: ChallengePart) => (kind === 'schema' ? 1 : 0);
+    this.#editableParts = partsWithSolution.toSorted((one, other) => sortRank(one) - sortRank(other));
+    this.#draft = new Draft(
+      this.#editableParts,
+      savesDraft ? draftPath(context.loaded.scenario.id, challenge.parts) : null,
+    );
+    this.#fileMenu = new FileMenu(context, {
+      format: () => formatFixSolution(context.loaded.scenario.id, challenge.parts, this.#draft.texts),
+      prepareLoad: (file) => this.#prepareLoad(file.unpaddedTexts),
+    });
+    this.#hints = new Hints(challenge, context.screen, () =>
+      partsWithSolution.flatMap((part) =>
+        part.solution === part.start ? [] : this.#view.renderPart(part, part.solution ?? '', []),
+      ),
+    );
+    this.#grader = new DraftGrader(context, challenge, this.#draft, this.#hints, () => this.#editor?.redraw());
+    this.#view = new FixView(context, challenge, this.#draft, (part) => this.#grader.listMarkedLines(part));
+  }
+
+  get isWon(): boolean {
+    return this.#grader.isWon;
+  }
+
+  get isOwnWork(): boolean {
+    return !this.#hints.hasShownSolution && !this.#draft.followsSolution;
+  }
+
+  showStart(): void {
+    const { screen } = this.context;
+    screen.show(this.#view.renderGoal());
+    screen.show(this.#view.listMainParts().flatMap((part) => this.#view.renderPart(part)));
+    if (this.#draft.isChanged) screen.say(screen.texts.editor.codeRestored, screen.format.paint.quiet);
+  }
+
+  showFarewell(): void {
+    const { screen } = this.context;
+    if (this.#draft.isChanged && this.#draft.saveFailure === null) screen.say(screen.texts.editor.codeSaved);
+  }
+
+  stop(): Promise<void> {
+    return this.#grader.stop();
+  }
+
+  saveToFile(): Promise<string> {
+    return this.#fileMenu.save();
+  }
+
+  chooseAction(): Promise<Action> {
+    const { screen } = this.context;
+    const { menu, editor, attack } = screen.texts;
+    const externalEditor = configuredEditor();
+    const { loss, isCurrent } = this.#grader;
+    const choices: (Choice<Action> | false)[] = [
+      { value: () => this.#grader.grade(), name: attack.start },
+      ...this.#editableParts.map((part) => ({
+        value: () => this.#edit(part),
+        name: editor.change[part.kind](part.of),
+      })),
+      externalEditor !== undefined && {
+        value: () => this.#editInFile(externalEditor),
+        name: editor.openExternally(externalEditor),
+      },
+      ...this.#hints.choices(),
+      this.#hints.hasShownSolution && {
+        value: () => this.#replace(solutionTexts(this.challenge)),
+        name: menu.takeSolution,
+      },
+      { value: () => this.#showAll(), name: menu.overview },
+    ];
+    const rareChoices: (Choice<Action> | false)[] = [
+      loss !== null &&
+        loss.violations.length > 0 && { value: () => showViolations(loss, this.context), name: attack.violations },
+      this.#draft.isChanged && { value: () => this.#restart(), name: menu.restart },
+      this.#fileMenu.choice(),
+      { value: () => true, name: menu.quit },
+    ];
+    const rare = rareChoices.filter((choice) => choice !== false);
+    const chooseRare = async () =>
+      (await screen.choose<Action>(menu.question, [...rare, { value: () => false, name: menu.back }]))();
+    // A short menu leaves room for the verdict. Piped answers rely on the numbers of the full one.
+    const offered = [
+      ...choices.filter((choice) => choice !== false),
+      ...(screen.isPlain ? rare : [{ value: chooseRare, name: menu.more }]),
+    ];
+    const [attackChoice, ...editChoices] = offered;
+    const blamedIndex = this.#editableParts.findIndex((part) => this.#grader.listMarkedLines(part).length > 0);
+    const preselected = isCurrent ? editChoices[Math.max(0, blamedIndex)] : attackChoice;
+    return screen.choose(menu.question, offered, preselected?.value);
+  }
+
+  #showAll(): undefined {
+    const { screen } = this.context;
+    screen.show(this.#view.renderWholeGoal());
+    for (const part of this.challenge.parts) screen.show(this.#view.renderPart(part));
+    screen.show(this.#hints.lines());
+  }
+
+  #save(texts: PartTexts): void {
+    this.#draft.change(texts, this.#hints.hasShownSolution);
+    this.#grader.clearVerdict();
+  }
+
+  #showChanged(parts: readonly ChallengePart[]): undefined {
+    const { screen } = this.context;
+    const { isChanged, saveFailure } = this.#draft;
+    screen.show(parts.flatMap((part) => this.#view.renderPart(part)));
+    if (this.savesDraft && isChanged && saveFailure !== null)
+      screen.say(screen.texts.editor.codeNotSaved(saveFailure), screen.format.paint.warning);
+  }
+
+  #replace(texts: PartTexts): undefined {
+    this.#save(texts);
+    this.#grader.clearFindings();
+    this.#showChanged(this.#editableParts.toReversed());
+  }
+
+  #prepareLoad(fileTexts: PartTexts): PendingLoad {
+    const texts = Object.fromEntries(this.#editableParts.map(({ id, start }) => [id, fileTexts[id] ?? start]));
+    return {
+      discardsWork: discardsEdits(this.#editableParts, this.#draft.texts, texts),
+      apply: () => this.#replace(texts),
+    };
+  }
+
+  async #edit(part: ChallengePart): Promise<undefined> {
+    const { isPlain } = this.context.screen;
+    const help = this.#view.renderEditorHelp(part);
+    const task: EditTask = {
+      part,
+      text: this.#draft.textOf(part),
+      listMarkedLines: () => this.#grader.listMarkedLines(part),
+      listNotes: () => (isPlain ? [this.#hints.lines(1)] : [...this.#grader.listAdvice(this.#editableParts), ...help]),
+      onChange: (text) => this.#save({ [part.id]: text }),
+    };
+    this.#editor = isPlain ? null : new CodeEditor(this.context, task);
+    await (this.#editor ?? new LineEditor(this.context, task)).run();
+    this.#showChanged([part]);
+  }
+
+  #editInFile(editor: string): undefined {
+    const { screen } = this.context;
+    const { format, texts } = screen;
+    const before = Object.fromEntries(this.#editableParts.map((part) => [part.id, this.#draft.textOf(part)]));
+    const after = editInFile(editor, this.#view.renderFileNotes(this.#editableParts), before);
+    if (after) this.#replace(after);
+    else screen.say(texts.editor.failed(editor), format.paint.warning);
+  }
+
+  async #restart(): Promise<undefined> {
+    const { screen } = this.context;
+    const { confirmDiscard, keepChanges, discard } = screen.texts.editor;
+    if (await screen.confirm(confirmDiscard, keepChanges, discard))
+      this.#replace(Object.fromEntries(this.#editableParts.map(({ id, start }) => [id, start])));
+  }
+}

@@ -1,0 +1,47 @@
+import type { Command } from 'commander';
+import { parseInteger } from '../../../cli/flag-parsers.js';
+import { exitCodesHelp } from '../../../cli/help.js';
+import { cliMessages } from '../../../cli/messages/cli-messages.js';
+import { addEngineOptions, forceOption, languageOption } from '../../../cli/shared-options.js';
+import { limits } from '../../../common/base/limits.js';
+import type { LimitOptions } from '../../../servers/postgres/limit-options.js';
+import { programTimeoutOption } from '../../../simulator/commands/external-handler/program-options.js';
+import { parseReporter, parseWorkers, type TestFlags } from '../../../simulator/commands/test/test-flags.js';
+import { SUITE_REPORTERS } from '../../../simulator/report/reporters/reporter.js';
+import { courseMessages } from '../../messages/course-messages.js';
+
+export interface CheckFlags
+  extends LimitOptions,
+    Pick<TestFlags, 'bail' | 'workers' | 'reporter' | 'force' | 'lang' | 'postgres' | 'programTimeout'> {
+  readonly everyFault?: boolean;
+  readonly budget?: number;
+  readonly course?: string;
+  /** False with `--no-progress`. */
+  readonly progress: boolean;
+}
+
+/** Defines the `check` command. The caller attaches its action. */
+export function defineCheck(program: Command): Command {
+  const { help, grade } = cliMessages();
+  const { race, faults } = limits.externalHandler.searchSchedules;
+  return addEngineOptions(
+    program
+      .command('check')
+      .summary(grade.help.about)
+      .description(`${grade.help.about}\n\n${grade.help.details}`)
+      .argument('<command>', grade.help.command)
+      .argument('[lessons...]', grade.help.lessons)
+      .option('--every-fault', grade.help.everyFault)
+      .option('--budget <n>', grade.help.budget(race, faults), (text) =>
+        parseInteger(text, [1, limits.grading.schedules]),
+      )
+      .option('--bail', grade.help.bail)
+      .option('--workers <n>', help.test.workers, parseWorkers, 1)
+      .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter)
+      .option('--no-progress', courseMessages().help.noCheckProgress)
+      .addOption(forceOption())
+      .addOption(programTimeoutOption()),
+  )
+    .addOption(languageOption())
+    .addHelpText('after', exitCodesHelp('check'));
+}

@@ -1,0 +1,77 @@
+import { existsSync, statSync } from 'node:fs';
+import { startEngines } from '../../../cli/engine.js';
+import { expandWindowsWildcards } from '../../../cli/files/wildcards.js';
+import { isYaml } from '../../../cli/files/yaml-name.js';
+import { cliMessages } from '../../../cli/messages/cli-messages.js';
+import { resolveLanguage } from '../../../cli/terminal/terminal.js';
+import { UsageError } from '../../../common/model/errors.js';
+import { adaptExample, quoteArgument, quoteHandlerCommand } from '../../../common/text/shell.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
+import { findSimilarNames } from '../../../common/yaml/nearest.js';
+import { suggestCommand } from '../../../simulator/api/suggest-command.js';
+import { catalog } from '../../../simulator/catalog/catalog.js';
+import { gradedLessons, testCases } from '../../../simulator/catalog/check-lessons.js';
+import { customCourse, resolveLesson } from '../../../simulator/catalog/current-course.js';
+import { expandTargets } from '../../../simulator/commands/scenario-paths.js';
+import type { CheckFlags } from './check-flags.js';
+
+const bundledIds = [...gradedLessons, ...testCases];
+
+/** Grades the program that `command` starts. Returns the exit code. */
+export async function check(command: string, lessonArguments: readonly string[], flags: CheckFlags): Promise<number> {
+  const lang = resolveLanguage(flags.lang, process.stdout, process.env);
+  if (isCommandMissing(command)) throw new UsageError(adaptExample(cliMessages().grade.noCommand));
+  const targets = lessonArguments
+    .flatMap(expandWindowsWildcards)
+    .flatMap((word) => resolveTargets(word, command, lessonArguments, flags));
+  const lessons = lessonArguments.length > 0 ? [...new Set(targets)] : await defaultLessons();
+  const engines = startEngines(flags, Math.min(flags.workers, lessons.length));
+  try {
+    const { checkLessons } = await import('./check-lessons.js');
+    return await checkLessons({ command, lessons, isWholeCourse: lessonArguments.length === 0, flags, lang }, engines);
+  } finally {
+    await Promise.allSettled(engines.map(async (engine) => (await engine).close()));
+  }
+}
+
+/** Whether the first argument is empty, or names a lesson or a scenario file instead of a command. */
+function isCommandMissing(command: string): boolean {
+  if (command.trim() === '' || isLesson(command)) return true;
+  return isYaml(command) && !/\s/.test(command);
+}
+
+async function defaultLessons(): Promise<readonly string[]> {
+  const course = customCourse();
+  return course ? (await import('./course-lessons.js')).lessonsToCheck(course) : bundledIds;
+}
+
+/** Only the id of a custom course's lesson resolves to something else: its path. */
+function isCustomLesson(word: string): boolean {
+  return resolveLesson(word) !== word;
+}
+
+function isLesson(word: string): boolean {
+  return isCustomLesson(word) || testCases.includes(word) || catalog().some(({ id }) => id === word);
+}
+
+/** @throws UsageError unless the word names a graded lesson, a test case, scenario files or a folder of them. */
+function resolveTargets(
+  word: string,
+  command: string,
+  lessonArguments: readonly string[],
+  flags: CheckFlags,
+): string[] {
+  if (isCustomLesson(word)) return [resolveLesson(word)];
+  if (bundledIds.includes(word)) return [word];
+  if (isYaml(word) || (existsSync(word) && statSync(word).isDirectory())) return expandTargets([word]);
+  const { notGraded, misspelled, unquoted } = cliMessages().grade;
+  if (isLesson(word)) throw new UsageError([notGraded(word), ...bundledIds].join('\n  '));
+  // A word from an unquoted command, such as `run`, could match part of a test case name, so suggest test cases only
+  // for hyphenated words.
+  const similarNames = findSimilarNames(word, word.includes('-') ? bundledIds : gradedLessons);
+  if (similarNames.length > 0) throw new UsageError(misspelled(escapeControlChars(word), similarNames.join(', ')));
+  const commandArguments = lessonArguments.filter((target) => !isLesson(target)).map(quoteArgument);
+  const quotedCommand = quoteHandlerCommand([command, ...commandArguments].join(' '));
+  const correctedArguments = ['check', quotedCommand, ...lessonArguments.filter(isLesson)].join(' ');
+  throw new UsageError(unquoted(escapeControlChars(word), suggestCommand(correctedArguments, flags)));
+}

@@ -1,0 +1,31 @@
+import { currentLanguage } from '../../../cli/messages/cli-messages.js';
+import { writeStderr } from '../../../cli/stderr.js';
+import { UsageError } from '../../../common/model/errors.js';
+import { gradedLessons } from '../../../simulator/catalog/check-lessons.js';
+import { courseLessons } from '../../../simulator/catalog/course.js';
+import type { CustomCourse } from '../../../simulator/catalog/current-course.js';
+import { loadFile } from '../../../simulator/load/load.js';
+import { readScenario } from '../../../simulator/load/scenario-files.js';
+import { replacedProgram } from '../../../simulator/scenario/external-handlers.js';
+import { courseMessages } from '../../messages/course-messages.js';
+
+/**
+ * Returns the lessons that `check --course` grades, with custom lessons as paths. An external handler can replace only
+ * one built-in consumer, so the first lesson with a consumer determines which.
+ * @throws UsageError if no lesson has a consumer.
+ */
+export function lessonsToCheck({ course, lessonPaths }: CustomCourse): string[] {
+  const allLessons = courseLessons(course);
+  const candidates = allLessons.flatMap(({ id }) => {
+    const target = lessonPaths.get(id) ?? (gradedLessons.includes(id) ? id : null);
+    if (target === null) return [];
+    const program = replacedProgram(loadFile(readScenario(target), currentLanguage()).scenario.processes);
+    return program === null ? [] : [{ target, program }];
+  });
+  const program = candidates[0]?.program;
+  if (program === undefined) throw new UsageError(courseMessages().nothingToCheck);
+  const targets = candidates.filter((candidate) => candidate.program === program).map(({ target }) => target);
+  if (targets.length < allLessons.length)
+    writeStderr(`${courseMessages().checked(targets.length, allLessons.length, program)}\n`);
+  return targets;
+}

@@ -1,0 +1,99 @@
+import { exitCodes } from '../../cli/exit-codes.js';
+import { currentLanguage } from '../../cli/messages/cli-messages.js';
+import { standardOutput } from '../../cli/output.js';
+import { openProgressFile, progressIn } from '../../cli/progress.js';
+import { detectDisplay } from '../../cli/terminal/terminal.js';
+import { launchCommand } from '../../common/api/launcher.js';
+import { UsageError } from '../../common/model/errors.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import { suggestCommand } from '../../simulator/api/suggest-command.js';
+import type { Chapter, Course } from '../../simulator/catalog/course.js';
+import { currentCourse } from '../../simulator/catalog/current-course.js';
+import { courseMessages } from '../messages/course-messages.js';
+import type { CourseProgress } from '../progress.js';
+import {
+  renderCatalog,
+  renderCatalogJson,
+  renderChapter,
+  renderFurtherReading,
+  renderHomework,
+  renderOverview,
+} from '../report/lesson-list.js';
+import type { ListOptions } from '../report/list-layout.js';
+import { renderPath, renderRecap } from '../report/path-list.js';
+import type { CourseFlags, ListFlags } from './course-flags.js';
+
+/** `path` is the learning path, and `deeper` is the further reading: the chapters that follow it. */
+type CourseSection = Chapter | 'path' | 'recap' | 'deeper' | 'homework';
+
+export const defaultTerminalRows = 24;
+
+/**
+ * Prints the lessons in course order. On a terminal the list is shortened to fit the screen, while a pipe gets all of
+ * it.
+ */
+export async function list(name: string | undefined, flags: ListFlags): Promise<number> {
+  const course = currentCourse();
+  const section = name === undefined ? null : findSection(course, name);
+  const output = standardOutput(process.stdout);
+  const chapters = selectChapters(course, section);
+  output.write(
+    flags.format === 'json' ? renderCatalogJson(chapters, currentLanguage()) : formatList(course, section, flags),
+  );
+  await output.finish();
+  return exitCodes.success;
+}
+
+function formatList(course: Course, section: CourseSection | null, flags: ListFlags): string {
+  const { isTTY, rows } = process.stdout;
+  // Piped output must not depend on the user's progress.
+  const { done, wins }: CourseProgress = isTTY
+    ? progressIn(openProgressFile(process.env).read(), course.id)
+    : { done: [] };
+  const options = { ...listOptions(flags), done, wins, isLong: flags.long };
+  // The shell's prompt takes the last row.
+  const freeRows = (rows || defaultTerminalRows) - 1;
+  if (section === 'recap') return renderRecap(course, options, freeRows);
+  if (section === 'homework') return renderHomework(course, options);
+  if (section === 'path') return renderPath(course, options);
+  if (section === 'deeper') return renderFurtherReading(course, options);
+  if (section !== null) return renderChapter(course, section, options);
+  return isTTY && !flags.all && !flags.long
+    ? renderOverview(course, options, freeRows)
+    : renderCatalog(course, options);
+}
+
+export function listOptions({ course, lang }: CourseFlags): ListOptions {
+  return {
+    language: currentLanguage(),
+    ...detectDisplay(process.stdout, process.env, false),
+    done: [],
+    launcher: launchCommand(),
+    toCommand: (args) => suggestCommand(args, { course, lang }),
+  };
+}
+
+function findSection({ path, recap, chapters, homework }: Course, name: string): CourseSection {
+  const keywords: Exclude<CourseSection, Chapter>[] = [];
+  if (path) keywords.push('path');
+  if (recap) keywords.push('recap');
+  if (path && chapters.length > 0) keywords.push('deeper');
+  if (homework.length > 0) keywords.push('homework');
+  const keyword = keywords.find((candidate) => candidate === name);
+  if (keyword) return keyword;
+  const chapter = chapters.find((_, index) => String(index + 1) === name) ?? chapters.find(({ id }) => id === name);
+  if (chapter) return chapter;
+  throw new UsageError(courseMessages().list.noChapter(escapeControlChars(name), chapters.length, keywords));
+}
+
+/** In JSON, the learning path is listed as a chapter, without its challenges. */
+function selectChapters(
+  { path = [], chapters }: Course,
+  section: CourseSection | null,
+): readonly Pick<Chapter, 'id' | 'lessons'>[] {
+  const pathChapter = { id: 'path', lessons: path.map(({ lesson }) => lesson) };
+  if (section === null) return [pathChapter, ...chapters];
+  if (typeof section !== 'string') return [section];
+  if (section === 'path') return [pathChapter];
+  return section === 'deeper' ? chapters : [];
+}

@@ -1,0 +1,68 @@
+import { once } from 'node:events';
+import { startEngine } from '../../../cli/engine.js';
+import { exitCodes } from '../../../cli/exit-codes.js';
+import { cliMessages, currentLanguage } from '../../../cli/messages/cli-messages.js';
+import { writeStderr } from '../../../cli/stderr.js';
+import { UsageError } from '../../../common/model/errors.js';
+import { courseEntries } from '../../../simulator/catalog/course.js';
+import { currentCourse } from '../../../simulator/catalog/current-course.js';
+import { loadAndWarn } from '../../../simulator/commands/load.js';
+import { withCommand } from '../../../simulator/commands/scenario-command.js';
+import { checkVariant } from '../../../simulator/load/variants.js';
+import { renderNotes, renderRunWarnings } from '../../../simulator/run/run-branches.js';
+import { declaredVariants, runVariants } from '../../../simulator/run/run-variants.js';
+import { lessonUrl } from '../../site/course-markup.js';
+import { currentCourseSite, toPlaygroundScenario } from '../../site/course-site.js';
+import { playerSite, type Site, scenarioSite } from '../../site/site.js';
+import { readTraceFile } from '../../site/trace-file.js';
+import { openBrowser } from './browser.js';
+import { hasExplicitLanguage, type OpenFlags } from './page-flags.js';
+import { playgroundAssets } from './playground-assets.js';
+import { serveSite } from './site-server.js';
+
+/** Serves the course, a scenario or a stored trace until a signal ends the process. */
+export async function open(target: string | undefined, flags: OpenFlags): Promise<number> {
+  const isTrace = target !== undefined && /\.json$/i.test(target);
+  if (flags.variant && (isTrace || target === undefined))
+    throw new UsageError(cliMessages().pages.variantNeedsScenario);
+  if (target === undefined) return openCourse(flags);
+  if (isTrace) return serve(playerSite({ traces: [readTraceFile(target)], lang: currentLanguage() }), flags);
+  const isInCourse = courseEntries(currentCourse()).some(({ id }) => id === target);
+  if (isInCourse && !flags.variant) return openCourse(flags, lessonUrl(target));
+  return withCommand(target, flags, async ({ file, lang, engine }) => {
+    const loaded = await loadAndWarn(file, lang);
+    for (const variant of flags.variant ?? []) checkVariant(loaded.scenario, variant);
+    const reports = await runVariants(loaded, await engine, flags.variant ?? declaredVariants(loaded.scenario));
+    for (const { runs, unsupported } of reports)
+      writeStderr(
+        renderRunWarnings(loaded, runs) + renderNotes(loaded, runs) + (unsupported ? `${unsupported.message}\n` : ''),
+      );
+    const scenario = toPlaygroundScenario(loaded, reports, !flags.variant);
+    return serve(scenarioSite(scenario, lang, playgroundAssets()), flags);
+  });
+}
+
+async function openCourse(flags: OpenFlags, page = ''): Promise<number> {
+  const engine = startEngine(flags);
+  // An invalid --postgres must fail immediately, but PGlite can start in parallel with the browser.
+  const externalEngine = flags.postgres === undefined ? null : await engine;
+  try {
+    const lang = currentLanguage();
+    // English is only the default, whereas another language comes from the reader's own locale or menu choice.
+    const detectsLanguage = lang === 'en' && !hasExplicitLanguage(flags);
+    const options = { lang, detectsLanguage, assets: playgroundAssets(), storesAllLessons: false };
+    return await serve(currentCourseSite(engine, options, writeStderr), flags, page);
+  } finally {
+    await externalEngine?.close();
+  }
+}
+
+async function serve(site: Site, flags: OpenFlags, page = ''): Promise<number> {
+  const texts = cliMessages().pages;
+  const { server, address } = await serveSite(site, flags.port);
+  process.stdout.write(`${address}${page}\n`);
+  writeStderr(`${texts.serving}\n`);
+  if (flags.open) openBrowser(address + page, () => writeStderr(`${texts.noBrowser}\n`));
+  await once(server, 'close');
+  return exitCodes.success;
+}

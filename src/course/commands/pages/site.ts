@@ -1,0 +1,47 @@
+import { join } from 'node:path';
+import { startEngine } from '../../../cli/engine.js';
+import { exitCodes } from '../../../cli/exit-codes.js';
+import { cliMessages, currentLanguage } from '../../../cli/messages/cli-messages.js';
+import { standardOutput } from '../../../cli/output.js';
+import { writeStderr } from '../../../cli/stderr.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
+import { courseEntries, courseLessons, isChallenge } from '../../../simulator/catalog/course.js';
+import { currentCourse, customCourse } from '../../../simulator/catalog/current-course.js';
+import { currentCourseSite } from '../../site/course-site.js';
+import { indexAddress } from '../../site/site.js';
+import { buildTarball } from './packed-package.js';
+import { hasExplicitLanguage, type SiteFlags } from './page-flags.js';
+import { playgroundAssets } from './playground-assets.js';
+import { writeSite } from './site-folder.js';
+
+/** Runs the whole course and writes its pages. Returns the exit code. */
+export async function site(folder: string, flags: SiteFlags): Promise<number> {
+  const options = {
+    lang: currentLanguage(),
+    detectsLanguage: !hasExplicitLanguage(flags),
+    assets: playgroundAssets(),
+    storesAllLessons: true,
+    pack: buildTarball,
+    withholdsSolutions: !flags.solutions,
+  };
+  const files = currentCourseSite(startEngine({}), options, writeStderr);
+  const pages = [...files.keys()].filter((path) => path.endsWith('.html'));
+  await writeSite(files, folder, flags, (path) => {
+    const pageNumber = pages.indexOf(path) + 1;
+    if (pageNumber > 0) writeStderr(`${String(pageNumber).padStart(3)}/${pages.length} ${path}\n`);
+  });
+  if (!flags.solutions) writeStderr(describeWithheld());
+  const output = standardOutput(process.stdout);
+  output.write(
+    `${cliMessages().pages.written(courseLessons(currentCourse()).length, escapeControlChars(join(folder, indexAddress)))}\n`,
+  );
+  await output.finish();
+  return exitCodes.success;
+}
+
+function describeWithheld(): string {
+  const { withheld, nothingWithheld, bundledArePublic } = cliMessages().pages;
+  const ids = courseEntries(currentCourse()).flatMap((entry) => (isChallenge(entry) ? entry.id : []));
+  const ownIds = ids.filter((id) => customCourse()?.lessonPaths.has(id));
+  return `${ownIds.length > 0 ? withheld(ownIds.join(', ')) : nothingWithheld}\n${bundledArePublic}\n`;
+}

@@ -1,0 +1,28 @@
+import { readFileSync, statSync } from 'node:fs';
+import { fileErrorText } from '../../cli/messages/cli-messages.js';
+import type { LoadedScenario } from '../../simulator/load/load.js';
+import {
+  type InvalidSolution,
+  parseSolutionFile,
+  type SolutionFile,
+  toUnreadableSolution,
+} from '../challenge/solution-file.js';
+import { solutionMessages } from '../challenge/solution-texts.js';
+
+export function readSolutionFile(
+  path: string,
+  loaded: LoadedScenario,
+  maxBytes: number,
+): SolutionFile | InvalidSolution {
+  let bytes: Uint8Array;
+  try {
+    const stats = statSync(path);
+    // Reading a pipe or a device might never end.
+    if (!stats.isFile()) return toUnreadableSolution(solutionMessages.notFile[loaded.lang]);
+    if (stats.size > maxBytes) return toUnreadableSolution(solutionMessages.tooLarge(maxBytes)[loaded.lang]);
+    bytes = readFileSync(path);
+  } catch (error) {
+    return toUnreadableSolution(fileErrorText(error));
+  }
+  return parseSolutionFile(bytes, loaded);
+}

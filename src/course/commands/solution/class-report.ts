@@ -1,0 +1,95 @@
+import type { Language } from '../../../common/model/text.js';
+import { type Cell, renderCsv, type Separator } from '../../../common/text/csv.js';
+import { toEscapedJson } from '../../../common/text/escaped-json.js';
+import { padEnd, truncateToWidth, widthOf } from '../../../common/text/layout.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
+import { block, type Formatter } from '../../../simulator/report/formatter.js';
+import { describeSolutionError } from '../../challenge/solution-file.js';
+import { solutionMessages } from '../../challenge/solution-texts.js';
+import type { GradeRecord } from './grade.js';
+import type { ReportHeader } from './report-header.js';
+
+const RESULTS = ['won', 'lost', 'error', 'undecided'] as const;
+
+const marks = {
+  won: { sign: '✓', color: 'good' },
+  lost: { sign: '✗', color: 'bad' },
+  error: { sign: '✗', color: 'bad' },
+  undecided: { sign: '○', color: 'warning' },
+} as const;
+
+/** With fewer free columns, the message is omitted instead of truncated. */
+const minMessageColumns = 10;
+
+interface LineLayout {
+  readonly format: Formatter;
+  /** Whether to cut the message at the width of the terminal. A path is never cut. */
+  readonly isTruncated: boolean;
+}
+
+export function renderGradeLine(record: GradeRecord, { format, isTruncated }: LineLayout): string {
+  const { language, paint, columns } = format;
+  const names = solutionMessages.results[language];
+  const { sign, color } = marks[record.result];
+  const nameWidth = Math.max(...Object.values(names).map(widthOf));
+  const label = `${sign} ${padEnd(names[record.result], nameWidth)}`;
+  const path = escapeControlChars(record.solution);
+  const text = withHint(record.result === 'won' ? record.warning : summarize(record, language), record, language);
+  const message = ` · ${escapeControlChars(format.truncate(toOneLine(text)))}`;
+  const freeColumns = isTruncated ? columns - widthOf(`${label}  ${path}`) : Infinity;
+  const shownMessage =
+    text === '' || freeColumns < minMessageColumns ? '' : paint.quiet(truncateToWidth(message, freeColumns));
+  return `${paint[color](label)}  ${path}${shownMessage}\n`;
+}
+
+/** `reportCommand` prints the full report of one file. */
+export function renderClassTotals(
+  records: readonly GradeRecord[],
+  format: Formatter,
+  reportCommand: string | null,
+): string {
+  const { language, paint } = format;
+  const totals = countResults(records);
+  const names = solutionMessages.results[language];
+  const counts = RESULTS.filter((result) => totals[result] > 0).map((result) => `${names[result]}: ${totals[result]}`);
+  const lines = format.item(solutionMessages.totals(records.length, counts.join(', '))[language], 0);
+  if (reportCommand !== null)
+    lines.push(solutionMessages.toSeeReport[language], paint.code(`$ ${escapeControlChars(reportCommand)}`));
+  return block(lines);
+}
+
+export function renderClassJson(records: readonly GradeRecord[], header: ReportHeader): string {
+  const totals = countResults(records);
+  return `${toEscapedJson({ format: 'inbox-sim/solutions', ...header, totals, solutions: records }, 2)}\n`;
+}
+
+export function renderClassCsv(records: readonly GradeRecord[], lang: Language, separator: Separator): string {
+  const rows = records.map((record): Cell[] => [
+    record.solution,
+    solutionMessages.results[lang][record.result],
+    record.result === 'undecided' ? null : Number(record.result === 'won'),
+    toOneLine(summarize(record, lang)),
+    toOneLine(withHint(record.reason ?? record.warning, record, lang)) || null,
+  ]);
+  return renderCsv([solutionMessages.columns[lang], ...rows], separator);
+}
+
+function countResults(records: readonly GradeRecord[]): Record<GradeRecord['result'], number> {
+  const totals = { won: 0, lost: 0, error: 0, undecided: 0 };
+  for (const { result } of records) totals[result]++;
+  return totals;
+}
+
+/** The message, or the first error of a solution that cannot run. */
+function summarize({ message, errors = [] }: GradeRecord, lang: Language): string {
+  const [error] = errors;
+  return error ? describeSolutionError(error, lang) : message;
+}
+
+function withHint(text: string | null | undefined, { hints: [hint] = [] }: GradeRecord, lang: Language): string {
+  return [text, hint && describeSolutionError(hint, lang)].filter(Boolean).join(' · ');
+}
+
+function toOneLine(text: string): string {
+  return text.trim().replace(/\s+/g, ' ');
+}

@@ -1,0 +1,20 @@
+import type { LoadedScenario } from '../../../simulator/load/load.js';
+import { computeChallengeVersion } from '../../challenge/challenge-version.js';
+
+/** The keys that every JSON report of `--solution` has after `format`. */
+export interface ReportHeader {
+  readonly version: 1;
+  readonly challenge: string;
+  readonly challengeVersion: string;
+  readonly gradedAt: string;
+}
+
+/** Call it before grading, during which the author may edit a file that the challenge names. */
+export function createReportHeader(loaded: LoadedScenario): ReportHeader {
+  return {
+    version: 1,
+    challenge: loaded.scenario.id,
+    challengeVersion: computeChallengeVersion(loaded),
+    gradedAt: new Date().toISOString(),
+  };
+}

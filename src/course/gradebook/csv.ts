@@ -1,0 +1,86 @@
+import type { Language } from '../../common/model/text.js';
+import { type Cell, renderCsv, type Separator } from '../../common/text/csv.js';
+import { type Course, courseLessons } from '../../simulator/catalog/course.js';
+import { courseWordings } from '../messages/course-wordings.js';
+import type { StudentResult } from './class-results.js';
+import type { Gradebook } from './gradebook.js';
+import { countLessons, describeResult, percent } from './tables.js';
+
+/**
+ * Renders CSV with one row per student: the name, the grades, and the self-reported columns. Without grades, the
+ * headings have no mark, because spreadsheets that were made for earlier releases refer to them.
+ */
+export function renderResultsCsv(
+  course: Course,
+  { students, assignments }: Gradebook,
+  language: Language,
+  separator: Separator,
+): string {
+  const { columns, outOf, selfReported } = courseWordings[language].results;
+  const hasResultsFiles = students.some(({ files }) => files.length > 0);
+  const reported = hasResultsFiles ? selfReportedColumns(course, students, language) : { heading: [], rows: [] };
+  const heading = [
+    columns.name,
+    ...assignments.flatMap(({ id, cases }) =>
+      [outOf(columns.score, cases.length), columns.result, columns.file].map((column) => `${id}: ${column}`),
+    ),
+    ...(assignments.length > 0 ? reported.heading.map(selfReported) : reported.heading),
+  ];
+  const rows = students.map(({ name, grades, files }, index): Cell[] => [
+    name,
+    ...assignments.flatMap(({ id }) => {
+      const grade = grades.find(({ assignment }) => assignment === id);
+      if (!grade) return [null, null, null];
+      const result = describeResult(grade, language);
+      return [grade.score, grade.isSelfReported ? selfReported(result) : result, grade.file];
+    }),
+    ...(reported.rows[index] ?? []).map((cell) => (files.length > 0 ? cell : null)),
+  ]);
+  return renderCsv([heading, ...rows], separator);
+}
+
+function selfReportedColumns(
+  course: Course,
+  students: readonly StudentResult[],
+  language: Language,
+): { heading: string[]; rows: Cell[][] } {
+  const { columns, outOf } = courseWordings[language].results;
+  const lessons = courseLessons(course);
+  const questionCount = students[0]?.questions ?? 0;
+  const challengeCount = students[0]?.challenges ?? 0;
+  const hasOptionalWins = students.some(({ optionalWins }) => optionalWins);
+  const heading = [
+    outOf(columns.read, countLessons(students[0])),
+    outOf(columns.answered, questionCount),
+    outOf(columns.right, questionCount),
+    columns.percent,
+    columns.outdated,
+    columns.files,
+    ...(challengeCount > 0 ? [outOf(columns.won, challengeCount)] : []),
+    columns.checkPassed,
+    columns.checkTotal,
+    ...lessons.flatMap((lesson) => [
+      `${lesson.id}: ${columns.read}`,
+      ...(lesson.questions.length > 0 ? [`${lesson.id}: ${outOf(columns.right, lesson.questions.length)}`] : []),
+    ]),
+    // This column comes last, so that the others stay in place when a student wins an optional challenge.
+    ...(hasOptionalWins ? [columns.optionalWon] : []),
+  ];
+  const rows = students.map((student): Cell[] => [
+    student.read,
+    student.answered,
+    student.right,
+    percent(student.right, student.questions),
+    student.outdated,
+    student.files.length,
+    ...(challengeCount > 0 ? [student.wins.length] : []),
+    student.check?.passed ?? null,
+    student.check?.total ?? null,
+    ...student.lessons.flatMap((lesson) => {
+      const score = lesson.answered > 0 ? lesson.right : null;
+      return [Number(lesson.isRead), ...(lesson.questions > 0 ? [score] : [])];
+    }),
+    ...(hasOptionalWins ? [student.optionalWins?.length ?? 0] : []),
+  ]);
+  return { heading, rows };
+}

@@ -1,0 +1,52 @@
+import { pluralize } from '../../common/messages/pluralize.en.js';
+
+/** Messages for the learning path, in the terminal and in the table of contents. */
+export const path = {
+  title: 'Learning path',
+  size: (lessons: number, minutes: number) => `${pluralize(lessons, 'lesson')}, about ${pluralize(minutes, 'minute')}`,
+  remainingTime: (minutes: number) => `~${minutes} min left`,
+  minutes: (minutes: number) => `${minutes} min`,
+  finished: 'You finished the learning path. The rest is optional.',
+  end: 'The learning path ends here. The rest is optional.',
+  deeper: 'Advanced',
+  advancedSize: (chapters: number, lessons: number) =>
+    `${pluralize(lessons, 'lesson')} in ${pluralize(chapters, 'chapter')}; read only what you need`,
+  beforeChallenge: 'Challenge:',
+  optionalChallenge: 'Optional challenge',
+  final: 'Final challenge',
+  recap: {
+    name: 'Recap',
+    title: 'Recap: rules to take to a code review',
+    lesson: (number: number) => `Lesson\u00a0${number}`,
+    rerun: 'See a rule broken:',
+  },
+  position: {
+    lesson: (number: number, total: number) => `Lesson ${number} of ${total}`,
+    challenge: (number: number, total: number) => `Challenge · ${number} of ${total}`,
+    chapter: (chapter: number, number: number, total: number) => `Chapter ${chapter} · ${number} of ${total}`,
+    chapterChallenge: (chapter: number) => `Chapter ${chapter} · challenge`,
+  },
+  challenge: 'challenge',
+  won: 'won',
+  homework: (task: string) => `Homework, for later: ${task}`,
+  next: {
+    /** `mend` is the stored name of a fix challenge. */
+    challenge: { break: 'your turn: cause the failure yourself', mend: 'your turn: fix the code' },
+    optionalChallenge: 'an optional challenge: apply what this chapter taught',
+    lesson: (number: number, total: number) => `the next lesson, ${number} of ${total} on the path`,
+    start: (total: number) => `new to this? Start the course at lesson 1 of ${total}`,
+    final: 'the final challenge: apply everything that you learned',
+    recap: 'the rules of the learning path on one screen',
+    homework: 'you can do the homework now, or leave it for later',
+    end: 'the learning path ends here; read the other chapters when you need them',
+  },
+  menu: {
+    path: (size: string) => `learning path: ${size} ...`,
+    deeper: 'advanced: the other chapters ...',
+    recap: 'recap: rules to take to a code review',
+    nextLesson: (title: string) => `next lesson: ${title}`,
+    nextChallenge: (title: string) => `next challenge: ${title}`,
+    whichLessonOrChallenge: 'Which lesson or challenge?',
+    whichChapter: 'Which chapter?',
+  },
+};

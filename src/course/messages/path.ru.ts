@@ -1,0 +1,52 @@
+import { pluralize } from '../../common/messages/pluralize.ru.js';
+import type * as en from './path.en.js';
+
+export const path = {
+  title: 'Маршрут',
+  size: (lessons, minutes) =>
+    `${pluralize(lessons, 'урок', 'урока', 'уроков')}, около ${pluralize(minutes, 'минуты', 'минут', 'минут')}`,
+  remainingTime: (minutes) => `осталось около ${minutes} мин`,
+  minutes: (minutes) => `${minutes} мин`,
+  finished: 'Маршрут пройден. На этом можно остановиться.',
+  end: 'Конец маршрута: на этом можно остановиться.',
+  deeper: 'Дополнительно',
+  advancedSize: (chapters, lessons) =>
+    `${pluralize(lessons, 'урок', 'урока', 'уроков')} в ${pluralize(chapters, 'главе', 'главах', 'главах')}; выбирайте то, что нужно вам`,
+  beforeChallenge: 'Задача:',
+  optionalChallenge: 'Дополнительная задача',
+  final: 'Итоговая задача',
+  recap: {
+    name: 'Памятка',
+    title: 'Памятка: что проверять на код-ревью',
+    lesson: (number) => `Урок\u00a0${number}`,
+    rerun: 'Увидеть сбой:',
+  },
+  position: {
+    lesson: (number, total) => `Урок ${number} из ${total}`,
+    challenge: (number, total) => `Задача · ${number} из ${total}`,
+    chapter: (chapter, number, total) => `Глава ${chapter} · ${number} из ${total}`,
+    chapterChallenge: (chapter) => `Глава ${chapter} · задача`,
+  },
+  challenge: 'задача',
+  won: 'решена',
+  homework: (task) => `Домашнее задание, на потом: ${task}`,
+  next: {
+    challenge: { break: 'ваш ход: устройте сбой сами', mend: 'ваш ход: исправьте код' },
+    optionalChallenge: 'дополнительная задача: примените то, что узнали в этой главе',
+    lesson: (number, total) => `следующий урок маршрута, ${number} из ${total}`,
+    start: (total) => `впервые здесь? Начните курс с урока 1 из ${total}`,
+    final: 'итоговая задача: примените всё, что узнали',
+    recap: 'главные правила маршрута на одном экране',
+    homework: 'уже можно взяться за домашнее задание или отложить его на потом',
+    end: 'это конец маршрута, можно остановиться; остальные главы читайте, когда понадобятся',
+  },
+  menu: {
+    path: (size) => `маршрут: ${size} ...`,
+    deeper: 'дополнительно: остальные главы ...',
+    recap: 'памятка: что проверять на код-ревью',
+    nextLesson: (title) => `следующий урок: ${title}`,
+    nextChallenge: (title) => `следующая задача: ${title}`,
+    whichLessonOrChallenge: 'Какой урок или задача?',
+    whichChapter: 'Какая глава?',
+  },
+} satisfies typeof en.path;

@@ -1,0 +1,103 @@
+// Builds the picture of an edited run. Only invariants are checked, because the author's expectations describe the
+// original steps.
+
+import { assertDefined } from '../../common/base/assert.js';
+import type { LocalText } from '../../common/model/text.js';
+import { type EditedRun, isChanged } from '../../explore/stepping/edited-run.js';
+import type { Run } from '../../simulator/engine/run.js';
+import type { Picture } from '../../simulator/picture/picture.js';
+import { sentences } from '../../simulator/report/picture/local-text.js';
+import { buildPicture } from '../../simulator/report/picture/picture.js';
+import { stopText } from '../../simulator/stored/problems/stop.js';
+import { eventsOf, groupBySteps } from '../../simulator/trace/steps.js';
+import { type editMessages, editText } from './edit-texts.js';
+import { isStopped, type SpecResult } from './execute-spec.js';
+
+export type EditVerdict = keyof typeof editMessages.en.summary;
+
+/** Returns the edited run, labeled with the original branch name. */
+export function toDisplayRun({ original, edited: { run } }: SpecResult): Run {
+  const { name, title } = original.branch;
+  return { ...run, variant: original.variant, branch: { ...run.branch, name, title } };
+}
+
+export function toDisplayPicture(executed: SpecResult): Picture {
+  const { report, edited } = executed;
+  const run = toDisplayRun(executed);
+  const picture = buildPicture(report, run, assertDefined(run.sessions, 'session history'));
+  if (!isChanged(edited)) return picture;
+  const summary = editText((words) => words.summary[evaluateEdits(executed)]);
+  const problems = [...scriptNotes(executed), ...describeRunProblems(run)];
+  return { ...picture, end: { ...picture.end, summary, problems, teaches: null, next: [] } };
+}
+
+export function evaluateEdits({ original, edited: { run } }: SpecResult): EditVerdict {
+  const violatedBefore = invariantNames(original, 'violated');
+  const violated = invariantNames(run, 'violated');
+  const held = invariantNames(run, 'holds');
+  const originalKeys = violationKeys(original);
+  if (violated.length > 0)
+    return violationKeys(run).every((key) => originalKeys.includes(key)) ? 'still-violated' : 'violated';
+  if (isStopped(run)) return 'stopped';
+  if (held.length === 0) return 'unchecked';
+  return violatedBefore.length > 0 && violatedBefore.every((name) => held.includes(name)) ? 'fixed' : 'holds';
+}
+
+/**
+ * Returns the violated invariants with their events, because an edit may violate the same invariant for a different
+ * event.
+ */
+function violationKeys({ invariants }: Run): string[] {
+  return invariants
+    .filter(({ applies, verdict }) => applies && verdict === 'violated')
+    .flatMap(({ name, evidence }) => [
+      name,
+      ...evidence.flatMap(({ args }) => ('event' in args ? `${name} ${args.event}` : [])),
+    ]);
+}
+
+export function invariantNames({ invariants }: Run, wanted: 'holds' | 'violated'): string[] {
+  return invariants.filter(({ applies, verdict }) => applies && verdict === wanted).map(({ name }) => name);
+}
+
+/**
+ * Warns that a new violation may be caused by a scripted actor that ignores failures, rather than by the design being
+ * demonstrated.
+ */
+export function scriptNotes(executed: SpecResult): LocalText[] {
+  const actors = evaluateEdits(executed) === 'violated' ? scriptedActors(executed.edited).join(', ') : '';
+  return actors ? [editText(({ scriptedActors }) => scriptedActors(actors))] : [];
+}
+
+/**
+ * Lists the scripted actors that may affect the result. An actor that only produces records is included only if an edit
+ * names it.
+ */
+function scriptedActors({ scenario, run, edits }: EditedRun): string[] {
+  const editedActors = edits.map(({ edit }) =>
+    edit.kind === 'fault' ? edit.at.actor : 'process' in edit && edit.process,
+  );
+  const activeActors = eventsOf(run.trace, 'operation').flatMap(({ name, actor }) => (name === 'produce' ? [] : actor));
+  return scenario.actors
+    .map(({ name }) => name)
+    .filter((name) => editedActors.includes(name) || activeActors.includes(name));
+}
+
+function describeRunProblems({ trace }: Run): LocalText[] {
+  const skippedSteps = groupBySteps(trace).flatMap(({ began, events }) =>
+    eventsOf(events, 'step-skipped').map(({ of: skippedStep }) => (skippedStep ?? began).step),
+  );
+  const blockedNames = eventsOf(trace, 'run-ended')
+    .flatMap((ended) => ended.blocked)
+    .join(', ');
+  return [
+    ...(skippedSteps.length > 0 ? [editText((words) => words.skipped([...new Set(skippedSteps)]))] : []),
+    ...eventsOf(trace, 'fault-unfired').map(({ fault, operation, step }) =>
+      editText(({ stepping }) => stepping.faultNotTriggered(fault, operation, step)),
+    ),
+    ...sentences(({ wording }) => [
+      ...eventsOf(trace, 'run-stopped').map((event) => stopText(event, wording)),
+      blockedNames && wording.atEnd.stillBlocked(blockedNames),
+    ]),
+  ];
+}

@@ -1,0 +1,41 @@
+// Labels for the operations from which a student picks a fault target.
+
+import type { Formatter } from '../../../simulator/report/formatter.js';
+import { operationName, subjectText } from '../../../simulator/report/narration/reply.js';
+import { sqlText } from '../../../simulator/report/narration/sql.js';
+import type { OperationDone } from '../../../simulator/trace/event.js';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import { challengeWordings } from '../../messages/challenge-wordings.js';
+
+export function operationLabel(operation: OperationDone, format: Formatter): string {
+  const { operations } = challengeWordings[format.language].moves;
+  const { actor, name, sql, result } = operation;
+  if (name === 'fetch') return operations.fetch(actor, formatFetchedRecords(operation, format));
+  if (name === 'produce') return operations.produce(actor, subjectText(operation));
+  if (name === 'begin') return operations.begin(actor);
+  if (name === 'commit') return operations.commit(actor);
+  if (result?.kind === 'offset') return operations.offset(actor, String(result.offset));
+  return operations.other(actor, sql ? sqlText(sql) : operationName(operation));
+}
+
+/** Labels an operation with the record being handled, to distinguish one COMMIT from another. */
+export function labelWithRecord(
+  operation: OperationDone,
+  operations: readonly OperationDone[],
+  format: Formatter,
+): string {
+  const label = operationLabel(operation, format);
+  const fetch = operations.find((candidate) => candidate.name === 'fetch' && isSameUnit(candidate, operation));
+  const record = fetch ? formatFetchedRecords(fetch, format) : '';
+  return label.includes(record) ? label : `${label} (${record})`;
+}
+
+export function isSameUnit(one: OperationDone | undefined, other: OperationDone): boolean {
+  return one?.actor === other.actor && one.unit === other.unit;
+}
+
+function formatFetchedRecords(fetch: OperationDone, format: Formatter): string {
+  return fetchedRecords(fetch)
+    .map((record) => format.record(record))
+    .join(', ');
+}

@@ -1,0 +1,91 @@
+import { cliMessages } from '../../cli/messages/cli-messages.js';
+import type { PostgresEngine } from '../../servers/engine.js';
+import { catalog } from '../../simulator/catalog/catalog.js';
+import { currentCourse, customCourse } from '../../simulator/catalog/current-course.js';
+import { overallVerdict } from '../../simulator/engine/run.js';
+import { filesToAttach } from '../../simulator/load/attached-files.js';
+import { type LoadedScenario, loadFile } from '../../simulator/load/load.js';
+import { readScenario } from '../../simulator/load/scenario-files.js';
+import { traceDocument } from '../../simulator/report/json-trace.js';
+import type { Report } from '../../simulator/report/report.js';
+import { declaredVariants, runVariants } from '../../simulator/run/run-variants.js';
+import { listVariantNames } from '../../simulator/suite/cases.js';
+import { repeatsSolution, withoutSolutions, withoutTestSolutions } from '../challenge/public-source.js';
+import { checkSubtests } from '../challenge/skipped-subtests.js';
+import { courseMessages } from '../messages/course-messages.js';
+import { toPageChallenge } from '../playground/challenge-page.js';
+import { type CourseOptions, courseSite, type PlaygroundScenario, type Site } from './site.js';
+
+/** Returns the site for the current course. Its lessons share one PostgreSQL instance, so they run one at a time. */
+export function currentCourseSite(
+  engine: Promise<PostgresEngine>,
+  options: CourseOptions & { readonly withholdsSolutions?: boolean },
+  warn: (text: string) => void = () => {},
+): Site {
+  let previousRun: Promise<unknown> = Promise.resolve();
+  return courseSite(currentCourse(), options, (lesson) => {
+    const lessonRun = previousRun.then(async () => {
+      const complete = loadFile(readScenario(lesson), options.lang);
+      const isWithheld = options.withholdsSolutions && customCourse()?.lessonPaths.has(lesson);
+      const loaded = isWithheld ? await withholdSolutions(complete, await engine, warn) : complete;
+      const reports = await runVariants(loaded, await engine, declaredVariants(loaded.scenario));
+      const unsupported = reports.find((report) => report.unsupported)?.unsupported;
+      if (unsupported) warn(`${unsupported.message}\n`);
+      else if (reports.some(endedUnexpectedly)) warn(`${courseMessages().unexpectedEnd(loaded.file.name)}\n`);
+      const startsWithoutVariant = true;
+      return toPlaygroundScenario(loaded, reports, startsWithoutVariant);
+    });
+    previousRun = lessonRun.catch(() => {});
+    return lessonRun;
+  });
+}
+
+/** The page is built from the returned copy alone, so none of its data can reveal a solution. */
+async function withholdSolutions(
+  loaded: LoadedScenario,
+  { server }: PostgresEngine,
+  warn: (text: string) => void,
+): Promise<LoadedScenario> {
+  const { file, scenario, lang } = loaded;
+  if (!scenario.challenge) return loaded;
+  const subtestLists = await checkSubtests(loaded, server);
+  const publicFile = { ...file, text: withoutSolutions(file.text, scenario.challenge, subtestLists) };
+  if (repeatsSolution(scenario.challenge, [publicFile.text, ...Object.values(filesToAttach(publicFile))]))
+    warn(`${cliMessages().pages.repeatsSolution(file.name)}\n`);
+  return loadFile(publicFile, lang);
+}
+
+function endedUnexpectedly({ runs }: Report): boolean {
+  return overallVerdict(runs) !== 'as-expected';
+}
+
+/**
+ * `startsWithoutVariant` means that the first report is of the unmodified scenario. A challenge that is opened with a
+ * variant is an ordinary scenario.
+ */
+export function toPlaygroundScenario(
+  loaded: LoadedScenario,
+  reports: readonly Report[],
+  startsWithoutVariant: boolean,
+): PlaygroundScenario {
+  const traces = reports.map(traceDocument);
+  const [first] = reports;
+  const challenge = startsWithoutVariant && first && toPageChallenge(loaded, first, traces[0]?.picture);
+  const variants = listVariantNames(loaded.scenario);
+  return {
+    traces,
+    source: toPlaygroundSource(loaded),
+    variants,
+    asWritten: startsWithoutVariant,
+    ...(challenge && { challenge }),
+  };
+}
+
+/** The playground already includes the bundled lessons. Any other scenario is embedded in its page. */
+function toPlaygroundSource({ file, scenario }: LoadedScenario): PlaygroundScenario['source'] {
+  const { target, text } = file;
+  const isBundled = !customCourse()?.lessonPaths.has(target) && catalog().some(({ id }) => id === target);
+  return isBundled && !scenario.challenge
+    ? { lesson: target }
+    : { text: withoutTestSolutions(text), files: filesToAttach(file) };
+}

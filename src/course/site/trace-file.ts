@@ -1,0 +1,29 @@
+import { platform } from '#platform';
+import { cliMessages, currentLanguage, fileErrorText } from '../../cli/messages/cli-messages.js';
+import { UsageError } from '../../common/model/errors.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import type { TraceDocument } from '../../simulator/json-trace/document.js';
+import { readTraceDocument, type TraceReadResult, traceSizeProblem } from '../../simulator/json-trace/read-document.js';
+
+/** @throws UsageError if the file is not a JSON trace. */
+export function readTraceFile(path: string): TraceDocument {
+  const cannotReadError = (reason: string) =>
+    new UsageError(cliMessages().cannotRead(escapeControlChars(path), reason));
+  const withReadError = <T>(action: () => T): T => {
+    try {
+      return action();
+    } catch (error) {
+      throw cannotReadError(fileErrorText(error));
+    }
+  };
+  const { kind, bytes } = withReadError(() => platform.files.stat(path));
+  // Reading a pipe or a device might never end.
+  if (kind !== 'file') throw cannotReadError(cliMessages().pages.notRegularFile);
+  const problem = traceSizeProblem(bytes);
+  const readResult: TraceReadResult = problem
+    ? { problem }
+    : readTraceDocument(withReadError(() => platform.files.read(path)));
+  if ('problem' in readResult)
+    throw new UsageError(`${escapeControlChars(path)}: ${readResult.problem[currentLanguage()]}`);
+  return readResult.document;
+}

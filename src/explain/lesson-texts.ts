@@ -1,0 +1,27 @@
+import { platform } from '#platform';
+import { currentLanguage } from '../cli/messages/cli-messages.js';
+import { courseLessons } from '../simulator/catalog/course.js';
+import { currentCourse, customCourse } from '../simulator/catalog/current-course.js';
+import { loadFile } from '../simulator/load/load.js';
+import { readScenario } from '../simulator/load/scenario-files.js';
+import { collectLessonTexts, type SearchedLesson } from './lesson-search.js';
+
+const { files } = platform;
+
+/** The texts of the bundled lessons. The build stores them apart from the course, which every `run` reads. */
+export function bundledLessonTexts(): readonly SearchedLesson[] {
+  return JSON.parse(new TextDecoder().decode(files.read(files.packagePath('dist/lesson-texts.json'))));
+}
+
+/**
+ * Returns the texts of the current course's lessons, in order.
+ * @throws UsageError if a custom lesson has become invalid.
+ */
+export function courseLessonTexts(): SearchedLesson[] {
+  const bundled = bundledLessonTexts();
+  return courseLessons(currentCourse()).flatMap(({ id }) =>
+    customCourse()?.lessonPaths.has(id)
+      ? { id, texts: collectLessonTexts(loadFile(readScenario(id), currentLanguage()).scenario) }
+      : bundled.filter((lesson) => lesson.id === id),
+  );
+}

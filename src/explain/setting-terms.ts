@@ -1,0 +1,58 @@
+import { formatDuration } from '../common/base/time.js';
+import type { NotSimulatedReason } from '../common/model/kafka-setting.js';
+import type { Language } from '../common/model/text.js';
+import { brokerSettings, topicSettings } from '../servers/kafka/config/broker-config.js';
+import { consumerSettings, producerSettings } from '../servers/kafka/config/client-config.js';
+import type { Setting, Settings } from '../servers/kafka/config/settings.js';
+import { diagnosticWordings } from '../simulator/report/errors/diagnostics.js';
+import { plainTerm, type Term } from './term.js';
+import { explainWordings } from './terms.js';
+
+/** Each family of settings, and the key paths under which a scenario sets them. */
+const settingFamilies: readonly { readonly settings: Settings; readonly parents: readonly string[] }[] = [
+  { settings: topicSettings, parents: ['topics.<name>.config'] },
+  { settings: brokerSettings, parents: ['broker'] },
+  { settings: consumerSettings, parents: ['processes.<name>.consumer', 'actors.<name>.consumer'] },
+  { settings: producerSettings, parents: ['processes.<name>.producer', 'actors.<name>.producer'] },
+];
+
+/** The terms for Kafka settings and their values. If a setting is not simulated, its entry explains why. */
+export function settingTerms(language: Language): Term[] {
+  return settingFamilies.flatMap(({ settings, parents }) => [
+    ...Object.entries(settings.simulated).flatMap(([name, setting]) =>
+      buildSettingTerms(name, setting, parents, language),
+    ),
+    ...Object.entries(settings.notSimulated).map(([name, reason]) =>
+      plainTerm('setting', name, [`${settings.component}: ${whyNotSimulated(name, null, reason, language)}`]),
+    ),
+  ]);
+}
+
+function buildSettingTerms(name: string, setting: Setting, parents: readonly string[], language: Language): Term[] {
+  const wording = explainWordings[language];
+  const text = wording.settings[name] ?? '';
+  const keyPathsWithValue = (value: string) => parents.map((parent) => `${parent}: {${name}: ${value}}`);
+  const { values = [], notSimulated = {} } = setting.type === 'enum' ? setting : {};
+  const defaultValue = setting.type === 'duration-ms' ? formatDuration(setting.default) : setting.default;
+  const paragraphs = [
+    text,
+    ...(values.length > 0 ? [wording.values(values.join(', '))] : []),
+    ...(defaultValue === null ? [] : [wording.kafkaDefault(String(defaultValue))]),
+  ];
+  return [
+    plainTerm('setting', name, paragraphs, keyPathsWithValue('...')),
+    ...values.map((value) => plainTerm('value', value, [text], keyPathsWithValue(value))),
+    ...Object.entries(notSimulated).map(([value, reason]) =>
+      plainTerm('value', value, [whyNotSimulated(name, value, reason, language)]),
+    ),
+  ];
+}
+
+function whyNotSimulated(
+  setting: string,
+  value: string | null,
+  reason: NotSimulatedReason,
+  language: Language,
+): string {
+  return `${diagnosticWordings[language].sentences['not-simulated']({ setting, value, reason })}.`;
+}

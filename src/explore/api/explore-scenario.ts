@@ -1,0 +1,171 @@
+import { platform } from '#platform';
+import {
+  arrayCheck,
+  checkBoolean,
+  checkOptions,
+  choiceCheck,
+  integerCheck,
+  type OptionChecks,
+  shapeCheck,
+  stringCheck,
+} from '../../common/api/arguments.js';
+import { enableYielding } from '../../common/base/event-loop.js';
+import { ModuleStopped } from '../../common/model/errors.js';
+import { SEARCH_FAULTS } from '../../common/model/fault.js';
+import { escapeMultiline } from '../../common/text/visible.js';
+import { listEntries, withPrograms } from '../../javascript/api/with-programs.js';
+import { limitRanges, withoutScenarioTimeout } from '../../servers/postgres/limit-options.js';
+import { scenarioChecks } from '../../simulator/api/run-scenario.js';
+import { withServer } from '../../simulator/api/scenario-server.js';
+import { inlineName } from '../../simulator/api/scenario-source.js';
+import type { ScenarioSource } from '../../simulator/api/scenario-types.js';
+import { pathArgument, suggestCommand } from '../../simulator/api/suggest-command.js';
+import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.js';
+import type { LoadedScenario } from '../../simulator/load/load.js';
+import { explainError, explainStoppedSearch } from '../../simulator/run/error-texts.js';
+import { exploreBounds } from '../explore-defaults.js';
+import { listFailures } from '../report/checked.js';
+import { type ExplorationWithToken, explorationDocument } from '../report/json.js';
+import { renderExploration } from '../report/text.js';
+import { withReplays } from '../report/uncaught.js';
+import { isConclusive, violatedInvariants } from '../report/verdict.js';
+import { baseToExplore } from '../search-scenario.js';
+import type { ExplorationResult, ExploreOptions } from './exploration-types.js';
+import { searchSchedules } from './search-schedules.js';
+import { findWorkerObstacle } from './workers/worker-count.js';
+
+const checks: OptionChecks<ExploreOptions> = {
+  variant: scenarioChecks.variant,
+  quick: checkBoolean,
+  thorough: checkBoolean,
+  depth: integerCheck(...exploreBounds.depth),
+  branch: stringCheck('the name of a branch'),
+  faults: arrayCheck(`an array with any of ${SEARCH_FAULTS.join(', ')}`, choiceCheck(SEARCH_FAULTS)),
+  maxFaults: integerCheck(0, exploreBounds.faults),
+  crashes: integerCheck(0, exploreBounds.faults),
+  processes: integerCheck(...exploreBounds.processes),
+  budget: shapeCheck(
+    { schedules: integerCheck(1, 999_999_999) },
+    { milliseconds: integerCheck(...limitRanges.scenarioTimeout) },
+  ),
+  workers: integerCheck(...exploreBounds.workers),
+  statementTimeout: scenarioChecks.statementTimeout,
+  memoryLimit: scenarioChecks.memoryLimit,
+  postgres: scenarioChecks.postgres,
+  signal: scenarioChecks.signal,
+  programs: scenarioChecks.programs,
+  entries: scenarioChecks.entries,
+};
+
+export async function checkAndExplore(source: ScenarioSource, options: ExploreOptions): Promise<ExplorationResult> {
+  checkOptions(options, checks);
+  const { crashes = 0, maxFaults = crashes } = options;
+  if (crashes > maxFaults)
+    throw new RangeError(`crashes must be at most maxFaults (${maxFaults}), because a crash counts as a fault`);
+  if (options.quick && options.thorough) throw new TypeError('quick cannot be used with thorough');
+  if (options.depth !== undefined && options.postgres !== undefined)
+    throw new TypeError('depth cannot be used with postgres, because that search has no order of depth');
+  if ((options.workers ?? 1) > 1 && options.programs)
+    throw new TypeError('workers cannot be used with programs, because a function cannot be sent to another process');
+  // A search answers most queries from its cache, so it would block the caller's timers.
+  enableYielding(platform.host);
+  return withPrograms(source, options, true, async (loaded) => {
+    const found = await search(loaded, options);
+    const uncaught = withReplays(found.uncaught ?? [], (token) => toReplayCall(token, options));
+    const result = toResult({ ...found, uncaught }, loaded.storedWarnings ?? '');
+    const crashes = [...uncaught, ...listFailures(found.exploration).flatMap((failed) => failed.uncaught)];
+    if (crashes.length === 0) return result;
+    const failure = toModuleFailure(crashes.map(({ error }) => error));
+    // A test runner's summary may show only the first line.
+    const [headline, details] = failure.message.split('\n');
+    throw new ModuleStopped(`${headline}\n${details}\n\n${result.text}`, failure);
+  });
+}
+
+async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<ExplorationWithToken> {
+  const { name, target } = loaded.file;
+  const base = baseToExplore(loaded, { ...options, processes: options.processes ?? 1 });
+  const faults = options.faults && SEARCH_FAULTS.filter((kind) => options.faults?.includes(kind));
+  const entries = listEntries(options);
+  const obstacle = findWorkerObstacle({ hasOwnCode: entries.length > 0, postgres: options.postgres });
+  const count = obstacle ? 1 : (options.workers ?? 1);
+  const workerSettings = { count, file: loaded.file, modules: [], entries, limits: options };
+  const result = await withServer(withoutScenarioTimeout(options), (server, signal) =>
+    searchSchedules(base, server, { ...options, programs: new Map(), faults, signal, workerSettings }).catch(
+      (error: unknown) => {
+        throw explainError(
+          explainStoppedSearch(error, name, 'en', (token) => toReplayCall(token, options)),
+          name,
+          'en',
+        );
+      },
+    ),
+  );
+  const toReplay = ({ token }: { readonly token: string | null }) => {
+    if (token === null) return null;
+    if (options.programs || options.entries) return toReplayCall(token, options);
+    return target === inlineName ? null : suggestCommand(`run ${pathArgument(target)} --replay ${token}`, options);
+  };
+  return {
+    ...result,
+    replay: toReplay(result),
+    failureReplays: listFailures(result.exploration).map(toReplay),
+    thoroughCommand: `exploreScenario(scenario, { ...options, ${options.quick ? 'quick: false, ' : ''}thorough: true })`,
+  };
+}
+
+/** The command line cannot name the functions that a caller has passed. */
+function toReplayCall(token: string, options: ExploreOptions): string {
+  const given = (['programs', 'entries'] as const).filter((name) => options[name]);
+  return `runScenario(scenario, { ${given.join(', ')}, replay: '${token}' })`;
+}
+
+/** Converts the counts to numbers, because neither `JSON.stringify` nor a Jest worker can serialize a `bigint`. */
+function toResult(result: ExplorationWithToken, warnings: string): ExplorationResult {
+  const {
+    scenario,
+    variant,
+    bound,
+    complete,
+    depth,
+    schedules,
+    ends,
+    unavoidable,
+    skippedSteps,
+    counterexample,
+    conditions,
+  } = explorationDocument(result);
+  const { exploration } = result;
+  // The command exits with 0 if no program could prevent a violation. But `run` fails, so the invariant did not hold.
+  const failedInRun = (exploration.written?.violations ?? []).flatMap(({ invariant, isDeclared, excuse }) =>
+    isDeclared || excuse === 'excluded-fault' ? [] : invariant,
+  );
+  const failures = listFailures(exploration);
+  const violated = [
+    ...new Set([
+      ...violatedInvariants(exploration),
+      ...failedInRun,
+      ...failures.flatMap((failure) => failure.violated),
+    ]),
+  ];
+  let verdict: 'violated' | 'held' | 'inconclusive' = 'inconclusive';
+  if (violated.length + failures.length > 0) verdict = 'violated';
+  else if (isConclusive(exploration)) verdict = 'held';
+  return {
+    verdict,
+    violated,
+    scenario,
+    variant,
+    bound,
+    complete,
+    ...(depth !== undefined && { depth }),
+    schedules: Number(schedules),
+    ends: ends.map((end) => ({ violated: end.violated, count: Number(end.count) })),
+    unavoidable: { schedules: Number(unavoidable.schedules), violated: unavoidable.violated },
+    skippedSteps,
+    counterexample,
+    ...(conditions && { conditions }),
+    text: renderExploration([result], { columns: 80, color: 0, lang: 'en' }),
+    notes: escapeMultiline(warnings),
+  };
+}

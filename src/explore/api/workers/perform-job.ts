@@ -1,0 +1,104 @@
+// One subtest in a worker. It starts from nothing but its job, so its result does not depend on the worker's earlier
+// ones.
+
+import { assertDefined } from '../../../common/base/assert.js';
+import { yieldIfDue } from '../../../common/base/event-loop.js';
+import { listUncaughtErrors, setSetupChecks } from '../../../common/model/program-module.js';
+import { listCurrentModules } from '../../../javascript/scope/loaded-module.js';
+import { addFacts, type ModuleFacts, readFacts } from '../../../javascript/scope/module-facts.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { loadFile } from '../../../simulator/load/load.js';
+import { wordings } from '../../../simulator/messages/wordings.js';
+import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
+import type { DelegatedResult } from '../../conditions/delegation.js';
+import { planConditions } from '../../conditions/plan.js';
+import type { SubtestOutcome } from '../../conditions/subtest.js';
+import { type DeepeningContext, SubtestLog } from '../../conditions/subtest-log.js';
+import { explore } from '../../explore.js';
+import type { FinishedWork } from '../../free-run/work-log.js';
+import { SharedReplies } from '../../reply-cache/shared-replies.js';
+import { describeObstacle } from '../../report/checklist.js';
+import { createSubtestSearch } from '../../subtest-search.js';
+import { digestScenario, type JobResult, type SubtestJob, type WorkerSetup } from './messages.js';
+
+/** Call it with modules that have not run yet. Returns null for a subtest that the main process has to perform. */
+export async function performJob(
+  { plan, subtest: request, facts }: SubtestJob,
+  setup: WorkerSetup,
+  server: DatabaseServer,
+  stop: AbortController,
+): Promise<JobResult | null> {
+  const { scenarioDigest, conditions, facts: planFacts, ...target } = plan;
+  const { scenario } = loadFile(setup.file, 'en');
+  if (digestScenario(scenario) !== scenarioDigest) return null;
+  const base = { ...target, source: setup.file.text, scenario };
+  setSetupChecks(scenario.processes, 'off');
+  learn(planFacts);
+  const planned = planConditions(base, conditions).get(request.condition);
+  const subtest = planned?.kind === 'subtests' && planned.subtests.find(({ id }) => id === request.id);
+  if (!subtest) return null;
+  learn(facts);
+  const errorCount = listUncaughtErrors(scenario.processes).length;
+  const work: FinishedWork = { inSchedules: new Set(), inRecovery: new Set() };
+  const log = new SubtestLog(base, createContext(base, setup, server, stop, work));
+  const attempt = await log.attempt(subtest, request.depths);
+  const outcome = toPlainOutcome(attempt.outcome);
+  if (!outcome || stop.signal.aborted || listUncaughtErrors(scenario.processes).length > errorCount) return null;
+  return {
+    subtest: { ...attempt, outcome, work },
+    modules: listCurrentModules().map((module) => ({ facts: readFacts(module), reactions: module.reactions.next })),
+  };
+}
+
+function learn(facts: readonly ModuleFacts[]): void {
+  for (const [index, module] of listCurrentModules().entries()) addFacts(module, assertDefined(facts[index], 'facts'));
+}
+
+/** The first violation ends the job, even if a control might show that it must be tolerated. */
+function createContext(
+  base: BaseScenario,
+  { bound, maxSchedules }: WorkerSetup,
+  server: DatabaseServer,
+  stop: AbortController,
+  work: FinishedWork,
+): DeepeningContext {
+  const { signal } = stop;
+  const shouldContinue = async () => {
+    await yieldIfDue();
+    return !signal.aborted;
+  };
+  const search = createSubtestSearch({ base, bound }, server, {
+    search: explore,
+    signal,
+    programs: new Map(),
+    endsAtLimit: true,
+    sharedReplies: new SharedReplies(),
+    isOverdue: () => signal.aborted,
+    shouldStop: async ({ foundViolation, executedSchedules }) => {
+      if (foundViolation) stop.abort();
+      return !(await shouldContinue()) || executedSchedules >= maxSchedules;
+    },
+  });
+  const onWork = (done: FinishedWork) => {
+    for (const phase of ['inSchedules', 'inRecovery'] as const) for (const piece of done[phase]) work[phase].add(piece);
+  };
+  return {
+    server,
+    signal,
+    shouldContinue,
+    onWork,
+    onTolerated: () => stop.abort(),
+    search: async (derived, subtestBound, continuation) => {
+      const exploration = await search(derived, subtestBound, continuation);
+      onWork(exploration.work);
+      return exploration;
+    },
+  };
+}
+
+/** Returns null if the report needs the runs behind the outcome. */
+function toPlainOutcome(outcome: SubtestOutcome): DelegatedResult['outcome'] | null {
+  if (outcome.kind === 'failed' || outcome.kind === 'tolerated') return null;
+  if (outcome.kind !== 'incomplete') return outcome;
+  return describeObstacle({ unfinished: outcome }, wordings.en) === null ? { kind: 'incomplete' } : null;
+}

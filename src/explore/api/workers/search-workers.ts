@@ -1,0 +1,81 @@
+// The workers of one search. Only a search that may use several loads this file.
+
+import { limits } from '../../../common/base/limits.js';
+import { nodeHost } from '../../../common/platform/node/host.js';
+import { readUsableBytes } from '../../../common/platform/node/machine.js';
+import { listCurrentModules } from '../../../javascript/scope/loaded-module.js';
+import { type LimitOptions, toEngineLimits, withoutScenarioTimeout } from '../../../servers/postgres/limit-options.js';
+import type { SearchFiles, WorkerSetup } from './messages.js';
+import { SubtestScheduler } from './subtest-scheduler.js';
+import { WorkerPool } from './worker-pool.js';
+import { WorkerProcess } from './worker-process.js';
+
+export interface WorkerSettings extends SearchFiles {
+  /** It includes the main process. */
+  readonly count: number;
+  readonly limits: LimitOptions;
+  /** Called before each worker starts. */
+  readonly onStart?: (() => unknown) | undefined;
+  /** Called at the end, if the memory left room for fewer workers than the search could have used. */
+  readonly onShortage?: ((affordableCount: number) => void) | undefined;
+}
+
+const pollMilliseconds = 50;
+
+/** Create it within the scope of the modules. */
+export class SearchWorkers {
+  readonly scheduler: SubtestScheduler;
+  readonly #pool: WorkerPool;
+  #nextPoll = nodeHost.milliseconds() + limits.explore.workerDelayMilliseconds;
+
+  constructor(
+    readonly settings: WorkerSettings,
+    search: Pick<WorkerSetup, 'bound' | 'maxSchedules'>,
+    readonly signal: AbortSignal,
+  ) {
+    const { count, file, modules, entries } = settings;
+    const { statementTimeout, memoryLimit, maxRows } = settings.limits;
+    const workerLimits = withoutScenarioTimeout({ statementTimeout, memoryLimit, maxRows });
+    const { residentBytes = limits.engine.residentBytes } = toEngineLimits(workerLimits);
+    this.#pool = new WorkerPool({
+      size: count - 1,
+      start: (listener) => {
+        settings.onStart?.();
+        return new WorkerProcess({ ...search, file, modules, entries, limits: workerLimits }, listener);
+      },
+      readOwnBytes: nodeHost.residentBytes,
+      findMaxBytes: (usedBytes) => Math.min(residentBytes, readUsableBytes(usedBytes)),
+      onChange: () => this.scheduler.dispatch(),
+    });
+    this.scheduler = new SubtestScheduler(listCurrentModules(), this.#pool);
+    signal.addEventListener('abort', this.#closePool);
+  }
+
+  /**
+   * Call it between schedules.
+   * @throws SetupAborted if a worker has died.
+   */
+  poll(): void {
+    if (this.signal.aborted) return;
+    this.#pool.checkHealth();
+    if (nodeHost.milliseconds() < this.#nextPoll) return;
+    this.scheduler.poll();
+    this.#nextPoll = nodeHost.milliseconds() + pollMilliseconds;
+  }
+
+  /** Returns the result of the search once no worker is left. */
+  async finish<Result>(search: Promise<Result>): Promise<Result> {
+    try {
+      const result = await search;
+      // A signal to the whole group ends a worker that has not installed its handlers yet.
+      if (!this.signal.aborted) this.#pool.checkHealth();
+      if (this.#pool.affordableCount !== null) this.settings.onShortage?.(this.#pool.affordableCount);
+      return result;
+    } finally {
+      this.signal.removeEventListener('abort', this.#closePool);
+      await this.#closePool();
+    }
+  }
+
+  readonly #closePool = () => this.#pool.close();
+}

@@ -1,0 +1,100 @@
+import { effectOnRequest, isCrash, isLoss } from '../../common/model/fault.js';
+import type { Language } from '../../common/model/text.js';
+import { quoteBlank } from '../../common/text/visible.js';
+import { feedbackWordings } from '../../course/messages/challenge-wordings.js';
+import type { Run } from '../../simulator/engine/run.js';
+import type { Instruction } from '../../simulator/programs/inline/code.js';
+import type { FeedbackWording } from '../messages/cause.en.js';
+import { type Harm, isAffectedRow, nameAffectedEvent } from './harm.js';
+import type { CodeProcess, ExecutedLine, Iteration } from './iterations.js';
+import { listWrites, type Write } from './writes.js';
+
+/** Describes what one process did with the affected event, and collects the lines that it mentions. */
+export class LossExplainer {
+  readonly texts: FeedbackWording['why'];
+  /** The name of the affected event. */
+  readonly event: string;
+  /** All iterations of the process. */
+  readonly iterations: readonly Iteration[];
+  /** The iterations that handled the affected event. */
+  readonly attempts: readonly Iteration[];
+
+  constructor(
+    readonly run: Run,
+    readonly harm: Harm,
+    readonly process: CodeProcess,
+    readonly allIterations: readonly Iteration[],
+    readonly language: Language,
+    readonly mentioned: Set<Instruction>,
+  ) {
+    this.texts = feedbackWordings[language].why;
+    this.event = nameAffectedEvent(harm) || this.texts.theEvent;
+    this.iterations = allIterations.filter((iteration) => iteration.process === process);
+    this.attempts = this.iterations.filter((iteration) => this.#handlesEvent(iteration));
+  }
+
+  /** The name of the event that an iteration handled, or else that of the affected one. */
+  nameEvent({ record }: Iteration): string {
+    return quoteBlank(record?.event ?? this.event);
+  }
+
+  /** Narrows the explanation to one event, if the violation itself names none or several. */
+  focusOn(event: string): LossExplainer {
+    const harm = { ...this.harm, events: [event], key: '' };
+    return new LossExplainer(this.run, harm, this.process, this.allIterations, this.language, this.mentioned);
+  }
+
+  /** For lines that are part of the story, but not at fault. */
+  withoutMentions(): LossExplainer {
+    return new LossExplainer(this.run, this.harm, this.process, this.allIterations, this.language, new Set());
+  }
+
+  /** Returns the line's number, and marks the line. */
+  mention({ instruction }: Pick<ExecutedLine, 'instruction'>): number {
+    this.mentioned.add(instruction);
+    return this.process.fileLines?.[instruction.line - 1] ?? instruction.line;
+  }
+
+  isAffected({ iteration, change: { table, before, after } }: Write): boolean {
+    return isAffectedRow(this.harm, this.run, `${iteration.process.database}.${table}`, after ?? before);
+  }
+
+  columnsOf({ iteration, change }: Write): readonly string[] {
+    return this.run.world.databases.get(iteration.process.database)?.get(change.table)?.info.columns ?? [];
+  }
+
+  /** Whether the line sent or received the affected event's id. */
+  carriesEvent({ operation: { sql, values = [], result } }: ExecutedLine): boolean {
+    const carriedValues = [...values, ...(sql?.values ?? []), ...(result?.kind === 'sql' ? result.rows.flat() : [])];
+    if (result?.kind === 'response') carriedValues.push(...Object.values(result.request));
+    return this.harm.events.some((event) => carriedValues.includes(event));
+  }
+
+  /** Returns a clause that says how a line failed. */
+  describeFailure(line: ExecutedLine): string {
+    const { actor, fault, error, server } = line.operation;
+    const { failure } = this.texts;
+    const lineNumber = this.mention(line);
+    const wasExecuted = effectOnRequest(fault?.kind) === 'executed';
+    if (isCrash(fault?.kind))
+      return wasExecuted ? failure.crashAfter(actor, lineNumber) : failure.crashBefore(actor, lineNumber);
+    if (isLoss(fault?.kind) && !wasExecuted) return failure.lostRequest(lineNumber);
+    if (isLoss(fault?.kind)) return server === 'done' ? failure.lostSuccess(lineNumber) : failure.lostReply(lineNumber);
+    return fault ? failure.transient(lineNumber) : failure.error(lineNumber, error?.code ?? '');
+  }
+
+  describeFaults(): string[] {
+    const lines = this.iterations.flatMap((iteration) => iteration.lines);
+    return lines.flatMap((line) => (line.operation.fault ? this.describeFailure(line) : []));
+  }
+
+  #handlesEvent(iteration: Iteration): boolean {
+    const { events, key } = this.harm;
+    if (events.length === 0 && key === '') return true;
+    if (iteration.record && events.length > 0) return events.includes(iteration.record.event ?? '');
+    return (
+      iteration.lines.some((line) => this.carriesEvent(line)) ||
+      listWrites([iteration]).some((write) => this.isAffected(write))
+    );
+  }
+}

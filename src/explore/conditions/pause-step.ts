@@ -1,0 +1,7 @@
+import { formatDuration } from '../../common/base/time.js';
+import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.js';
+
+/** A search places this step between any two operations, and counts it as no fault. For modules, see `free-run/pause.ts`. */
+export function pauseStep(milliseconds: number): ScheduledStep {
+  return { yaml: `advance: ${formatDuration(milliseconds)}`, isPause: true };
+}

@@ -1,0 +1,36 @@
+import { assertDefined } from '../../common/base/assert.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import { type Run, runBranch } from '../../simulator/engine/run.js';
+import type { Scenario } from '../../simulator/scenario/scenario.js';
+import { KafkaLosses } from '../free-run/kafka-losses.js';
+import type { TimeDependence } from '../free-run/time-use.js';
+
+/** A schedule that was run as an ordinary scenario. */
+export interface GeneratedRun {
+  readonly scenario: Scenario;
+  readonly run: Run;
+  /** The violations that Kafka's retention or an expired offset caused. */
+  readonly unavoidable: readonly string[];
+  /** PostgreSQL's error messages, by operation id. */
+  readonly serverMessages: ReadonlyMap<number, string>;
+}
+
+/** Runs the only branch of a generated scenario. */
+export async function runGenerated(
+  scenario: Scenario,
+  server: DatabaseServer,
+  time?: TimeDependence,
+): Promise<GeneratedRun> {
+  const losses = new KafkaLosses(time?.offsetsExpire ?? false);
+  let serverMessages: ReadonlyMap<number, string> = new Map();
+  const run = await runBranch(scenario, assertDefined(scenario.branches[0], 'branch'), server, {
+    onStart: ({ recorder }) => {
+      serverMessages = recorder.serverMessages;
+    },
+    onEvent: (event, world) => losses.observe(event, world),
+  });
+  const explainedByLosses = run.invariants.filter(
+    (invariant) => invariant.verdict === 'violated' && losses.explains(invariant, run.world),
+  );
+  return { scenario, run, serverMessages, unavoidable: explainedByLosses.map(({ name }) => name) };
+}

@@ -1,0 +1,28 @@
+// What a search shows of its first failure while it goes on.
+
+import { assertDefined } from '../../common/base/assert.js';
+import type { Wording } from '../../simulator/messages/wordings.js';
+import { type CheckedExploration, listFailures } from './checked.js';
+import { summarizeFailure } from './checklist.js';
+import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
+
+export interface CounterexampleView {
+  readonly title: string;
+  readonly steps: readonly StepSummary[];
+  readonly findings: readonly string[];
+}
+
+export function summarizeFirstExample(soFar: CheckedExploration, wording: Wording): CounterexampleView {
+  const [failure] = listFailures(soFar);
+  if (failure) {
+    const { situation, steps, findings } = summarizeFailure(failure, soFar, wording);
+    const title = `${wording.exploration.conditions.firstFailure(failure.condition)} ${situation}`;
+    return { title, steps, findings };
+  }
+  const counterexample = assertDefined(soFar.counterexample, 'counterexample');
+  return {
+    title: wording.exploration.firstCounterexample,
+    steps: summarizeSteps(counterexample, soFar, wording, wording.language),
+    findings: violationTexts(counterexample, soFar, wording),
+  };
+}

@@ -1,0 +1,166 @@
+import { cliMessages, currentLanguage } from '../cli/messages/cli-messages.js';
+import { SetupAborted, UsageError } from '../common/model/errors.js';
+import { defaultSearchFaults } from '../common/model/fault.js';
+import { setSetupChecks } from '../common/model/program-module.js';
+import { escapeControlChars } from '../common/text/visible.js';
+import { findSimilarNames } from '../common/yaml/nearest.js';
+import type { DatabaseServer } from '../servers/postgres/database.js';
+import { InvalidSqlFound } from '../simulator/engine/expectations/invalid-sql.js';
+import { runBranch } from '../simulator/engine/run.js';
+import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
+import type { LoadedScenario } from '../simulator/load/load.js';
+import { checkVariant } from '../simulator/load/variants.js';
+import { isInlineProgram } from '../simulator/report/narration/inline-program.js';
+import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
+import { withBranchCode } from '../simulator/scenario/scenario.js';
+import { chooseConditions } from './condition-choice.js';
+import { checkTies } from './counterexample/clock-ties.js';
+import type { Exploration, ExploreOptions } from './exploration.js';
+import type { ConditionOptions } from './explore-conditions.js';
+import { AddedPartitionUsed, selectedBranch } from './free-run/setup.js';
+import { findMissingEventIds, mayLackEventIds } from './missing-event-ids.js';
+import { SharedReplies } from './reply-cache/shared-replies.js';
+import type { CheckedExploration } from './report/checked.js';
+import { describeMissingIds } from './report/missing-ids.js';
+import { violatedInSchedules, violatedInvariants } from './report/verdict.js';
+import type { FaultBound } from './search/bound.js';
+import type { StatelessOptions } from './stateless/explore-stateless.js';
+import { type ChosenBound, checkWrittenSteps, toWrittenExample, type WrittenOptions } from './written-steps.js';
+
+export interface ExploreTarget {
+  readonly variant?: string | undefined;
+  /** A second variant to compare with. */
+  readonly against?: string;
+  /** A name, or a number from 1. Defaults to the first branch. */
+  readonly branch?: string | undefined;
+  readonly processes: number;
+}
+
+/**
+ * @throws UsageError if the branch or a variant is unknown, or if the scenario has a replica, whose state the search
+ * cannot restore.
+ */
+export function baseToExplore({ scenario, file }: LoadedScenario, target: ExploreTarget): BaseScenario {
+  checkVariant(scenario, target.variant);
+  checkVariant(scenario, target.against);
+  const branchNames = scenario.branches.flatMap(({ name }) => name ?? []);
+  const requested = target.branch ?? branchNames[0] ?? '1';
+  const numberedBranch = scenario.branches.find((_, index) => String(index + 1) === requested);
+  const branch = numberedBranch && !branchNames.includes(requested) ? numberedBranch.name : requested;
+  if (branch !== null && !branchNames.includes(branch)) {
+    throw new UsageError(
+      cliMessages().noBranch(
+        escapeControlChars(branch),
+        findSimilarNames(branch, branchNames).join(', '),
+        branchNames.join(', '),
+      ),
+    );
+  }
+  const replica = scenario.databases.find((database) => database.replica !== null);
+  if (replica) throw new UsageError(cliMessages().replicaNotExplored(scenario.id, replica.name));
+  return { source: file.text, scenario, branch, variant: target.variant ?? null, processes: target.processes };
+}
+
+export interface ScenarioSearch {
+  /** Its `maxDepth` is ignored. */
+  readonly ordinary: StatelessOptions;
+  readonly written: WrittenOptions;
+  readonly conditions: ConditionOptions;
+}
+
+/**
+ * Runs the written steps, the search, and the conditions.
+ * The written steps are the counterexample if only they violate an invariant.
+ * @throws SetupAborted if the records lack the event ids that an invariant needs.
+ */
+export async function searchScenario(
+  base: BaseScenario,
+  server: DatabaseServer,
+  { ordinary: searchOptions, written: writtenOptions, conditions }: ScenarioSearch,
+): Promise<CheckedExploration> {
+  setSetupChecks(base.scenario.processes, 'once');
+  const written = await runWrittenSteps(base, server, writtenOptions);
+  const hasConditions = chooseConditions(base.scenario, conditions).conditions.length > 0;
+  const sharedReplies = hasConditions ? new SharedReplies() : undefined;
+  let earlier: Exploration | undefined;
+  const searchOrdinary = async (maxDepth: number | undefined, onStart?: ExploreOptions['onStart']) => {
+    const options = { ...searchOptions, maxDepth, onStart, sharedReplies, avoidsTies: true };
+    earlier = await (earlier?.deepen?.(options) ?? conditions.search(base, server, options));
+    const exploration = { ...earlier, written };
+    const needsExample = violatedInvariants(exploration).length > 0 && violatedInSchedules(exploration).length === 0;
+    if (!needsExample || writtenOptions.signal.aborted) return exploration;
+    return { ...exploration, counterexample: await toWrittenExample(base, server, writtenOptions.programs) };
+  };
+  const search = async () => {
+    if (!hasConditions) return searchOrdinary(conditions.maxDepth);
+    const { exploreWithConditions } = await import('./explore-conditions.js');
+    return exploreWithConditions(searchOrdinary, server, { ...conditions, sharedReplies });
+  };
+  return explainCounterexample(await withOriginalLineNumbers(search(), base, server), server);
+}
+
+async function explainCounterexample(found: CheckedExploration, server: DatabaseServer): Promise<CheckedExploration> {
+  if (!found.counterexample) return found;
+  const counterexample = found.exceededLimit ? found.counterexample : await checkTies(found.counterexample, server);
+  // Most lessons have no inline code, and need not load the explanations.
+  if (found.codeSites.length === 0) return { ...found, counterexample };
+  const { findCause } = await import('./cause/find-cause.js');
+  return { ...found, counterexample, cause: findCause(counterexample.run, found) };
+}
+
+async function runWrittenSteps(base: BaseScenario, server: DatabaseServer, options: WrittenOptions) {
+  let needsIdCheck = false;
+  const written = await checkWrittenSteps(base, server, {
+    ...options,
+    onRun: (run) => {
+      needsIdCheck = mayLackEventIds(run);
+    },
+  });
+  if (needsIdCheck && base.scenario.processes.length > 0) await checkEventIds(base, server, options);
+  return written;
+}
+
+async function checkEventIds(base: BaseScenario, server: DatabaseServer, options: WrittenOptions): Promise<void> {
+  const missing = await findMissingEventIds(base, server, options);
+  if (missing.length > 0) throw new SetupAborted(describeMissingIds(missing, currentLanguage()));
+}
+
+/**
+ * A search runs a generated scenario. If PostgreSQL rejects it, this reruns the original so that the error has the
+ * correct line number.
+ */
+async function withOriginalLineNumbers<T>(search: Promise<T>, base: BaseScenario, server: DatabaseServer): Promise<T> {
+  try {
+    return await search;
+  } catch (error) {
+    if (error instanceof AddedPartitionUsed)
+      throw new UsageError(cliMessages().addedPartitionNotExplored(base.scenario.id));
+    if (error instanceof InvalidSqlFound) {
+      const original = new InvalidSqlFound(error.found, withBranchCode(base.scenario, selectedBranch(base)));
+      original.schedule = error.schedule;
+      throw original;
+    }
+    if (error instanceof ScenarioFailed)
+      await runBranch(base.scenario, selectedBranch(base), server, { variant: base.variant ?? undefined });
+    throw error;
+  }
+}
+
+/** Fills in defaults for the limits that the user did not set. */
+export function resolveBound(wanted: ChosenBound): FaultBound {
+  const { faults = defaultSearchFaults, crashes } = wanted;
+  const maxFaults = wanted.maxFaults ?? Math.max(1, crashes ?? 0);
+  const maxCrashes = Math.min(crashes ?? maxFaults, maxFaults);
+  return { faults, maxFaults: faults.length === 0 ? 0 : maxFaults, crashes: maxCrashes };
+}
+
+/** The variants that run, or the scenario's id if it has none. */
+export function exploredName({ scenario, variant }: BaseScenario): string {
+  const names = scenario.processes.flatMap((process) => {
+    if (process.module) return `${process.module.isEntry ? 'service' : 'module'} ${process.module.name}`;
+    // Inline code has no variants to tell apart.
+    return isInlineProgram(process.program) ? [] : process.variant;
+  });
+  const declaredVariants = [...new Set(names)].join(', ');
+  return variant ?? (declaredVariants || scenario.id);
+}

@@ -1,0 +1,65 @@
+import { platform } from '#platform';
+import { type Check, isFileUrl, isObject, wrongType } from '../../common/api/arguments.js';
+import { ScenarioError } from '../../common/api/errors.js';
+import type { LocalText } from '../../common/model/text.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import { toScenarioError, withScenario } from '../../simulator/api/scenario-source.js';
+import type { ScenarioOptions, ScenarioSource } from '../../simulator/api/scenario-types.js';
+import type { LoadedScenario, WarningOptions } from '../../simulator/load/load.js';
+import { explainModuleFailure } from '../../simulator/run/error-texts.js';
+import type { NamedEntry } from '../scope/named-entries.js';
+
+export const checkPrograms: Check = (value, name) => {
+  if (!isObject(value) || Array.isArray(value))
+    throw wrongType(name, 'an object with a function for each process', value);
+  for (const [process, program] of Object.entries(value))
+    if (typeof program !== 'function') throw wrongType(`${name}.${process}`, 'a function', program);
+};
+
+export const checkEntries: Check = (value, name) => {
+  if (!isObject(value) || Array.isArray(value) || isFileUrl(value))
+    throw wrongType(name, 'an object with a file for each process', value);
+  for (const [process, file] of Object.entries(value))
+    if (typeof file !== 'string' && !isFileUrl(file))
+      throw wrongType(`${name}.${process}`, 'a path or a file: URL', file);
+};
+
+const entryError = (problem: LocalText) => new ScenarioError(`entries: ${problem.en}`);
+
+export function listEntries({ entries = {} }: Pick<ScenarioOptions, 'entries'>): NamedEntry[] {
+  return Object.entries(entries).map(([process, file]) => [
+    process,
+    typeof file === 'string' ? file : platform.files.urlToPath(file),
+  ]);
+}
+
+/** Like {@link withScenario}, with the options `programs` and `entries`. */
+export async function withPrograms<T>(
+  source: ScenarioSource,
+  options: WarningOptions & Pick<ScenarioOptions, 'programs' | 'entries'>,
+  isQuiet: boolean,
+  work: (loaded: LoadedScenario) => Promise<T>,
+): Promise<T> {
+  if (!options.programs && !options.entries) return withScenario(source, options, work);
+  const { programs = {} } = options;
+  const { listSeenProcesses, listUnusedPrograms, withModules } = await import('../scope/loaded-module.js');
+  const { checkEntriesUsed, loadEntries } = await import('../scope/named-entries.js');
+  const entries = listEntries(options);
+  const services = await loadEntries(entries, Object.keys(programs), entryError).catch((error: unknown) => {
+    throw toScenarioError(explainModuleFailure(error, 'en'));
+  });
+  return withModules({ ...programs, ...services }, isQuiet, () =>
+    withScenario(source, options, (loaded) => {
+      checkEntriesUsed(entries, entryError);
+      const [unused] = listUnusedPrograms();
+      if (unused === undefined) return work(loaded);
+      throw new ScenarioError(
+        `programs: the scenario has no handler, endpoint or poller "${escapeControlChars(unused)}"`,
+      );
+    }).catch((error: unknown) => {
+      // A misspelled name leaves its process without code, so the scenario does not load.
+      if (listSeenProcesses().size > 0) checkEntriesUsed(entries, entryError);
+      throw error;
+    }),
+  );
+}

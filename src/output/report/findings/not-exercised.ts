@@ -1,9 +1,0 @@
-import type { CheckedInvariant } from '../../../simulator/engine/run.js';
-import { notExercisedReason } from '../../stored/problems/run-findings.js';
-import type { Wording } from '../../wording/wordings.js';
-
-/** Explains why an invariant had nothing to check. Unlike stored output, it uses the reason's `shownArgs`. */
-export function explainNotExercised(invariant: CheckedInvariant, wording: Wording): string {
-  const { reason } = invariant;
-  return reason ? wording.evidence[reason.code](reason.args, reason.shownArgs) : notExercisedReason(invariant, wording);
-}

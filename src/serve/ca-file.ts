@@ -1,0 +1,45 @@
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { UsageError } from '../common/model/errors.js';
+import type { ProcessReaper } from '../common/processes/process-reaper.js';
+import { loadCertificates } from '../servers/wire/tls/authority.js';
+import type { ServeWording } from './messages/serve.en.js';
+
+/** The certificate of the servers' authority in a temporary file, which is removed however this process ends. */
+export class CaFile {
+  #path: Promise<string> | null = null;
+  #reaper: ProcessReaper | null = null;
+
+  constructor(private readonly words: Pick<ServeWording, 'noCaFile'>) {}
+
+  /**
+   * Writes the file on first use, and returns its path.
+   * @throws UsageError
+   */
+  open(): Promise<string> {
+    this.#path ??= this.#write();
+    return this.#path;
+  }
+
+  async close(): Promise<void> {
+    await this.#path?.catch(() => {});
+    await this.#reaper?.close();
+  }
+
+  async #write(): Promise<string> {
+    const [{ ca }, { ProcessReaper }] = await Promise.all([
+      loadCertificates(),
+      import('../common/processes/process-reaper.js'),
+    ]);
+    try {
+      const folder = mkdtempSync(resolve(tmpdir(), 'inbox-sim-tls-'));
+      this.#reaper = new ProcessReaper({ folder });
+      const path = join(folder, 'ca.pem');
+      writeFileSync(path, ca);
+      return path;
+    } catch (error) {
+      throw new UsageError(this.words.noCaFile((error as Error).message));
+    }
+  }
+}

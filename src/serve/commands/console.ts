@@ -1,0 +1,90 @@
+import { exitCodes } from '../../cli/exit-codes.js';
+import { whileInForeground } from '../../cli/terminal/foreground.js';
+import { detectDisplay, isInCi } from '../../cli/terminal/terminal.js';
+import { createPalette } from '../../common/text/paint.js';
+import { LineReader } from '../../simulator/commands/external-handler/line-reader.js';
+import type { ServeWording } from '../messages/serve.en.js';
+import type { Controls } from './controls.js';
+import { jsonSink } from './json-sink.js';
+import type { LineSink } from './line-feed.js';
+import { pipeSink } from './pipe-sink.js';
+import type { ServeFlags } from './serve-flags.js';
+
+/** The standard streams as `serve` uses them. */
+export interface ServeConsole {
+  readonly sink: LineSink;
+  /** A usage hint for the startup banner. Null if the legend already provides it. */
+  readonly hint: string | null;
+  /** Starts accepting commands. Returns a function that stops and restores the terminal. */
+  listen(controls: Controls, stop: (exitCode: number) => void): () => void;
+}
+
+const ignoreInput: ServeConsole['listen'] = () => () => {};
+
+/**
+ * Uses single keys and a legend on a terminal, and line commands otherwise. The text measurement code is loaded only
+ * for a terminal.
+ */
+export async function openConsole(
+  { plain, format, stopOnEof }: ServeFlags,
+  words: ServeWording,
+): Promise<ServeConsole> {
+  const { stdin, stdout, env } = process;
+  // Under `nohup`, stdin cannot be read. After the terminal closes, its mode cannot be restored.
+  stdin.on('error', () => {});
+  const paint = createPalette(detectDisplay(stdout, env, false).color);
+  const isJson = format === 'json';
+  const screen = stdout.isTTY && !isJson ? new (await import('./screen.js')).Screen(stdout, paint) : null;
+  const sink = screen ?? (isJson ? jsonSink(stdout) : pipeSink(stdout, paint));
+  const createLineInput = (controls: Controls, stop: (exitCode: number) => void) =>
+    lineInput(controls, () => {
+      if (stopOnEof) stop(exitCodes.success);
+    });
+  if (!stdin.isTTY)
+    return { sink, hint: words.hints.stop, listen: (controls, stop) => createLineInput(controls, stop).start() };
+  // The terminal belongs to the program that reads the output, such as a test or a pager.
+  if (!stdout.isTTY) return { sink, hint: words.hints.stop, listen: ignoreInput };
+  if (!screen || plain || env.TERM === 'dumb' || isInCi(env))
+    return {
+      sink,
+      hint: words.hints.lines,
+      listen: (controls, stop) => whileInForeground(createLineInput(controls, stop).start).end,
+    };
+  const { Keyboard } = await import('./keyboard.js');
+  const { Legend } = await import('./legend.js');
+  return {
+    sink,
+    hint: null,
+    listen(controls, stop) {
+      const commands = { stop, suspend: () => job.suspend() };
+      const keyboard = new Keyboard(
+        controls,
+        screen,
+        new Legend(words.legend, paint, controls.faults.hasPostgres),
+        commands,
+      );
+      const job = whileInForeground(() => keyboard.attach());
+      return job.end;
+    },
+  };
+}
+
+/**
+ * `start` starts or resumes reading commands, and returns a function that pauses. `onEnd` is called when the
+ * input ends or fails.
+ */
+function lineInput(controls: Controls, onEnd: () => void): { readonly start: () => () => void } {
+  const { stdin } = process;
+  let reader: LineReader | null = null;
+  const start = () => {
+    if (!reader) {
+      const maskNothing = (line: string) => line;
+      reader = new LineReader(stdin, maskNothing, (line) => controls.execute(line));
+      stdin.on('end', () => controls.execute(reader?.partialLine ?? ''));
+      stdin.on('end', onEnd).on('error', onEnd);
+    }
+    stdin.resume();
+    return () => void stdin.pause();
+  };
+  return { start };
+}

@@ -1,0 +1,102 @@
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { parseInteger } from '../../cli/flag-parsers.js';
+import { exitCodesHelp } from '../../cli/help.js';
+import { cliMessages } from '../../cli/messages/cli-messages.js';
+import { languageOption } from '../../cli/shared-options.js';
+import { launchCommand } from '../../common/api/launcher.js';
+import { limits } from '../../common/base/limits.js';
+import { quoteArgument } from '../../common/text/shell.js';
+import { isLocaleName, versionRange } from '../../servers/local-postgres/option.js';
+import { parseHostAndPort } from '../../servers/wire/address.js';
+import type { Address } from '../../servers/wire/kafka/cluster.js';
+
+interface NewTopic {
+  readonly name: string;
+  readonly partitions: number;
+}
+
+export interface ServeFlags {
+  readonly kafkaPort?: number;
+  readonly topic?: readonly NewTopic[];
+  /** The rules as text. The command parses them, so that other commands need not load the parser. */
+  readonly fault?: readonly string[];
+  readonly kafka?: Address;
+  readonly kafkaUsername?: string;
+  readonly kafkaPassword?: string;
+  readonly tls?: boolean;
+  readonly postgres?: string;
+  readonly postgresPort?: number;
+  readonly postgresVersion?: number;
+  readonly postgresLocale?: string;
+  readonly postgresMapNames?: boolean;
+  readonly stopOnEof?: boolean;
+  readonly branch?: string;
+  readonly plain?: boolean;
+  readonly format?: 'text' | 'json';
+  readonly lang?: string;
+}
+
+/** `name` or `name:partitions`. Kafka allows 249 characters in a name, and forbids the names `.` and `..`. */
+const topicFlagPattern = /^(?!\.{1,2}(?::|$))([\w.-]{1,249})(?::(\d{1,9}))?$/;
+
+const exampleRules = [
+  'commit-offset past 1: lost-reply',
+  'produce to orders: error NOT_ENOUGH_REPLICAS',
+  'fetch from orders: delay 5s',
+];
+
+/** Defines the `serve` command. The caller attaches its action. */
+export function defineServe(program: Command): Command {
+  const help = cliMessages().help.serve;
+  const examples = () => [
+    ...exampleRules.map((rule) => `  ${launchCommand()} serve --fault ${quoteArgument(rule)}`),
+    `  ${launchCommand()} serve --postgres local --fault ${quoteArgument('commit: lost-reply')}`,
+  ];
+  return program
+    .command('serve')
+    .description(help.about)
+    .argument('[scenario]', help.scenario)
+    .option('--kafka-port <n>', help.port, (text) => parseInteger(text, [0, 65_535]))
+    .option('--topic <name[:n]>', help.topic, parseTopic)
+    .option('--fault <rule>', help.fault, (rule, earlier: string[] = []) => [...earlier, rule])
+    .option('--kafka <host:port>', help.kafka, parseAddress)
+    .option('--kafka-username <name>', help.kafkaUsername)
+    .option('--kafka-password <text>', help.kafkaPassword)
+    .option('--tls', help.tls)
+    .option('--postgres <local|url>', help.postgres)
+    .option('--postgres-port <n>', help.port, (text) => parseInteger(text, [0, 65_535]))
+    .option('--postgres-version <n>', help.postgresVersion, (text) => parseInteger(text, versionRange))
+    .option('--postgres-locale <name>', help.postgresLocale, parseLocale)
+    .option('--postgres-map-names', help.postgresMapNames)
+    .option('--branch <branch>', help.branch)
+    .option('--plain', help.plain)
+    .option('--stop-on-eof', help.stopOnEof)
+    .addOption(
+      new Option('--format <format>', cliMessages().help.shared.format).choices(['text', 'json']).default('text'),
+    )
+    .addOption(languageOption())
+    .addHelpText('after', () => ['', help.examples, ...examples(), '', help.input].join('\n'))
+    .addHelpText('after', exitCodesHelp('serve'));
+}
+
+function parseTopic(text: string, earlier: readonly NewTopic[] = []): NewTopic[] {
+  const { usage } = cliMessages();
+  const [, name, count = '1'] = topicFlagPattern.exec(text) ?? [];
+  const partitions = Number(count);
+  if (name === undefined || partitions < 1 || partitions > limits.partitions)
+    throw new InvalidArgumentError(usage.topic(limits.partitions));
+  if (earlier.some((topic) => topic.name === name)) throw new InvalidArgumentError(usage.topicTwice);
+  return [...earlier, { name, partitions }];
+}
+
+function parseLocale(text: string): string {
+  if (!isLocaleName(text)) throw new InvalidArgumentError(cliMessages().usage.locale);
+  return text;
+}
+
+/** Parses `host:port`. An IPv6 address must be in brackets. */
+export function parseAddress(text: string): Address {
+  const address = parseHostAndPort(text);
+  if (!address) throw new InvalidArgumentError(cliMessages().usage.address);
+  return address;
+}

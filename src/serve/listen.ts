@@ -1,0 +1,46 @@
+import { UsageError } from '../common/model/errors.js';
+import { type KafkaPort, openKafkaPort, type PortOptions } from '../servers/wire/kafka/port.js';
+import type { PortEvent } from '../servers/wire/kafka/port-event.js';
+import type { Backend } from './backend.js';
+import type { ServeWording } from './messages/serve.en.js';
+
+export interface ListenOptions {
+  /** 0 picks a free port. */
+  readonly port: number;
+  /** The name of the flag or option that sets the port, for error messages. */
+  readonly portOption: string;
+  readonly words: ServeWording;
+}
+
+/** The `portOption` of `startKafka()` and `startPostgres()`. */
+export const portOption = '"port"';
+
+/** @throws UsageError if the port is unavailable. The backend is then closed. */
+export async function openBackendPort(
+  backend: Backend,
+  options: ListenOptions & Pick<PortOptions, 'credentials'>,
+  report: (event: PortEvent) => void,
+  onRequest?: PortOptions['onRequest'],
+): Promise<KafkaPort> {
+  const onEvent = (event: PortEvent) => {
+    backend.observe(event);
+    report(event);
+  };
+  try {
+    const { port, credentials } = options;
+    return await openKafkaPort({ port, cluster: backend.cluster, onEvent, onRequest, credentials });
+  } catch (error) {
+    await backend.cluster.close();
+    throw await explainListenError(error, options);
+  }
+}
+
+/** Converts a failure to listen into a UsageError, and returns any other error unchanged. */
+export async function explainListenError(error: unknown, options: ListenOptions): Promise<unknown> {
+  const { code, syscall } = error as NodeJS.ErrnoException;
+  if (syscall !== 'listen') return error;
+  // These messages would slow down the import in every test file.
+  const { cliMessages, fileErrorText } = await import('../cli/messages/cli-messages.js');
+  const reason = code === 'EADDRINUSE' ? cliMessages().pages.portInUse : fileErrorText(error);
+  return new UsageError(options.words.cannotListen(options.port, reason, options.portOption));
+}

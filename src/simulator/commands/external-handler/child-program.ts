@@ -1,0 +1,217 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { stripVTControlCharacters } from 'node:util';
+import { cliMessages, currentLanguage } from '../../../cli/messages/cli-messages.js';
+import { StatusLine } from '../../../cli/terminal/status-line.js';
+import { limits } from '../../../common/base/limits.js';
+import { formatDuration } from '../../../common/base/time.js';
+import type {
+  DeliveredRecord,
+  ExternalHandler,
+  ProgramAnswer,
+  ProgramFailure,
+  RunningProgram,
+  SqlHost,
+} from '../../../common/model/external-handler.js';
+import { intendedAnswer } from '../../../common/model/intended-answer.js';
+import { serveWire } from '../../../servers/wire/postgres/wire-server.js';
+import { maskConnection, parseAnswer, programEnvironment, serializeRecord } from './contract.js';
+import { LineReader } from './line-reader.js';
+import { ProcessGroup } from './process-group.js';
+import { WatchedHost } from './watched-host.js';
+
+export interface ChildOptions {
+  /** Overrides both the startup timeout and the answer timeout, in milliseconds. */
+  readonly programTimeout?: number | undefined;
+  readonly cwd?: string | undefined;
+}
+
+/** Creates an external handler that runs as a shell command. */
+export function childProgram(command: string, options: ChildOptions = {}): ExternalHandler {
+  return {
+    command,
+    language: currentLanguage(),
+    start: (host, deadLetter) => new RunningChild(command, host, { ...options, deadLetter }),
+  };
+}
+
+type Reply = ProgramAnswer | ProgramFailure;
+type StreamName = 'stdout' | 'stderr';
+
+const streamNames = ['stdout', 'stderr'] as const;
+const { startMilliseconds, answerMilliseconds, logLines, rejectionMilliseconds, pausesAfterErrors } =
+  limits.externalHandler;
+const tickMilliseconds = 50;
+const longestTickMilliseconds = 250;
+
+class RunningChild implements RunningProgram {
+  readonly #host: WatchedHost;
+  readonly #launched: Promise<void>;
+  #server: { close(): Promise<void> } | null = null;
+  #group: ProcessGroup | null = null;
+  #killFinished: Promise<void> | null = null;
+  /** The streams are kept apart, because the order between two pipes differs from run to run. */
+  readonly #logs: Record<StreamName, string[]> = { stdout: [], stderr: [] };
+  readonly #readers: Partial<Record<StreamName, LineReader>> = {};
+  /** False until the program connects or answers: it may still be compiling. */
+  #hasStarted = false;
+  #waitedMilliseconds = 0;
+  #lastTick = 0;
+  #errorCount = 0;
+  /** A `rejected: TEXT` line, which counts as the answer unless another answer follows immediately. */
+  #rejection: { readonly line: string; readonly timer: NodeJS.Timeout } | null = null;
+  /** The output line to show as the likely cause if the current record gets no answer. */
+  #suspectLine: string | null = null;
+  #failure: ProgramFailure | null = null;
+  #onReply: ((reply: Reply) => void) | null = null;
+
+  constructor(
+    command: string,
+    host: SqlHost,
+    private readonly options: ChildOptions & { readonly deadLetter: string | undefined },
+  ) {
+    this.#host = new WatchedHost(host, { onConnect: () => this.#markStarted(), onError: () => this.#allowRetry() });
+    this.#launched = this.#launch(command).catch((error: Error) => {
+      this.#logs.stderr.push(error.message);
+      this.#fail({ kind: 'exited', code: null, signal: null });
+    });
+  }
+
+  async handle(record: DeliveredRecord): Promise<Reply> {
+    await this.#launched;
+    if (this.#failure) return this.#failure;
+    this.#suspectLine = null;
+    this.#waitedMilliseconds = 0;
+    this.#errorCount = 0;
+    this.#lastTick = performance.now();
+    const status = new StatusLine();
+    const timer = setInterval(() => this.#tick(status), tickMilliseconds);
+    const reply = await new Promise<Reply>((resolve) => {
+      this.#onReply = (firstReply) => {
+        this.#onReply = null;
+        resolve(firstReply);
+      };
+      this.#group?.child.stdin.write(serializeRecord(record));
+    });
+    clearInterval(timer);
+    status.clear();
+    // Read what the program wrote to standard error just before its answer.
+    await nextTurn();
+    return reply;
+  }
+
+  log(): readonly string[] {
+    return streamNames.flatMap((name) =>
+      [...this.#logs[name], this.#readers[name]?.partialLine ?? '']
+        .filter((line) => line !== '')
+        .slice(-logLines[name])
+        .map((line) => stripVTControlCharacters(line)),
+    );
+  }
+
+  kill(): Promise<void> {
+    this.#host.disconnect();
+    this.#group?.kill();
+    this.#fail({ kind: 'exited', code: null, signal: 'SIGKILL' });
+    this.#killFinished ??= this.#launched.then(async () => {
+      await this.#group?.ended;
+      await this.#server?.close();
+    });
+    return this.#killFinished;
+  }
+
+  async #launch(command: string): Promise<void> {
+    const server = await serveWire(this.#host, currentLanguage());
+    this.#server = server;
+    if (this.#killFinished) return;
+    const { port, user, password } = server;
+    const connection = { port, user, password, database: this.#host.database };
+    const group = new ProcessGroup(
+      command,
+      programEnvironment(process.env, connection, this.options.deadLetter),
+      this.options.cwd,
+    );
+    this.#group = group;
+    group.child.on('error', ({ message }) => this.#logs.stderr.push(message));
+    const mask = (line: string) => maskConnection(line, connection);
+    for (const name of streamNames)
+      this.#readers[name] = new LineReader(group.child[name], mask, (line) => this.#onLine(name, line));
+    void group.ended.then((exit) => this.#fail({ kind: 'exited', ...exit }));
+  }
+
+  #onLine(stream: StreamName, line: string): void {
+    const answer = stream === 'stdout' ? parseAnswer(line, this.options.deadLetter !== undefined) : null;
+    if (!answer) {
+      this.#addToLog(stream, line);
+      this.#updateSuspectLine(stream, line);
+      return;
+    }
+    this.#markStarted();
+    // A handler that does not know the `rejected` answer may log such a line before its real answer.
+    clearTimeout(this.#rejection?.timer);
+    if (this.#rejection) this.#addToLog(stream, this.#rejection.line);
+    const reply = () => {
+      this.#rejection = null;
+      if (this.#onReply) this.#onReply(answer);
+      else this.#fail({ kind: 'garbage', line });
+    };
+    // `setImmediate` lets the event loop read the pipe first, in case the simulator was too busy to read it in time.
+    const replyUnlessAnswered = () =>
+      setImmediate(() => {
+        if (this.#rejection?.line === line) reply();
+      });
+    if (answer.outcome !== 'rejected') reply();
+    else this.#rejection = { line, timer: setTimeout(replyUnlessAnswered, rejectionMilliseconds) };
+  }
+
+  #addToLog(stream: StreamName, line: string): void {
+    if (line === '') return;
+    const log = this.#logs[stream];
+    log.push(line);
+    if (log.length > logLines[stream]) log.shift();
+  }
+
+  /** A handler may back off before retrying, so its first few errors reset the timeout. */
+  #allowRetry(): void {
+    this.#errorCount++;
+    if (this.#errorCount <= pausesAfterErrors) this.#waitedMilliseconds = 0;
+  }
+
+  /** A line on either stream that resembles an answer is a better clue than the first log line. */
+  #updateSuspectLine(stream: StreamName, line: string): void {
+    if (intendedAnswer(line) !== null) {
+      this.#markStarted();
+      this.#suspectLine = line;
+    } else if (stream === 'stdout' && line !== '') this.#suspectLine ??= line;
+  }
+
+  #markStarted(): void {
+    if (!this.#hasStarted) this.#waitedMilliseconds = 0;
+    this.#hasStarted = true;
+  }
+
+  /**
+   * Advances the timeout. Each tick is capped, so that the handler does not time out while inbox-sim is busy or
+   * suspended.
+   */
+  #tick(status: StatusLine): void {
+    const elapsed = Math.min(performance.now() - this.#lastTick, longestTickMilliseconds);
+    this.#lastTick = performance.now();
+    if (this.#host.isBusy) {
+      status.clear();
+      return;
+    }
+    this.#waitedMilliseconds += elapsed;
+    const limit = this.options.programTimeout ?? (this.#hasStarted ? answerMilliseconds : startMilliseconds);
+    const seconds = Math.round(this.#waitedMilliseconds / 1000);
+    status.update(() => cliMessages().programFlag.waiting(this.#hasStarted, `${seconds}s`, formatDuration(limit)));
+    if (this.#waitedMilliseconds < limit) return;
+    this.#updateSuspectLine('stdout', this.#readers.stdout?.partialLine ?? '');
+    const line = this.#suspectLine;
+    this.#fail(line === null ? { kind: 'silent', milliseconds: limit } : { kind: 'garbage', line });
+  }
+
+  #fail(failure: ProgramFailure): void {
+    this.#failure ??= failure;
+    this.#onReply?.(this.#failure);
+  }
+}

@@ -1,0 +1,86 @@
+// The input and output protocol of an external handler. See docs/reference/testing/external-handlers.md.
+
+import type { DeliveredRecord, ProgramAnswer } from '../../../common/model/external-handler.js';
+
+export interface Connection {
+  readonly port: number;
+  readonly user: string;
+  readonly password: string;
+  readonly database: string;
+}
+
+const loopback = '127.0.0.1';
+const nonAsciiPattern = /[\u007f-\uffff]/g;
+const reservedVariablePattern = /^(PG[A-Z]|(DATABASE_URL|DEAD_LETTER_TOPIC)$)/i;
+
+/**
+ * Builds the handler's environment. Inherited `PG*` variables are dropped, because PGHOSTADDR or PGSERVICE could point
+ * the driver at a real database.
+ */
+export function programEnvironment(
+  inherited: NodeJS.ProcessEnv,
+  connection: Connection,
+  deadLetter?: string,
+): NodeJS.ProcessEnv {
+  const { port, user, password, database } = connection;
+  const credentials = `${encodeURIComponent(user)}:${encodeURIComponent(password)}`;
+  return {
+    ...Object.fromEntries(Object.entries(inherited).filter(([name]) => !reservedVariablePattern.test(name))),
+    DATABASE_URL: `postgresql://${credentials}@${loopback}:${port}/${encodeURIComponent(database)}?sslmode=disable`,
+    PGHOST: loopback,
+    PGPORT: String(port),
+    PGUSER: user,
+    PGPASSWORD: password,
+    PGDATABASE: database,
+    PGSSLMODE: 'disable',
+    PYTHONUNBUFFERED: '1',
+    ...(deadLetter !== undefined && { DEAD_LETTER_TOPIC: deadLetter }),
+  };
+}
+
+/**
+ * Masks connection details that differ between runs. This includes the client's port, because drivers log both ends of
+ * a broken connection.
+ */
+export function maskConnection(text: string, { port, password }: Connection): string {
+  return text
+    .replaceAll(password, 'PASSWORD')
+    .replaceAll(encodeURIComponent(password), 'PASSWORD')
+    .replace(/127\.0\.0\.1:\d{5}\b/g, `${loopback}:PORT`)
+    .replace(new RegExp(`(?<!\\d)${port}(?!\\d)`, 'g'), 'PORT');
+}
+
+/**
+ * Serializes a record as one line of ASCII JSON, so that it is locale-independent and no reader splits it at U+2028.
+ */
+export function serializeRecord({ topic, partition, offset, key, value, headers }: DeliveredRecord): string {
+  const metadata = JSON.stringify({ topic, partition, offset, key, headers: headers && Object.fromEntries(headers) });
+  const withoutClosingBrace = metadata.slice(0, -1);
+  const toUnicodeEscape = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return `${withoutClosingBrace},"value":${valueJson(value)}}\n`.replace(nonAsciiPattern, toUnicodeEscape);
+}
+
+/** Keeps the text of a JSON value, because parsing would round big numbers. */
+function valueJson(value: string | null): string {
+  if (value === null) return 'null';
+  try {
+    JSON.parse(value);
+    // Valid JSON has line breaks only between its tokens.
+    return value.replace(/[\r\n]/g, '');
+  } catch {
+    return JSON.stringify(value);
+  }
+}
+
+/** Parses a handler's answer. Returns null if the line is log output. */
+export function parseAnswer(line: string, mayReject = false): ProgramAnswer | null {
+  if (line === 'applied' || line === 'already-applied') return { kind: 'answer', outcome: line, reason: null };
+  const answerWithReason = (outcome: 'unknown' | 'rejected'): ProgramAnswer => ({
+    kind: 'answer',
+    outcome,
+    reason: line.slice(`${outcome}:`.length).trim(),
+  });
+  if (line.startsWith('unknown:')) return answerWithReason('unknown');
+  if (mayReject && line.startsWith('rejected:')) return answerWithReason('rejected');
+  return null;
+}

@@ -1,0 +1,36 @@
+// Keep the imports of this file light: help loads it.
+
+import { InvalidArgumentError, Option } from 'commander';
+import { parseTimeout } from '../../../cli/flag-parsers.js';
+import { cliMessages } from '../../../cli/messages/cli-messages.js';
+import { limits } from '../../../common/base/limits.js';
+import { formatDuration } from '../../../common/base/time.js';
+import { adaptExample } from '../../../common/text/shell.js';
+import type { ModuleFlags } from '../../../javascript/commands/module-option.js';
+
+export interface ProgramFlags extends ModuleFlags {
+  /** Each `[process=]COMMAND` as the user typed it. */
+  readonly program?: readonly string[] | undefined;
+  /** In milliseconds. */
+  readonly programTimeout?: number | undefined;
+}
+
+export function programOption(): Option {
+  return new Option('--program <command>', cliMessages().programFlag.help).argParser(collectCommand);
+}
+
+export function programTimeoutOption(): Option {
+  const { startMilliseconds, answerMilliseconds } = limits.externalHandler;
+  const help = cliMessages().programFlag.timeoutHelp(
+    formatDuration(startMilliseconds),
+    formatDuration(answerMilliseconds),
+  );
+  return new Option('--program-timeout <duration>', help).argParser(parseTimeout);
+}
+
+function collectCommand(text: string, previous: readonly string[] = []): readonly string[] {
+  const isEmpty = /^([\w.-]+=)?\s*$/.test(text);
+  if (isEmpty || text.startsWith('-'))
+    throw new InvalidArgumentError(adaptExample(cliMessages().programFlag.noCommand));
+  return [...previous, text];
+}

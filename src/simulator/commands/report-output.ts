@@ -1,0 +1,28 @@
+import { openNamedOutput } from '../../cli/files/named-output.js';
+import { type Output, standardOutput } from '../../cli/output.js';
+import { PromptCancelled } from '../../cli/terminal/prompt-cancelled.js';
+import { explainError } from '../run/error-texts.js';
+import type { ScenarioCommand, ScenarioFlags } from './scenario-command.js';
+
+/**
+ * Calls `write` with stdout or the `--out` file, and returns the exit code. Turns errors of the run into messages for
+ * the user. Even if `write` fails, it removes unfinished output.
+ */
+export async function withReportOutput(
+  { file, flags, lang }: ScenarioCommand<ScenarioFlags>,
+  inputs: readonly string[],
+  write: (output: Output) => Promise<number>,
+): Promise<number> {
+  const output =
+    flags.out === undefined
+      ? standardOutput(process.stdout)
+      : openNamedOutput('--out', flags.out, { ...flags, inputs });
+  try {
+    return await write(output);
+  } catch (error) {
+    if (error instanceof PromptCancelled) return error.exitCode;
+    throw explainError(error, file.name, lang);
+  } finally {
+    output.abandon();
+  }
+}

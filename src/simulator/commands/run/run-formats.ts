@@ -1,0 +1,38 @@
+import { cliMessages } from '../../../cli/messages/cli-messages.js';
+import { writeStderr } from '../../../cli/stderr.js';
+import { assert, assertDefined } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
+import { extractPictures } from '../../json-trace/pictures.js';
+import { renderMarkdown } from '../../report/formats/markdown.js';
+import { renderMermaid } from '../../report/formats/mermaid.js';
+import { renderSvg } from '../../report/formats/svg.js';
+import { renderHtml } from '../../report/html/page.js';
+import { renderJson, traceDocument } from '../../report/json-trace.js';
+import type { Report } from '../../report/report.js';
+import type { RunFlags } from './run-flags.js';
+
+const pictureRenderers = { svg: renderSvg, mermaid: renderMermaid, markdown: renderMarkdown };
+
+/** Renders a finished run. Only `html` takes more than one report; `html` and `json` always hold every branch. */
+export function renderFormat(
+  format: Exclude<RunFlags['format'], 'text'>,
+  reports: readonly Report[],
+  branch: number | 'all' = 'all',
+): string {
+  assert(format !== 'csv', 'only --solution writes CSV');
+  const report = assertDefined(reports[0], 'a report');
+  const { lang } = report.options;
+  if (format === 'json') return renderJson(report);
+  if (format === 'html') return warnIfLarge(renderHtml({ traces: reports.map(traceDocument), lang }));
+  const isWanted = (index: number) =>
+    branch === 'all' || report.runs[index]?.branch.name === report.scenario.branches[branch - 1]?.name;
+  const pictures = extractPictures(traceDocument(report)).filter((_, index) => isWanted(index));
+  return pictureRenderers[format](pictures, lang);
+}
+
+function warnIfLarge(html: string): string {
+  const size = Math.ceil(Buffer.byteLength(html) / 1000);
+  const limit = limits.pageBytes / 1000;
+  if (size > limit) writeStderr(`${cliMessages().pages.largePage(size, limit)}\n`);
+  return html;
+}

@@ -1,0 +1,316 @@
+import { exitCodes } from '../../../cli/exit-codes.js';
+import { openNamedOutput } from '../../../cli/files/named-output.js';
+import { onInterrupt, withoutSignalHandlers } from '../../../cli/interrupt.js';
+import { cliMessages } from '../../../cli/messages/cli-messages.js';
+import type { Output } from '../../../cli/output.js';
+import { writeStderr } from '../../../cli/stderr.js';
+import { Pager, pagerPrompt } from '../../../cli/terminal/pager.js';
+import { PromptCancelled } from '../../../cli/terminal/prompt-cancelled.js';
+import { detectDisplay } from '../../../cli/terminal/terminal.js';
+import { UsageError } from '../../../common/model/errors.js';
+import type { Language } from '../../../common/model/text.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
+import { openLessonProgress } from '../../../course/commands/lesson-record.js';
+import { isMenuChild, rowsForNextStep } from '../../../course/commands/menu-child.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { suggestCommand } from '../../api/suggest-command.js';
+import { findPathSuccessor } from '../../catalog/course.js';
+import { currentCourse } from '../../catalog/current-course.js';
+import { findListings } from '../../engine/listings/find-listings.js';
+import { overallVerdict, type Run, runBranch } from '../../engine/run.js';
+import type { LoadedScenario } from '../../load/load.js';
+import { checkVariant } from '../../load/variants.js';
+import { wordings } from '../../messages/wordings.js';
+import { unsupportedSentence } from '../../report/errors/failures.js';
+import type { TextOptions } from '../../report/formatter.js';
+import type { ReportOptions } from '../../report/report.js';
+import { RunReport } from '../../report/run-report/run-report.js';
+import { abortReasonText } from '../../run/error-texts.js';
+import { type BranchResults, renderNotes, renderRunWarnings, runSupportedBranches } from '../../run/run-branches.js';
+import { runVariants } from '../../run/run-variants.js';
+import { listExternalHandlers } from '../../scenario/external-handlers.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import { BranchesRefused } from '../../suite/run-all-branches.js';
+import { allowUnavoidableViolations } from '../../suite/unavoidable-violations.js';
+import { applyProgramFlags, checkVariantNotReplaced } from '../external-handler/program-flag.js';
+import { loadAndWarn, loadQuietly } from '../load.js';
+import { withReportOutput } from '../report-output.js';
+import type { ScenarioCommand } from '../scenario-command.js';
+import { scenarioInputPaths } from '../scenario-inputs.js';
+import { asksForReport, findClassOnlyOption, type RunFlags } from './run-flags.js';
+import { showStepProgress } from './run-progress.js';
+import { StepBuffer } from './step-buffer.js';
+import type { Stepper } from './stepper.js';
+
+/** The inputs that all modes of `run` share. */
+interface RunContext {
+  readonly loaded: LoadedScenario;
+  readonly server: DatabaseServer;
+  readonly flags: RunFlags;
+  readonly options: ReportOptions;
+  readonly textOptions: TextOptions;
+  readonly output: Output;
+}
+
+/** Runs the scenario and writes its report. Returns the exit code. */
+export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<number> {
+  const { file, flags, lang } = command;
+  const original = await loadAndWarn(file, lang, flags);
+  const hasGradingFlag =
+    [flags.solution, flags.save, flags.hint].some((flag) => flag !== undefined) || findClassOnlyOption(flags) !== null;
+  const gradesModule = (flags.module || flags.entry) && original.scenario.challenge && !asksForReport(flags);
+  if (hasGradingFlag || gradesModule)
+    return (await import('../../../course/commands/solution/run-solution.js')).runSolution(command, original);
+  if (original.scenario.challenge && !asksForReport(flags))
+    return (await import('../../../course/commands/challenge/challenge.js')).playChallenge(command, original);
+  const scenarioOrReplay = flags.replay === undefined ? original : await loadReplay(original, flags.replay, flags);
+  const loaded = applyProgramFlags(scenarioOrReplay, flags);
+  const { scenario } = loaded;
+  const variants = flags.format === 'html' && flags.variants?.length ? flags.variants : [flags.variant ?? null];
+  for (const variant of variants.filter((name) => name !== null)) {
+    checkVariant(scenario, variant);
+    checkVariantNotReplaced(scenario, variant);
+  }
+  const textOptions = {
+    ...toTextOptions(scenario, flags, lang),
+    offersTerms: file.target === scenario.id,
+    // Piped output must not depend on the user's progress.
+    doneLessons: process.stdout.isTTY ? openLessonProgress(file.target, flags)?.listDone() : undefined,
+  };
+  return withReportOutput(command, scenarioInputPaths(loaded), async (output) => {
+    const engine = await command.engine;
+    const { server, description } = engine;
+    const options = { target: file.target, variant: flags.variant ?? null, lang, server: description };
+    const context = { loaded, server, flags, options, textOptions, output };
+    if (flags.step) return stepThrough(context);
+    if (flags.predict) return runQuiz(context);
+    const { format } = flags;
+    const reports = format === 'text' ? [] : await runVariants(loaded, engine, variants);
+    const { runs, unsupported, wasReadToEnd } =
+      format === 'text'
+        ? await streamReport(context)
+        : {
+            runs: reports.flatMap((report) => report.runs),
+            unsupported: reports.find((report) => report.unsupported)?.unsupported,
+            wasReadToEnd: true,
+          };
+    if (format !== 'text') {
+      if (unsupported && !hasBranch(scenario, runs, textOptions.branch)) throw unsupported;
+      await engine.close();
+      const { renderFormat } = await import('./run-formats.js');
+      output.write(await withoutSignalHandlers(() => renderFormat(format, reports, textOptions.branch)));
+    }
+    await output.finish();
+    if (format !== 'text' && flags.replay === undefined) writeStderr(renderRunWarnings(loaded, runs));
+    writeStderr(renderNotes(loaded, runs));
+    if (unsupported) throw unsupported;
+    if (wasReadToEnd) openLessonProgress(file.target, flags)?.markRead();
+    // The menu counts a lesson as done by its exit code.
+    return !wasReadToEnd && isMenuChild() ? exitCodes.inconclusive : exitCodeFor(runs);
+  });
+}
+
+function toTextOptions(scenario: Scenario, flags: RunFlags, lang: Language): TextOptions {
+  const { tables, sql, payloads, out } = flags;
+  const branch = flags.branch === undefined ? undefined : resolveBranch(scenario, flags.branch, lang);
+  return {
+    ...detectDisplay(process.stdout, process.env, out !== undefined),
+    tables,
+    sql,
+    payloads,
+    branch,
+    omitsSuggestions: isMenuChild() && findPathSuccessor(currentCourse(), scenario.id) !== undefined,
+    isReplay: flags.replay !== undefined,
+    toCommand: (args) => suggestCommand(args, repeatedFlags(args, flags)),
+  };
+}
+
+/** Returns the flags to repeat in a suggested command. Only commands that run a scenario accept a server and limits. */
+function repeatedFlags(args: string, flags: RunFlags) {
+  if (args.startsWith('list ')) return { lang: flags.lang, course: flags.course };
+  const acceptsOnlyLanguage = /^(?:new|explain) /.test(args);
+  return acceptsOnlyLanguage ? { lang: flags.lang } : flags;
+}
+
+/** Resolves `--branch` to a 1-based number or `all`. @throws UsageError */
+function resolveBranch({ branches }: Scenario, requested: string, lang: Language): number | 'all' {
+  const indexByNumber = branches.findIndex((_, index) => String(index + 1) === requested);
+  if (indexByNumber >= 0) return indexByNumber + 1;
+  const indexByName = branches.findIndex(({ name }) => name === requested);
+  if (indexByName >= 0) return indexByName + 1;
+  if (requested === 'all') return requested;
+  const branchLabels = branches.flatMap(({ name }, index) => (name === null ? [] : [`${index + 1} (${name})`]));
+  throw new UsageError(escapeControlChars(wordings[lang].runReport.unknownBranch(requested, branchLabels.join(', '))));
+}
+
+/** Whether the branch that `--branch` asks for is among `runs`. */
+function hasBranch({ branches }: Scenario, runs: readonly Run[], requestedBranch: TextOptions['branch']): boolean {
+  return (
+    typeof requestedBranch !== 'number' ||
+    runs.some(({ branch }) => branch.name === branches[requestedBranch - 1]?.name)
+  );
+}
+
+/** Applies a replay token from `explore` to the scenario. @throws UsageError if the token does not fit. */
+async function loadReplay(original: LoadedScenario, token: string, flags: RunFlags): Promise<LoadedScenario> {
+  const { file, scenario, lang } = original;
+  const { applyReplayToken } = await import('../../../explore/replay.js');
+  const applied = applyReplayToken(file.text, scenario, token, flags.program !== undefined);
+  if ('problem' in applied) throw new UsageError(cliMessages().replay[applied.problem](scenario.id));
+  const replay = { ...file, name: `${file.name} --replay`, text: applied.text };
+  // The user's file has had its warnings. These would repeat them, or point to generated text.
+  const loaded = await loadQuietly(replay, lang, flags);
+  // Without the challenge, an external handler's violations would be tolerated if the starter code has them too.
+  const { challenge } = scenario;
+  const keepsChallenge = flags.program !== undefined && challenge?.kind === 'fix';
+  return { ...loaded, file, ...(keepsChallenge && { scenario: { ...loaded.scenario, challenge } }) };
+}
+
+/** Runs `--step`. The exit code reflects the run's verdict only if the user reaches the end without changes. */
+async function stepThrough({ loaded, server, flags, options, textOptions, output }: RunContext): Promise<number> {
+  const { scenario, file, lang } = loaded;
+  const { createPrompter } = await import('../../../cli/terminal/prompter.js');
+  const { chooseBranch } = await import('./choose-branch.js');
+  const { Stepper } = await import('./stepper.js');
+  const { StepScreen } = await import('./step-screen.js');
+  const prompter = createPrompter(flags.plain === true);
+  let stepper: Stepper | null = null;
+  try {
+    const requestedBranch =
+      typeof textOptions.branch === 'number' ? scenario.branches[textOptions.branch - 1] : undefined;
+    const branch = requestedBranch ?? (await chooseBranch(scenario, lang, prompter));
+    const base = { source: file.text, scenario, branch: branch.name, variant: options.variant, processes: 1 };
+    const runOriginal = async () => {
+      const run = await runBranch(scenario, branch, server, { variant: flags.variant });
+      return allowUnavoidableViolations(run, { scenario, branch, server, variant: flags.variant });
+    };
+    const hasListings = findListings(scenario, branch, flags.variant).size > 0;
+    const screen = new StepScreen(
+      scenario,
+      options,
+      { ...textOptions, branch: scenario.branches.indexOf(branch) + 1 },
+      output,
+      runOriginal,
+      hasListings && prompter.chooseInRow !== undefined && textOptions.tables === 'changed',
+    );
+    stepper = await Stepper.begin(base, server, screen, prompter);
+    await stepper.run();
+    if (!stepper.isAtEnd) return exitCodes.inconclusive;
+    openLessonProgress(file.target, flags)?.markRead();
+    return stepper.isChanged ? exitCodes.success : exitCodeFor([await runOriginal()]);
+  } catch (error) {
+    if (!(error instanceof PromptCancelled)) throw error;
+    if (error.exitCode !== exitCodes.success) return error.exitCode;
+    // An unfinished run gives no verdict on the scenario.
+    return stepper?.isAtEnd ? exitCodes.success : exitCodes.inconclusive;
+  }
+}
+
+/** Implements `--predict`: runs the whole scenario first, then shows it with questions. */
+async function runQuiz({ loaded, server, flags, options, textOptions, output }: RunContext): Promise<number> {
+  const { scenario, lang } = loaded;
+  const { answers, plain = false } = flags;
+  const file =
+    answers === undefined
+      ? null
+      : openNamedOutput('--answers', answers, { ...flags, inputs: scenarioInputPaths(loaded) });
+  try {
+    const { runs, unsupported } = await runSupportedBranches(loaded, server, { variant: flags.variant });
+    if (unsupported && !hasBranch(scenario, runs, textOptions.branch)) throw unsupported;
+    const { predict } = await import('../../../course/commands/quiz/predict.js');
+    const report = new RunReport(scenario, options, { ...textOptions, branch: textOptions.branch ?? 'all' });
+    const quitCode = await predict(report, runs, {
+      output,
+      answersFile: file,
+      plain,
+      lessonProgress: openLessonProgress(options.target, flags),
+      prompt: pagerPrompt(flags, lang),
+    });
+    await output.finish();
+    await file?.finish();
+    if (unsupported) throw unsupported;
+    return quitCode ?? exitCodeFor(runs);
+  } finally {
+    file?.abandon();
+  }
+}
+
+/** Runs every branch, and prints the steps of the selected ones as early as possible. */
+async function streamReport(context: RunContext): Promise<BranchResults & { readonly wasReadToEnd: boolean }> {
+  const { loaded, server, flags, options, textOptions, output } = context;
+  const { scenario, file, lang } = loaded;
+  const report = new RunReport(scenario, options, textOptions);
+  let runningWorld: { readonly step: number } | undefined;
+  const stepText = () => (runningWorld ? report.format.words.pager.running(runningWorld.step) : null);
+  const progress = showStepProgress(stepText, listExternalHandlers(scenario).size > 0);
+  const write = (text: string) => {
+    progress.clear();
+    output.write(text);
+  };
+  const pager = new Pager(write, pagerPrompt(flags, lang), isMenuChild() ? rowsForNextStep : 1);
+  const stepBuffer = new StepBuffer(report, (text, { isQuestion }) => pager.add(text, isQuestion));
+  // An interrupted run still prints its completed steps. A file is written completely or not at all.
+  onInterrupt(() => {
+    progress.end();
+    if (flags.out === undefined) stepBuffer.release();
+  });
+  let branch: BranchSpec | undefined;
+  const addEnding = (reason: string, { hasOtherBranches }: { hasOtherBranches: boolean }) => {
+    const heading = branch && !report.shows(branch) ? report.beginBranch(branch) : '';
+    pager.add(heading + report.abortedEnding(reason, hasOtherBranches));
+  };
+  const reportedReasons = new Set<string>();
+  try {
+    const { runs, unsupported } = await runSupportedBranches(loaded, server, {
+      variant: flags.variant,
+      onBranchStart: (startedBranch) => {
+        branch = startedBranch;
+      },
+      onEvent: (event, world) => {
+        // The heading waits for the first event, so that no report starts if PostgreSQL rejects the setup.
+        if (!runningWorld) pager.add(report.header(world));
+        runningWorld = world;
+        progress.update(stepText);
+        if (!branch || !report.shows(branch)) return report.skipEvent(event);
+        if (event.kind === 'world-began') pager.add(report.beginBranch(branch));
+        stepBuffer.add(event);
+      },
+      onBranchEnd: (run) => {
+        stepBuffer.release(run);
+        if (report.shows(run.branch)) pager.add(report.branchEnd(run));
+      },
+      onBranchRefused: (refusedBranch, refused) => {
+        stepBuffer.release();
+        const reason = unsupportedSentence(refused, wordings[lang]);
+        // Several branches may share the rejected step.
+        const key = `${refused.line} ${reason}`;
+        if (report.shows(refusedBranch) || !reportedReasons.has(key))
+          addEnding(reason, { hasOtherBranches: scenario.branches.length > 1 });
+        reportedReasons.add(key);
+      },
+    });
+    progress.end();
+    pager.add(report.comparison(runs));
+    pager.add(report.closing(runs));
+    return { runs, unsupported, wasReadToEnd: await pager.finish() };
+  } catch (error) {
+    progress.end();
+    stepBuffer.release();
+    const reason = abortReasonText(error, file.name, lang);
+    if (reason === null || !runningWorld) throw error;
+    const isAlreadyReported = error instanceof UsageError && error.cause instanceof BranchesRefused;
+    if (!isAlreadyReported) addEnding(reason, { hasOtherBranches: false });
+    await pager.finish();
+    await output.finish();
+    throw error;
+  }
+}
+
+function exitCodeFor(runs: readonly Run[]): number {
+  const codes = {
+    'as-expected': exitCodes.success,
+    'not-as-expected': exitCodes.unexpected,
+    inconclusive: exitCodes.inconclusive,
+  };
+  return codes[overallVerdict(runs)];
+}

@@ -1,0 +1,44 @@
+import { cliMessages } from '../../../cli/messages/cli-messages.js';
+import { faultText } from '../../../common/model/fault-text.js';
+import { isSqlOperation } from '../../../common/model/names.js';
+import { countAtSite } from '../../../common/model/operation-site.js';
+import type { Language } from '../../../common/model/text.js';
+import type { ManualRun } from '../../../explore/stepping/manual-run.js';
+import type { Stop } from '../../../explore/stepping/stops.js';
+import { wordings } from '../../messages/wordings.js';
+import type { OperationOccurrence } from '../../scenario/generate/schedule.js';
+import type { Step } from '../../scenario/scenario.js';
+import type { TraceEvent } from '../../trace/event.js';
+import { findMissingValue } from '../../trace/missing-value.js';
+import { eventsOf, groupBySteps } from '../../trace/steps.js';
+
+/** One line for each fault of the step that has not fired before `stop`. */
+export function armedFaults({ faults }: Step, { sentOperations }: Stop): string[] {
+  return faults
+    .filter((planned) => planned.occurrence > countAtSite(planned, sentOperations))
+    .map((planned) =>
+      cliMessages().stepping.armed(faultText(planned.fault).replace(': ', ' '), occurrenceText(planned)),
+    );
+}
+
+export function unfiredFaults(events: readonly TraceEvent[]): string[] {
+  return eventsOf(events, 'fault-unfired').map((event) =>
+    cliMessages().stepping.faultNotTriggered(event.fault, occurrenceText(event), event.step),
+  );
+}
+
+/** PostgreSQL's own error messages and the faults that never fired, to print below step `stepNumber`. */
+export function stepNotes({ run, messages }: ManualRun, stepNumber: number, lang: Language): string[] {
+  const events = groupBySteps(run.trace).find(({ began }) => began.step === stepNumber)?.events ?? [];
+  const errors = eventsOf(events, 'operation')
+    .filter(({ name, client, fault }) => client === 'error' && fault?.kind !== 'error' && isSqlOperation(name))
+    // The step itself names a missing value.
+    .filter((operation) => !findMissingValue(operation, events))
+    .flatMap(({ id }) => messages.get(id) ?? []);
+  return [...new Set(errors.map(wordings[lang].failure.postgresSays)), ...unfiredFaults(events)];
+}
+
+function occurrenceText({ operation: name, codeLine, occurrence }: OperationOccurrence): string {
+  const operation = codeLine ? `${name} (line: ${codeLine})` : name;
+  return occurrence === 1 ? operation : `${operation} ${occurrence}`;
+}

@@ -1,0 +1,207 @@
+import { exitCodeByStatus } from '../../../cli/exit-codes.js';
+import { interruptSignal, withoutSignalHandlers } from '../../../cli/interrupt.js';
+import { isInCi } from '../../../cli/terminal/terminal.js';
+import { bugText } from '../../../cli/version.js';
+import { unlessAborted } from '../../../common/api/abort.js';
+import { ModuleStopped, SetupAborted, UsageError } from '../../../common/model/errors.js';
+import type { Language } from '../../../common/model/text.js';
+import type { CaseContext } from '../../../course/commands/challenge/challenge-case.js';
+import type { PostgresEngine } from '../../../servers/engine.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { flagArguments, pathArgument, suggestCommand } from '../../api/suggest-command.js';
+import { wordings } from '../../messages/wordings.js';
+import { includedEntry } from '../../report/errors/included-location.js';
+import { linkedFindings } from '../../report/findings/causes.js';
+import { type SuiteSummary, worstStatus } from '../../report/reporters/reporter.js';
+import { type CaseResult, type Finding, toCaseResult } from '../../report/reporters/result.js';
+import { explainError } from '../../run/error-texts.js';
+import { listExternalHandlers } from '../../scenario/external-handlers.js';
+import { renderSnapshotAsync } from '../../stored/snapshot/snapshot.js';
+import { executeCase } from '../../suite/execute-case.js';
+import { runInOrder } from '../../suite/in-order.js';
+import { BranchesRefused } from '../../suite/run-all-branches.js';
+import { endAllSessions, usesServerWideState } from '../../suite/server-wide.js';
+import type { SnapshotPolicy } from '../../suite/snapshot.js';
+import { findObsoleteSnapshots, openSnapshotFile, removeSnapshots } from './snapshot-files.js';
+import { loadSuite, type SuiteEntry, singleLineFrame } from './suite-files.js';
+import { openSuiteOutputs, type SuiteOutputs } from './suite-outputs.js';
+import type { TestFlags } from './test-flags.js';
+
+/** Runs the suite once, spreading its cases over `engines`. Returns the exit code. */
+export async function runSuite(
+  targets: readonly string[],
+  flags: TestFlags,
+  lang: Language,
+  engines: readonly Promise<PostgresEngine>[],
+): Promise<number> {
+  const { entries, inputs } = await withoutSignalHandlers(() => loadSuite(targets, flags, lang));
+  const outputs = openOutputs(inputs, flags, lang);
+  const signal = interruptSignal();
+  try {
+    const startedEngines = (await unlessAborted(Promise.all(engines), signal)) ?? [];
+    const servers = startedEngines.map(({ server }) => server);
+    const summary = await runEntries(entries, flags, lang, servers, outputs, signal);
+    await outputs.finish();
+    return signal.aborted ? (signal.reason as number) : exitCodeByStatus[worstStatus(summary.results)];
+  } finally {
+    outputs.abandon();
+  }
+}
+
+/** Opens the outputs of `--reporter`. @throws UsageError if a file cannot be written, or must not be replaced. */
+export function openOutputs(inputs: readonly string[], { reporter, force }: TestFlags, lang: Language): SuiteOutputs {
+  return openSuiteOutputs(reporter ?? [{ reporter: 'default', file: null }], { inputs, force }, lang);
+}
+
+/** Runs the entries and reports each result, then the summary. With `--prune`, removes obsolete snapshots. */
+export async function runEntries(
+  entries: readonly SuiteEntry[],
+  flags: TestFlags,
+  lang: Language,
+  servers: readonly DatabaseServer[],
+  outputs: SuiteOutputs,
+  signal: AbortSignal,
+): Promise<SuiteSummary> {
+  const results: CaseResult[] = [];
+  const isServerShared = flags.postgres !== undefined && servers.length > 1;
+  const needsExclusiveServer = (entry: SuiteEntry) =>
+    isServerShared && entry.kind === 'case' && usesServerWideState(entry.suiteCase);
+  const mutantTester = flags.mutants
+    ? new (await import('../../../course/commands/challenge/mutant-tester.js')).MutantTester(signal, flags.budget)
+    : null;
+  const partialResults = new Map<SuiteEntry, CaseResult>();
+  const deliver = (result: CaseResult) => {
+    results.push(result);
+    mutantTester?.status.clear();
+    outputs.caseEnded(result);
+    return !(flags.bail && result.status !== 'passed');
+  };
+  outputs.begin(entries.length);
+  await runInOrder(
+    entries,
+    servers,
+    async (entry, server) => {
+      if (needsExclusiveServer(entry)) await endAllSessions(servers);
+      const start = performance.now();
+      const withDuration = (result: CaseResult) => ({ ...result, durationMs: Math.round(performance.now() - start) });
+      const onPartialResult = (result: CaseResult) => partialResults.set(entry, withDuration(result));
+      const result = await runEntry(entry, flags, { lang, server, mutantTester, onPartialResult });
+      return withDuration(withFileWarnings(result, entry));
+    },
+    deliver,
+    signal,
+    needsExclusiveServer,
+  );
+  const notRun: SuiteEntry[] = [];
+  for (const entry of entries.slice(results.length)) {
+    const partialResult = signal.aborted && partialResults.get(entry);
+    if (partialResult) deliver(partialResult);
+    else notRun.push(entry);
+  }
+  mutantTester?.status.end();
+  const earlyEnd = notRun.length > 0 ? 'bail' : null;
+  const endedBy = signal.aborted ? 'interrupted' : earlyEnd;
+  const files = new Set(entries.flatMap((entry) => (entry.kind === 'case' ? [entry.source] : [])));
+  const obsolete = flags.snapshots === false ? [] : findObsoleteSnapshots([...files]);
+  const pruned = flags.prune === true && obsolete.length > 0;
+  if (pruned) removeSnapshots(obsolete);
+  const advice = obsolete.length > 0 && !pruned ? { pruneCommand: suggestRerunWith('--prune', flags) } : {};
+  const summary = { results, notRun, endedBy, obsolete: obsolete.map(({ name }) => name), pruned, ...advice } as const;
+  outputs.end(summary);
+  return summary;
+}
+
+async function runEntry(entry: SuiteEntry, flags: TestFlags, context: CaseContext): Promise<CaseResult> {
+  const { lang, server } = context;
+  if (entry.kind === 'invalid') return entry.result;
+  const { name, file, source, suiteCase } = entry;
+  const snapshotFile = openSnapshotFile(source, name, flags);
+  const frame = (line: number) => singleLineFrame(source.lineIndex, line);
+  const options = { render: renderSnapshotAsync, snapshotFile, policy: toSnapshotPolicy(flags), repeat: flags.repeat };
+  try {
+    const execution = await executeCase(suiteCase, server, options);
+    const updateCommand = suggestRerunWith('-u', flags);
+    const runArguments = [
+      'run',
+      pathArgument(source.target),
+      ...flagArguments({ variant: suiteCase.variant ?? undefined }),
+    ];
+    const runCommand = suggestCommand(runArguments.join(' '), flags);
+    const result = toCaseResult(
+      { suiteCase, file, snapshot: snapshotFile.name, updateCommand, runCommand, frame, fullDiff: flags.fullDiff },
+      execution,
+      lang,
+    );
+    if (suiteCase.scenario.challenge && !flags.program) {
+      const { withChallengeProblems } = await import('../../../course/commands/challenge/challenge-case.js');
+      return await withChallengeProblems(result, entry, execution.runs, context);
+    }
+    return flags.program ? withRunCommand(result, entry, flags, lang) : result;
+  } catch (error) {
+    const line = (error as { readonly line?: number | null }).line ?? null;
+    const included = includedEntry(error, suiteCase.scenario, file);
+    const { status, code, text } = classifyError(error, file, lang, included);
+    const otherBranchFindings =
+      error instanceof BranchesRefused ? linkedFindings(error.runs, file, wordings[lang]) : [];
+    const findings = [{ code, line, text, ...(included && { included }) }, ...otherBranchFindings].map((finding) => ({
+      ...finding,
+      frame: finding.line === null ? [] : frame(finding.line),
+    }));
+    return { name, file, status, snapshot: null, findings };
+  }
+}
+
+/** A warning of `validate` often explains why a case did not pass. A passing case may still tell an untrue story. */
+function withFileWarnings(result: CaseResult, entry: SuiteEntry): CaseResult {
+  if (entry.kind === 'invalid') return result;
+  const { warnings, effectWarnings } = entry.source;
+  const needsExplanation =
+    result.status !== 'passed' && result.findings.some(({ code }) => code !== 'snapshot' && code !== 'warning');
+  const isFirstCase = entry.suiteCase.variant === null;
+  if (!needsExplanation && !isFirstCase) return result;
+  return { ...result, findings: [...result.findings, ...(needsExplanation ? warnings : effectWarnings)] };
+}
+
+/** Adds the `run` command that shows the timeline of an external handler's failure. */
+function withRunCommand(
+  result: CaseResult,
+  { source, suiteCase }: SuiteEntry & { readonly kind: 'case' },
+  flags: TestFlags,
+  lang: Language,
+): CaseResult {
+  const [first, ...others] = result.findings;
+  if (!first) return result;
+  // The suite's flags may name processes of other scenarios.
+  const program = [...listExternalHandlers(suiteCase.scenario)].map(([name, { command }]) => `${name}=${command}`);
+  const branch = suiteCase.scenario.branches.length > 1 ? ' --branch all' : '';
+  const command = suggestCommand(`run ${pathArgument(source.target)}${branch}`, { ...flags, program });
+  const text = [first.text, wordings[lang].programReport.toSeeSteps, `$ ${command}`].join('\n');
+  return { ...result, findings: [{ ...first, text }, ...others] };
+}
+
+export function classifyError(
+  error: unknown,
+  file: string,
+  lang: Language,
+  included: Finding['included'],
+): Pick<Finding, 'code' | 'text'> & Pick<CaseResult, 'status'> {
+  const explained = explainError(error, file, lang, included);
+  if (explained instanceof UsageError) return { status: 'invalid', code: 'refused', text: explained.message };
+  if (explained instanceof ModuleStopped && explained.failure.kind === 'defect')
+    return { status: 'failed', code: 'stopped', text: explained.message };
+  if (explained instanceof SetupAborted) return { status: 'inconclusive', code: 'stopped', text: explained.message };
+  return { status: 'bug', code: 'bug', text: bugText(error) };
+}
+
+/** The command that runs the same cases again, with one more flag. */
+function suggestRerunWith(flag: string, flags: TestFlags): string {
+  const { paths = [], filter, variant, repeat } = flags;
+  const selectionFlags = flagArguments({ filter: filter?.source, variant, repeat: repeat > 1 ? repeat : undefined });
+  return suggestCommand(['test', ...paths.map(pathArgument), flag, ...selectionFlags].join(' '), flags);
+}
+
+function toSnapshotPolicy({ update, snapshots }: TestFlags): SnapshotPolicy {
+  if (snapshots === false) return 'ignore';
+  if (update) return 'update';
+  return isInCi(process.env) ? 'compare' : 'add';
+}

@@ -1,0 +1,34 @@
+import { startEngines } from '../../../cli/engine.js';
+import { cliMessages } from '../../../cli/messages/cli-messages.js';
+import { resolveLanguage } from '../../../cli/terminal/terminal.js';
+import { UsageError } from '../../../common/model/errors.js';
+import { expandTargets } from '../scenario-paths.js';
+import type { TestFlags } from './test-flags.js';
+
+/** Runs scenarios as a test suite; by default, all lessons. Returns the exit code. */
+export async function test(givenFlags: TestFlags): Promise<number> {
+  // Snapshots describe the built-in programs.
+  const flags =
+    givenFlags.program || givenFlags.module || givenFlags.entry ? { ...givenFlags, snapshots: false } : givenFlags;
+  const { paths = [] } = flags;
+  const lang = resolveLanguage(flags.lang, process.stdout, process.env);
+  if (flags.watch && !(process.stdout.isTTY && process.stdin.isTTY)) {
+    throw new UsageError(cliMessages().needsTerminal('--watch'));
+  }
+  if (flags.list) {
+    const { listCases } = await import('./test-list.js');
+    return listCases(expandTargets(paths), flags, lang);
+  }
+  // PostgreSQL is slow to start, so start it before reading the scenarios.
+  const engines = startEngines(flags, flags.workers);
+  try {
+    if (flags.watch) {
+      const { watchSuite } = await import('./test-watch.js');
+      return await watchSuite(paths, flags, lang, engines);
+    }
+    const { runSuite } = await import('./test-suite.js');
+    return await runSuite(expandTargets(paths), flags, lang, engines);
+  } finally {
+    await Promise.allSettled(engines.map(async (engine) => (await engine).close()));
+  }
+}

@@ -1,0 +1,63 @@
+import { cliMessages } from '../../cli/messages/cli-messages.js';
+import { assertDefined } from '../../common/base/assert.js';
+import { UsageError } from '../../common/model/errors.js';
+import { quoteArgument } from '../../common/text/shell.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import { findSimilarNames } from '../../common/yaml/nearest.js';
+import { programOf, programs } from '../programs/registry.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { scenarioVariants, type VariantInfo } from '../scenario/variants.js';
+import { listVariantNames } from '../suite/cases.js';
+
+/** @throws UsageError if a variant is given and neither the scenario nor one of its programs has it. */
+export function checkVariant(scenario: Scenario, variant: string | undefined): void {
+  if (variant === undefined) return;
+  const variantNames = listVariantNames(scenario);
+  if (variantNames.includes(variant)) return;
+  const similarNames = findSimilarNames(variant, variantNames);
+  throw new UsageError(
+    cliMessages().noVariant(escapeControlChars(variant), similarNames.join(', '), variantNames.join(', ')),
+  );
+}
+
+/** @throws UsageError if neither the scenario nor one of its programs has the variant. */
+export function findScenarioVariant(scenario: Scenario, name: string): VariantInfo {
+  checkVariant(scenario, name);
+  const variants = [...scenarioVariants(scenario), ...scenario.processes.flatMap((spec) => programOf(spec).variants)];
+  return assertDefined(findVariant({ variants }, name), `variant ${name}`);
+}
+
+/** @throws UsageError unless the names are two different variants of the scenario, or of one program that it runs. */
+export function findVariantPair(
+  scenario: Scenario,
+  [left, right]: readonly [string, string],
+  target: string,
+): [VariantInfo, VariantInfo] {
+  const scenarioItself = { variants: scenarioVariants(scenario) };
+  const usedPrograms = programs.filter(({ name }) => scenario.processes.some(({ program }) => program === name));
+  if (usedPrograms.length + scenarioItself.variants.length === 0)
+    throw new UsageError(cliMessages().nothingToCompare(quoteArgument(target)));
+  for (const name of [left, right]) {
+    const otherProgram = programs.find((program) => !usedPrograms.includes(program) && findVariant(program, name));
+    const isInScenario = [scenarioItself, ...usedPrograms].some((program) => findVariant(program, name));
+    if (otherProgram && usedPrograms.length > 0 && !isInScenario) {
+      const names = usedPrograms.map((program) => program.name).join(', ');
+      throw new UsageError(cliMessages().variantOfOtherProgram(escapeControlChars(name), otherProgram.name, names));
+    }
+    checkVariant(scenario, name);
+  }
+  if (left === right) throw new UsageError(cliMessages().variantTwice(escapeControlChars(left)));
+  for (const program of [scenarioItself, ...usedPrograms]) {
+    const one = findVariant(program, left);
+    const other = findVariant(program, right);
+    if (one && other) return [one, other];
+  }
+  throw new UsageError(cliMessages().variantsOfDifferentPrograms(escapeControlChars(left), escapeControlChars(right)));
+}
+
+function findVariant(
+  { variants }: { readonly variants: readonly VariantInfo[] },
+  wanted: string,
+): VariantInfo | undefined {
+  return variants.find(({ name }) => name === wanted);
+}

@@ -1,0 +1,24 @@
+import type { programFlag as en } from './program-flag.en.js';
+
+export const programFlag = {
+  help: 'запустить ваш обработчик как консьюмер; процесс=команда заменяет один процесс (флаг можно повторять)',
+  timeoutHelp: (start, answer) =>
+    `сколько ждать ваш обработчик (по умолчанию ${start} на запуск и ${answer} на каждый ответ)`,
+  noCommand: "Нужна команда в кавычках, например 'go run ./history'.",
+  noConsumer: '--program нечего заменять: здесь ни один процесс не читает Kafka; попробуйте урок duplicate-900',
+  noProcess: (name, consumers) =>
+    `--program: процесса "${name}" нет; заменить можно ${consumers}. Чтобы задать переменную, напишите "env ${name}=..."`,
+  notConsumer: (name, consumers) =>
+    `--program: ${name} не читает Kafka, и записей для вашего обработчика у него нет; заменить можно ${consumers}`,
+  duplicateCommand: (name) =>
+    `в --program две команды для ${name ?? 'одного процесса'}; каждому процессу нужна одна: --program 'процесс=команда'`,
+  whichProcess: (consumers) =>
+    `у ${consumers} разные программы; укажите, какой процесс заменить: --program 'процесс=команда'`,
+  variantReplaced: (process) =>
+    `и --variant, и --program задают программу для ${process}; оставьте один флаг или запустите "inbox-sim compare"`,
+  notInFile: 'Команда в сценарии не сохраняется: запускайте его с тем же --program.',
+  oneVariant: 'с --program нужен один вариант: он сравнивается с вашим обработчиком',
+  skippedScenarios: (count) => `Пропущено сценариев без подходящего консьюмера: ${count}`,
+  waiting: (hasStarted, elapsed, limit) =>
+    `Ждём ${hasStarted ? 'ответа' : 'запуска'} вашего обработчика: ${elapsed} из ${limit}`,
+} satisfies typeof en;

@@ -1,0 +1,37 @@
+import { toEscapedJson } from '../../common/text/escaped-json.js';
+import type { BranchDocument, TraceDocument } from '../json-trace/document.js';
+import { wordings } from '../messages/wordings.js';
+import { branchDocument } from '../stored/trace-document.js';
+import { storedVerdict } from '../stored/verdict.js';
+import { externalHandlerProcesses, programSummaries } from './findings/external-handler.js';
+import { buildPicture } from './picture/picture.js';
+import type { Report } from './report.js';
+
+/** The JSON trace, indented so that its diffs are readable. */
+export function renderJson(report: Report): string {
+  return `${toEscapedJson(traceDocument(report), 2)}\n`;
+}
+
+/** Builds the trace document: each branch in its stored format, plus its picture and any external handler findings. */
+export function traceDocument(report: Report): TraceDocument {
+  const { scenario, runs, options } = report;
+  const [first, ...others] = runs.map((run) => ({
+    ...branchDocument(run, options.lang, wordings[options.lang].programFailure),
+    ...(externalHandlerProcesses(run.world).length > 0 && { programs: programSummaries(run) }),
+    verdict: storedVerdict([run]),
+    ...(run.sessions && { picture: buildPicture(report, run, run.sessions) }),
+  }));
+  return {
+    format: 'inbox-sim/trace',
+    version: 1,
+    scenario: { id: scenario.id, hash: scenario.hash },
+    options: {
+      variant: options.variant ?? runs[0]?.variant ?? null,
+      lang: options.lang,
+      server: options.server ?? null,
+    },
+    ...(first as BranchDocument),
+    verdict: storedVerdict(runs),
+    branches: others,
+  };
+}

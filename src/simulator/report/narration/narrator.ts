@@ -1,0 +1,167 @@
+import { scenarioStart } from '../../../common/base/time.js';
+import { type CodeTrace, findCodePosition } from '../../engine/listings/trace-code.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { OperationDone, TraceEvent } from '../../trace/event.js';
+import { withoutIdleRecovery } from '../../trace/recovery-events.js';
+import type { SessionHistory } from '../../trace/session-history.js';
+import { emptyFetchReason, isEmptyPoll, transientGroupStates } from '../../trace/step-facts.js';
+import { eventsOf, operationsSentByStep, type StepEvents } from '../../trace/steps.js';
+import type { RecordAppended } from '../../trace/store-event.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { showsAuthorTexts } from './author-texts.js';
+import { eventMoment, timeMoment } from './events.js';
+import { flushMoment, groupBrokerEventsByCall, withElectionsFirst } from './kafka-events.js';
+import type { Moment, StepContext } from './moment.js';
+import { operationMoment } from './operation.js';
+import { ReadPositions } from './read-positions.js';
+import { isImmediateSuccess } from './reply.js';
+import { type Lookahead, type Violation, ViolationQueue } from './violation.js';
+
+/** A step with its moments. `began` keeps the author's text only if it still applies to this run. */
+export interface NarratedStep extends StepEvents {
+  readonly moments: readonly Moment[];
+  /** The violations to report at the end of the step. Empty unless the narrator has the run's {@link Lookahead}. */
+  readonly violations: readonly Violation[];
+}
+
+/** Converts a run's steps, in order, into moments. Every report format takes its text from these moments. */
+export class Narrator {
+  readonly #hidesAuthorTexts: boolean;
+  #alwaysShowsQuestions = false;
+  /** After a failure, the answers of a quiz may no longer be true. */
+  #hasFailed = false;
+  #clock = scenarioStart;
+  /** The ids of executed operations whose reply is still in flight. */
+  readonly #executedIds = new Set<number>();
+  readonly #positions = new ReadPositions();
+  #violations: ViolationQueue | undefined;
+  #code: CodeTrace | undefined;
+  #unusedTopics: ReadonlySet<string> = new Set();
+
+  /** With `sessions`, a sentence names the session that sends a statement instead of its owner. */
+  constructor(
+    readonly scenario: Scenario,
+    variant: string | null,
+    readonly sessions?: SessionHistory,
+    lookahead?: Lookahead,
+  ) {
+    this.setLookahead(lookahead);
+    this.#hidesAuthorTexts = !showsAuthorTexts(scenario, variant);
+  }
+
+  /** Sets the lookahead. Use it if the verdicts become available only after narration has started. */
+  setLookahead(lookahead: Lookahead | undefined): void {
+    this.#violations = lookahead && new ViolationQueue(lookahead);
+    this.#alwaysShowsQuestions = lookahead?.isQuiz === true;
+    this.#code = lookahead?.code;
+    this.#unusedTopics = new Set(lookahead?.unusedTopics);
+  }
+
+  narrate(step: StepEvents, world: WorldState): NarratedStep {
+    const moments = this.#buildMoments(step, world);
+    this.#hasFailed ||= moments.some(({ kind }) => kind === 'failure');
+    const showsQuestions = this.#alwaysShowsQuestions || !this.#hidesAuthorTexts;
+    const violations = this.#violations?.take(step.began.step, showsQuestions) ?? [];
+    if (this.#hidesAuthorTexts) return { ...withoutAuthorTexts(step), moments, violations };
+    const { quiz, ...withoutQuiz } = step.began;
+    return { began: this.#hasFailed ? withoutQuiz : step.began, events: step.events, moments, violations };
+  }
+
+  #buildMoments(step: StepEvents, world: WorldState): Moment[] {
+    const context = { ...buildStepContext(this.scenario, step, world, this.#positions), code: this.#code };
+    const { action, subject } = step.began;
+    const endsIdle =
+      action === 'drain' || action === 'run-all' || (subject.until === 'idle' && context.sentOperations.length > 1);
+    const transientStates = transientGroupStates(step.events);
+    const brokerEventsByCall = groupBrokerEventsByCall(step.events);
+    const reportedByCall = new Set<TraceEvent>([...brokerEventsByCall.values()].flat());
+    // The trace reports an appended record before the operation that sent it.
+    let appended: RecordAppended | null = null;
+    return withElectionsFirst(withoutIdleRecovery(step.events)).flatMap((event) => {
+      this.#positions.add(event);
+      if (reportedByCall.has(event)) return [];
+      if (event.kind === 'replicas-changed' && this.#unusedTopics.has(event.topic)) return [];
+      if (event.kind === 'record-appended') appended = event;
+      if (event.kind === 'clock-advanced') {
+        const elapsed = event.clock - this.#clock;
+        this.#clock = event.clock;
+        return elapsed === 0 ? [] : timeMoment(event, elapsed);
+      }
+      if (event.kind !== 'operation') return transientStates.has(event) ? [] : (eventMoment(event, context) ?? []);
+      if (endsIdle && isUneventfulPoll(event)) return [];
+      const session = this.sessions?.targets.get(event.id)?.session ?? event.actor;
+      const line = findCodePosition(this.#code, event)?.line;
+      const request = {
+        operation: event,
+        world,
+        session,
+        line,
+        wasExecuted: this.#executedIds.has(event.id),
+        appended,
+      };
+      if (event.client === 'waiting' && event.server === 'done') this.#executedIds.add(event.id);
+      appended = null;
+      const causedMoments = (brokerEventsByCall.get(event) ?? []).flatMap((brokerEvent) =>
+        brokerEvent.kind === 'record-appended'
+          ? flushMoment(brokerEvent, context)
+          : (eventMoment(brokerEvent, context) ?? []),
+      );
+      return operationMoment(request, context, causedMoments);
+    });
+  }
+}
+
+/** Whether a poll found nothing only because there was nothing to find. */
+function isUneventfulPoll(operation: OperationDone): boolean {
+  return isEmptyPoll(operation) && !operation.fault && !emptyFetchReason(operation);
+}
+
+function buildStepContext(
+  scenario: Scenario,
+  step: StepEvents,
+  world: WorldState,
+  positions: ReadPositions,
+): StepContext {
+  const units = new Map<string, OperationDone[]>();
+  for (const operation of eventsOf(step.events, 'operation')) {
+    const key = `${operation.actor} ${operation.unit}`;
+    const unit = units.get(key);
+    if (unit) unit.push(operation);
+    else units.set(key, [operation]);
+  }
+  return {
+    scenario,
+    began: step.began,
+    events: step.events,
+    world,
+    abortedBefore: (event) => positions.abortedBefore(event, world),
+    sentOperations: operationsSentByStep(step),
+    operationsInUnit: (actor, unit) => units.get(`${actor} ${unit}`) ?? [],
+  };
+}
+
+/**
+ * Removes the author's question and remark. A `say` step would then be empty, so it becomes a `check`, which shows the
+ * state.
+ */
+export function withoutAuthorTexts({ began: { quiz, ...began }, events }: StepEvents): StepEvents {
+  const action = began.action === 'say' ? 'check' : began.action;
+  return { began: { ...began, action, ask: null, say: null }, events };
+}
+
+/** Whether the processes find nothing to do after the last step. */
+export function isIdleDrain({ began, events }: StepEvents): boolean {
+  if (began.action !== 'drain') return false;
+  const activityKinds: readonly TraceEvent['kind'][] = [
+    'rows-committed',
+    'record-appended',
+    'offset-committed',
+    'concluded',
+    'run-stopped',
+    'step-skipped',
+    'expectation',
+  ];
+  return (
+    !events.some(({ kind }) => activityKinds.includes(kind)) && eventsOf(events, 'operation').every(isImmediateSuccess)
+  );
+}

@@ -1,0 +1,87 @@
+import { limits } from '../../../common/base/limits.js';
+import { quoteForPosix } from '../../../common/text/visible.js';
+import type { CheckedInvariant, Run } from '../../engine/run.js';
+import { invariantTraits } from '../../invariants/registry.js';
+import type { PictureEnd } from '../../picture/picture.js';
+import { listExternalHandlers } from '../../scenario/external-handlers.js';
+import { problemsOf } from '../../stored/problems/problems.js';
+import { eventsOf } from '../../trace/steps.js';
+import { describeHandlerBugs } from '../findings/external-handler.js';
+import { explainNotExercised } from '../findings/not-exercised.js';
+import { showsAuthorTexts } from '../narration/author-texts.js';
+import type { Report } from '../report.js';
+import { deadLetterTexts } from '../run-report/dead-letters.js';
+import { missingIdTexts } from '../run-report/missing-ids.js';
+import { runVerdictText } from '../run-report/run-verdict.js';
+import { suggestionsFor } from '../run-report/suggestions.js';
+import { evidenceTexts, invariantReasons } from '../run-report/verdicts.js';
+import { formats, sentence, sentences } from './local-text.js';
+import { verdictText } from './verdict-text.js';
+
+export function buildPictureEnd(report: Report, run: Run): PictureEnd {
+  const { scenario, options } = report;
+  const hasExternalHandler = listExternalHandlers(scenario).size > 0;
+  const blocked = eventsOf(run.trace, 'run-ended')
+    .flatMap((ended) => ended.blocked)
+    .join(', ');
+  return {
+    summary: sentence(({ wording }) =>
+      hasExternalHandler ? wording.programReport.verdict[run.verdict] : runVerdictText([run], wording),
+    ),
+    invariants: run.invariants
+      .filter(({ applies }) => applies)
+      .map((invariant) => buildVerdict(invariant, run, hasExternalHandler)),
+    problems: sentences((format) => [
+      ...problemsOf(run, format.wording, limits.report).map(({ text }) => text),
+      ...invariantReasons(run, format),
+      ...(run.verdict === 'as-expected' ? [] : missingIdTexts(run, format)),
+      ...describeHandlerBugs(run, format.wording),
+      blocked && format.wording.atEnd.stillBlocked(blocked),
+    ]),
+    teaches: showsAuthorTexts(scenario, options.variant) && run.verdict === 'as-expected' ? scenario.teaches : null,
+    next: buildSuggestions(report),
+  };
+}
+
+function buildVerdict(
+  invariant: CheckedInvariant,
+  run: Run,
+  hasExternalHandler: boolean,
+): PictureEnd['invariants'][number] {
+  const { name, verdict, expectsViolation } = invariant;
+  const text =
+    verdict === 'not-exercised' ? sentence(({ words }) => words.notExercised(name)) : verdictText(name, verdict, run);
+  const skippedColumns = invariant.columns?.skipped.join(', ') ?? '';
+  const evidence = sentences((format) => [
+    ...evidenceTexts(invariant, format, run, { isMessageShown: true }),
+    verdict === 'not-exercised' && explainNotExercised(invariant, format.wording),
+    hasExternalHandler && expectsViolation && format.wording.programReport.unavoidable(name),
+    skippedColumns && format.words.skippedColumns(skippedColumns),
+    ...(invariantTraits(name)?.reportsLostEvents ? deadLetterTexts(run.world, format) : []),
+  ]);
+  return { name, verdict, expected: (verdict === 'violated') === expectsViolation, text, evidence };
+}
+
+const lessonInRunCommand = /^run (\S+)$/;
+const variantInCompareCommand = /^compare .* (\S+)$/;
+
+/** Builds the suggested commands. A page contains every branch, so none of them switches branches. */
+function buildSuggestions({ scenario, runs, options }: Report): PictureEnd['next'] {
+  // The trace must not depend on the platform, or on the folder that the file is in.
+  const fileName = options.target.replace(/^.*[\\/]/, '');
+  const report = { scenario, runs, options: { ...options, target: fileName } };
+  const suggestions = {
+    en: suggestionsFor(report, runs, formats.en, quoteForPosix),
+    ru: suggestionsFor(report, runs, formats.ru, quoteForPosix),
+  };
+  return suggestions.en.map(({ command }, index) => {
+    const lesson = lessonInRunCommand.exec(command)?.[1];
+    const variant = variantInCompareCommand.exec(command)?.[1];
+    return {
+      text: sentence(({ language }) => suggestions[language][index]?.why ?? ''),
+      command: `inbox-sim ${command}`,
+      ...(lesson && { lesson }),
+      ...(variant && { lesson: scenario.id, variant }),
+    };
+  });
+}

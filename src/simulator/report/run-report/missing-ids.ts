@@ -1,0 +1,13 @@
+import type { Run } from '../../engine/run.js';
+import { findMissingIds, listTopicContents } from '../../invariants/missing-ids.js';
+import type { Formatter } from '../formatter.js';
+
+/**
+ * Names the topics without event ids. The warning at load time cannot see records whose values come
+ * from rows or other records.
+ */
+export function missingIdTexts({ world, branch }: Run, { words }: Formatter): string[] {
+  return findMissingIds(listTopicContents(world), branch).map(({ topic, place, guess }) =>
+    words.missingIds(topic, place, guess ?? 'value.eventId'),
+  );
+}

@@ -1,0 +1,83 @@
+import { UsageError } from '../../common/model/errors.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { Run } from '../engine/run.js';
+import type { LoadedScenario } from '../load/load.js';
+import { wordings } from '../messages/wordings.js';
+import { hintText, notesText } from '../report/errors/failures.js';
+import { includedEntry, includedStatement } from '../report/errors/included-location.js';
+import { rebalancingNotes } from '../report/findings/rebalancing.js';
+import { describeRunWarning, listRunWarnings } from '../report/findings/run-warnings.js';
+import { BranchesRefused, type BranchRunOptions, runAllBranches } from '../suite/run-all-branches.js';
+import { explainError } from './error-texts.js';
+
+/**
+ * Runs every branch.
+ * @throws UsageError or SetupAborted if the scenario cannot run.
+ */
+export async function runLoadedScenario(
+  loaded: LoadedScenario,
+  server: DatabaseServer,
+  options: BranchRunOptions = {},
+): Promise<readonly Run[]> {
+  try {
+    return await runAllBranches(loaded.scenario, server, options);
+  } catch (error) {
+    throw explainRunError(error, loaded);
+  }
+}
+
+export interface BranchResults {
+  readonly runs: readonly Run[];
+  /** The reason why some branches are missing from `runs`, or null. Throw it after reporting the other branches. */
+  readonly unsupported: UsageError | null;
+}
+
+/** Like {@link runLoadedScenario}, but skips unsupported branches. Throws only if no branch could run. */
+export async function runSupportedBranches(
+  loaded: LoadedScenario,
+  server: DatabaseServer,
+  options: BranchRunOptions = {},
+): Promise<BranchResults> {
+  try {
+    const runs = await runAllBranches(loaded.scenario, server, { forReport: true, explainsSettings: true, ...options });
+    return { runs, unsupported: null };
+  } catch (error) {
+    const explained = explainRunError(error, loaded);
+    const runs = error instanceof BranchesRefused ? error.runs : [];
+    if (runs.length === 0 || !(explained instanceof UsageError)) throw explained;
+    return { runs, unsupported: explained };
+  }
+}
+
+function explainRunError(error: unknown, { scenario, file, lang }: LoadedScenario): unknown {
+  return explainError(error, file.name, lang, includedEntry(error, scenario, file.name));
+}
+
+/** PostgreSQL's messages for unexpected errors, and notes on unfinished rebalances; empty if there are none. */
+export function renderStoredNotes(loaded: LoadedScenario, runs: readonly Run[]): string {
+  const withServerMessages = (run: Run) => ({ ...run, notes: run.notes.map(({ missingValue, ...note }) => note) });
+  return renderErrorNotes(loaded, runs.map(withServerMessages));
+}
+
+function renderErrorNotes({ file, lang }: LoadedScenario, runs: readonly Run[]): string {
+  const notes = runs.flatMap((run) =>
+    run.notes.map((note) => ({ ...note, included: includedStatement(run, note.step, file.name) })),
+  );
+  const errors = notesText(notes, file.name, wordings[lang]);
+  return errors + rebalancingNotes(runs, file.name, wordings[lang]);
+}
+
+/** Like {@link renderStoredNotes}, but with causes and advice whose wording may change. */
+export function renderNotes(loaded: LoadedScenario, runs: readonly Run[]): string {
+  const hints = runs.flatMap((run) => run.hints ?? []);
+  const lines = hints.map((hint) => `${loaded.file.name}:${hint.line}: ${hintText(hint, wordings[loaded.lang])}\n`);
+  return renderErrorNotes(loaded, runs) + [...new Set(lines)].join('');
+}
+
+/** The warnings of the runs, for a report that does not show them at their steps. */
+export function renderRunWarnings({ file, lang }: LoadedScenario, runs: readonly Run[]): string {
+  const lines = listRunWarnings(runs).map(
+    (warning) => `${file.name}:${warning.line} ${describeRunWarning(warning, lang)}\n`,
+  );
+  return lines.join('');
+}

@@ -1,0 +1,29 @@
+import type { PostgresEngine } from '../../servers/engine.js';
+import type { LoadedScenario } from '../load/load.js';
+import type { Report } from '../report/report.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { declaredCases } from '../suite/cases.js';
+import { type BranchResults, runSupportedBranches } from './run-branches.js';
+
+/** The scenario as written (null), and each other variant that its `violates` names. */
+export function declaredVariants(scenario: Scenario): (string | null)[] {
+  return declaredCases(scenario).map(({ variant }) => variant);
+}
+
+/**
+ * Runs each variant once. Null selects the scenario as written.
+ * @throws UsageError or SetupAborted
+ */
+export async function runVariants(
+  loaded: LoadedScenario,
+  { server, description }: PostgresEngine,
+  variants: readonly (string | null)[],
+): Promise<(Report & BranchResults)[]> {
+  const { scenario, file, lang } = loaded;
+  const reports: (Report & BranchResults)[] = [];
+  for (const variant of new Set(variants)) {
+    const executed = await runSupportedBranches(loaded, server, { variant: variant ?? undefined, withPicture: true });
+    reports.push({ scenario, ...executed, options: { target: file.target, variant, lang, server: description } });
+  }
+  return reports;
+}

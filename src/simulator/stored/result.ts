@@ -1,0 +1,26 @@
+import type { Run } from '../engine/run.js';
+import { storedLimits } from './limits.js';
+import { runFindings } from './problems/run-findings.js';
+import type { ExecutedScenario } from './snapshot/pieces.js';
+import { renderSnapshot } from './snapshot/snapshot.js';
+import { storedVerdict } from './verdict.js';
+import { storedWords } from './words/en.js';
+
+/** The result of `runScenario`. Users snapshot its enumerable properties, so every other one goes into `hidden`. */
+export function storedResult<Hidden extends object>(
+  executed: ExecutedScenario,
+  runs: readonly Run[],
+  variant: string | null,
+  hidden: Hidden,
+) {
+  const result = {
+    id: executed.scenario.id,
+    variant,
+    verdict: storedVerdict(runs),
+    problems: runFindings(runs, storedWords, storedLimits).map(({ text }) => text),
+    text: renderSnapshot(executed, runs),
+    ...hidden,
+  };
+  for (const key of Object.keys(hidden)) Object.defineProperty(result, key, { enumerable: false });
+  return result;
+}

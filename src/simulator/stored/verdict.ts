@@ -1,0 +1,14 @@
+import { overallVerdict, type Run, type RunVerdict } from '../engine/run.js';
+import type { DocumentVerdict } from '../json-trace/document.js';
+
+/** Results and JSON traces say "announced" for "expected". */
+const storedVerdicts: Readonly<Record<RunVerdict, DocumentVerdict>> = {
+  'as-expected': 'as-announced',
+  'not-as-expected': 'not-as-announced',
+  inconclusive: 'inconclusive',
+};
+
+/** The overall verdict of the runs, in its stored spelling. */
+export function storedVerdict(runs: readonly Run[]): DocumentVerdict {
+  return storedVerdicts[overallVerdict(runs)];
+}

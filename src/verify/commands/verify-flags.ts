@@ -1,0 +1,89 @@
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { parseInteger } from '../../cli/flag-parsers.js';
+import { exitCodesHelp } from '../../cli/help.js';
+import { cliMessages } from '../../cli/messages/cli-messages.js';
+import { forceOption, languageOption } from '../../cli/shared-options.js';
+import { launchCommand } from '../../common/api/launcher.js';
+import { formatDuration, parseDuration } from '../../common/base/time.js';
+import { parseAddress } from '../../serve/commands/serve-flags.js';
+import { parseReporter, type TestFlags } from '../../simulator/commands/test/test-flags.js';
+import { SUITE_REPORTERS } from '../../simulator/report/reporters/reporter.js';
+import { defaultBudget, type VerifySettings, verifyLimits } from '../api/settings.js';
+
+export interface VerifyFlags extends VerifySettings, Pick<TestFlags, 'reporter' | 'force'> {
+  readonly yes?: boolean;
+  readonly format: 'text' | 'html';
+  readonly out?: string;
+}
+
+/** Defines the `verify` command. The caller attaches its action. */
+export function defineVerify(program: Command): Command {
+  const { help } = cliMessages();
+  const verifyHelp = help.verify;
+  const examples = ["'./stock' --send orders=events.jsonl", 'service.yaml --quick', 'service.yaml --replay 3c'];
+  return program
+    .command('verify')
+    .summary(verifyHelp.about)
+    .description(`${verifyHelp.about}\n\n${verifyHelp.details}`)
+    .argument('<service>', verifyHelp.service)
+    .allowExcessArguments()
+    .option('--send <topic=file...>', verifyHelp.send)
+    .option('--schema <topic=file...>', verifyHelp.schema)
+    .option('--setup <path...>', verifyHelp.setup)
+    .option('--postgres <local|url>', verifyHelp.postgres)
+    .option('--kafka <host:port>', help.serve.kafka, parseAddress)
+    .option('--recovery-timeout <duration>', verifyHelp.recoveryTimeout)
+    .addOption(
+      new Option('--budget <duration>', verifyHelp.budget).argParser(parseBudget).default(defaultBudget, '30m'),
+    )
+    .addOption(new Option('--stress <duration>', verifyHelp.stress).argParser(parseStress).conflicts('replay'))
+    .hook('preAction', (command) => {
+      if (command.getOptionValueSource('budget') === 'default')
+        command.setOptionValue('budget', defaultBudget + (command.getOptionValue('stress') ?? 0));
+    })
+    .option('--workers <n>', verifyHelp.workers, (text) => parseInteger(text, [1, verifyLimits.workers]))
+    .option('--shard <i/n>', verifyHelp.shard, parseShard)
+    .addOption(new Option('--list', verifyHelp.list).conflicts(['format', 'reporter']))
+    .addOption(new Option('--quick', verifyHelp.quick).conflicts(['failed', 'replay']))
+    .addOption(new Option('--failed', verifyHelp.failed).conflicts(['replay', 'shard']))
+    .addOption(new Option('--replay <ids>', verifyHelp.replay).argParser(parseIds).conflicts('shard'))
+    .option('--verbose', verifyHelp.verbose)
+    .option('--fresh', verifyHelp.fresh)
+    .option('--strict', verifyHelp.strict)
+    .option('--isolate', verifyHelp.isolate)
+    .option('--no-isolate', verifyHelp.noIsolate)
+    .option('--yes', verifyHelp.yes)
+    .addOption(new Option('--format <format>', verifyHelp.format).choices(['text', 'html']).default('text'))
+    .option('--out <file>', help.shared.out)
+    .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter)
+    .addOption(forceOption())
+    .addOption(languageOption())
+    .addHelpText('after', () =>
+      ['', verifyHelp.examples, ...examples.map((args) => `  ${launchCommand()} verify ${args}`)].join('\n'),
+    )
+    .addHelpText('after', exitCodesHelp('verify'));
+}
+
+function parseBudget(text: string): number {
+  const milliseconds = parseDuration(text);
+  if (milliseconds && milliseconds <= verifyLimits.budget) return milliseconds;
+  throw new InvalidArgumentError(cliMessages().usage.duration(formatDuration(verifyLimits.budget)));
+}
+
+function parseStress(text: string): number {
+  return text === '0' || parseDuration(text) === 0 ? 0 : parseBudget(text);
+}
+
+function parseIds(text: string, earlier: readonly string[] = []): string[] {
+  const ids = text.split(/[\s,]+/).filter((id) => id !== '');
+  return [...earlier, ...(ids.length > 0 ? ids : [text])];
+}
+
+function parseShard(text: string): NonNullable<VerifyFlags['shard']> {
+  const indexSlashCount = /^(\d{1,9})\/(\d{1,9})$/;
+  const [, indexText = '0', countText = '0'] = indexSlashCount.exec(text) ?? [];
+  const index = Number(indexText);
+  const count = Number(countText);
+  if (index >= 1 && index <= count && count <= verifyLimits.shards) return { index, count };
+  throw new InvalidArgumentError(cliMessages().usage.shard(verifyLimits.shards));
+}

@@ -1,0 +1,130 @@
+import { exitCodeByStatus } from '../../cli/exit-codes.js';
+import { interruptSignal, onInterrupt, ownsProcess, withoutSignalHandlers } from '../../cli/interrupt.js';
+import { withStartupStatus } from '../../cli/startup-status.js';
+import { writeStderr } from '../../cli/stderr.js';
+import { PromptCancelled } from '../../cli/terminal/prompt-cancelled.js';
+import { detectDiagnosticLayout, detectDisplay, resolveLanguage } from '../../cli/terminal/terminal.js';
+import { assertDefined } from '../../common/base/assert.js';
+import { UsageError } from '../../common/model/errors.js';
+import { quoteForPosix } from '../../common/text/visible.js';
+import { localServer } from '../../servers/local-postgres/option.js';
+import { decideIsolation, guardRealData } from '../api/data-guard.js';
+import { loadServiceOrFail } from '../api/load-service.js';
+import { renderRewrites } from '../api/render-rewrites.js';
+import { type RunControl, runVerification, type VerificationRun } from '../api/run-verification.js';
+import { createReportSubject, toInvocation, verifyCommand } from '../api/subject.js';
+import { explainVerifyError } from '../api/verify-errors.js';
+import { safetyWordings } from '../messages/safety-wordings.js';
+import { scheduleKinds } from '../model/schedule.js';
+import { verificationStatus } from '../report/verdict.js';
+import { ReportView, verifyWordings } from '../report/view.js';
+import { confirmDataRisks } from './confirm-data-risks.js';
+import { LastFailures } from './last-failures.js';
+import type { VerifyFlags } from './verify-flags.js';
+import { openVerifyOutputs, type VerifyOutputs } from './verify-outputs.js';
+import { VerifyProgress } from './verify-progress.js';
+
+/** `3c`, `race` or `race-1`. */
+const plannedId = `\\d+[a-d]|(?:${scheduleKinds.join('|')})(?:-\\w+)?`;
+/** The `+1a` of `3d+1a`. */
+const recoverySuffix = '\\+\\d+[a-z]';
+const scheduleIdPattern = new RegExp(`^(?:${plannedId})(?:${recoverySuffix})?,?$`);
+
+/** Whether an argument is a schedule id or kind. A comma may follow it. */
+const isScheduleId = (word: string) => scheduleIdPattern.test(word);
+
+/**
+ * Runs `verify` and returns the exit code. `operands` has the service file or command, additional
+ * `--replay` ids, and possibly the words of a command that the user forgot to quote.
+ */
+export async function verify(operands: readonly string[], givenFlags: VerifyFlags): Promise<number> {
+  const extraReplayIds = givenFlags.replay && !operands.every(isScheduleId) ? operands.filter(isScheduleId) : [];
+  const args = operands.filter((operand) => !extraReplayIds.includes(operand));
+  const flags = givenFlags.replay
+    ? { ...givenFlags, replay: [...givenFlags.replay, ...extraReplayIds.map((id) => id.replace(',', ''))] }
+    : givenFlags;
+  const lang = resolveLanguage(flags.lang, process.stdout, process.env);
+  const words = verifyWordings[lang];
+  if (process.platform === 'win32') throw new UsageError(words.needsUnix);
+  if (args.length > 1) {
+    const intendedInvocation = toInvocation(args.map(quoteForPosix).join(' '), flags);
+    throw new UsageError(words.unquoted(verifyCommand(intendedInvocation, flags)));
+  }
+  const invocation = toInvocation(assertDefined(args[0], 'service'), flags);
+  const messages = { layout: detectDiagnosticLayout(process.stderr, process.env), onWarnings: writeStderr };
+  const loaded = await withoutSignalHandlers(() =>
+    loadServiceOrFail({ ...invocation, recoveryTimeout: flags.recoveryTimeout, isolate: flags.isolate }, messages),
+  );
+  if (flags.isolate === false && loaded.isolate) throw new UsageError(safetyWordings[lang].isolation.requiredByFile);
+  const { service, whyNotIsolated } = await decideIsolation(loaded, lang);
+  const lastFailures = new LastFailures(createReportSubject(service, invocation, flags), process.env);
+  const reportSubject = createReportSubject(
+    service,
+    invocation,
+    {
+      ...flags,
+      failed: flags.failed === true && !lastFailures.isEmpty,
+    },
+    whyNotIsolated,
+  );
+  const stderrView = new ReportView(reportSubject, lang, {
+    ...detectDisplay(process.stderr, process.env, false),
+    color: 0,
+  });
+  const outputs = openVerifyOutputs(reportSubject, flags, lang);
+  try {
+    // Startup, which can take many seconds on a busy machine, counts toward the budget. Waiting for the user's answer
+    // does not.
+    const startupMilliseconds = ownsProcess() ? performance.now() : 0;
+    const budget = Math.max(0, reportSubject.budget - startupMilliseconds);
+    writeStderr(await guardRealData(stderrView, flags.yes === true, confirmDataRisks));
+    if (flags.failed && lastFailures.isEmpty) writeStderr(`${stderrView.prose(words.noFailures, 0).join('\n')}\n`);
+    outputs.print((report) => report.begin());
+    const { verification, plan, failure } = await runAndPrint(flags, budget, lastFailures, outputs, stderrView);
+    if (flags.list && verification.baselineSummary && !failure) {
+      await outputs.finish(null);
+      return exitCodeByStatus.passed;
+    }
+    lastFailures.remember(verification, plan);
+    if (!failure || verification.baselineSummary) await outputs.finish(verification);
+    if (failure) throw failure;
+    return verification.stoppedBy === 'interrupt'
+      ? (interruptSignal().reason as number)
+      : exitCodeByStatus[verificationStatus(verification, reportSubject)];
+  } catch (error) {
+    if (error instanceof PromptCancelled) return error.exitCode;
+    throw explainVerifyError(error, stderrView);
+  } finally {
+    outputs.abandon();
+  }
+}
+
+/** Runs the verification until Ctrl-C, and prints its progress and findings as they arrive. */
+async function runAndPrint(
+  flags: VerifyFlags,
+  budget: number,
+  lastFailures: LastFailures,
+  outputs: VerifyOutputs,
+  stderrView: ReportView,
+): Promise<VerificationRun> {
+  const progress = new VerifyProgress(stderrView);
+  const control: RunControl = {
+    budget,
+    signal: interruptSignal(),
+    onForcedExit: onInterrupt,
+    exitsAfterwards: true,
+    ...(stderrView.subject.part === 'failed' && { scheduleFilter: (schedule) => lastFailures.shouldRun(schedule) }),
+  };
+  const run = await runVerification(stderrView.subject, flags, control, {
+    onSection(render) {
+      progress.clear();
+      outputs.print(render);
+    },
+    onProgress: (update) => progress.update(update),
+    onCleanup: () => progress.showCleanup(),
+    whileStarting: (starting) => withStartupStatus(flags.postgres ?? localServer, starting),
+  });
+  progress.end();
+  writeStderr(renderRewrites(run.rewrites, stderrView));
+  return run;
+}

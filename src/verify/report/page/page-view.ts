@@ -1,0 +1,37 @@
+import type { Language } from '../../../common/model/text.js';
+import { verifyPage as en, type VerifyPageWording } from '../../messages/page.en.js';
+import { verifyPage as ru } from '../../messages/page.ru.js';
+import type { FoundBug } from '../../verdict/bugs.js';
+import type { ReportedVerification } from '../verdict.js';
+import { ellipsize, type ReportSubject, ReportView } from '../view.js';
+import type { EmbeddedTimelines } from './timelines.js';
+
+export const pageWordings: Readonly<Record<Language, VerifyPageWording>> = { en, ru };
+
+interface Results {
+  readonly verification: ReportedVerification;
+  readonly bugs: readonly FoundBug[];
+  readonly timelines: EmbeddedTimelines;
+}
+
+/** Disables line wrapping, which is left to the browser. */
+const noWrapOptions = { columns: 100_000, color: 0 } as const;
+const maxTargetLength = 200;
+
+/** One verification in one language. */
+export class PageView extends ReportView {
+  readonly page: VerifyPageWording;
+
+  constructor(
+    subject: ReportSubject,
+    lang: Language,
+    readonly results: Results,
+  ) {
+    super(subject, lang, noWrapOptions);
+    this.page = pageWordings[lang];
+  }
+
+  get title(): string {
+    return this.page.title(ellipsize(this.subject.invocation.target, maxTargetLength));
+  }
+}

@@ -1,0 +1,403 @@
+// Explains why the baseline failed, and suggests changes to the service file.
+
+import { durationText } from '../../common/text/duration.js';
+import type { Difference } from '../compare/difference.js';
+import { ignoreEntriesFor } from '../compare/roles/comparison-rules.js';
+import { inputValues } from '../model/inputs.js';
+import type { OutsideCalls } from '../model/outside-calls.js';
+import { selectProcessLines } from '../model/process-log.js';
+import type { CannotVerify, SetupError } from '../model/setup-error.js';
+import { isServiceFailure } from '../verdict/verdict.js';
+import { type Advice, adviseAfterConnection, adviseOnSocketError, guessVariables } from './address-advice.js';
+import {
+  type ConfigSuggestion,
+  splitSend,
+  suggestIgnore,
+  suggestionLines,
+  suggestTopics,
+  suggestVariable,
+  yamlText,
+} from './config-suggestion.js';
+import { differenceLines } from './differences.js';
+import { explainUnmetExpectations } from './expectations.js';
+import { explainInputOrHelperError, type InputOrHelperError, isInputOrHelperError } from './input-or-helper-error.js';
+import { blockedCallLines } from './outside-calls.js';
+import { inputText, rejectedRequestText } from './phrases.js';
+import { explainRepublishing } from './republishing.js';
+import { explainUnworkableBaseline, failureText } from './unworkable-baseline.js';
+import { ellipsize, type ReportView } from './view.js';
+
+interface Explanation {
+  readonly summary: string;
+  /** Lines that are ready to print. */
+  readonly evidence?: readonly string[];
+  /** Suggestions, most likely cause first. */
+  readonly advice: readonly Advice[];
+  /** Set if the service did not run, or its output is irrelevant. */
+  readonly hasNoLog?: boolean;
+}
+
+const missingTablePattern = /(?:relation|table) \S+ does not exist|42P01|UndefinedTable|Schema-validation: missing/i;
+const missingCodePattern =
+  /MODULE_NOT_FOUND|No module named|Unable to access jarfile|find or load main class|can't open file/;
+const kafkaMention = /kafka|broker|:9092/i;
+const sentenceBoundary = /\. (?=\p{Lu})/u;
+const displayLimits = { text: 300, ignores: 6, lines: 6, topics: 6 };
+
+export function setupErrorSentence(error: CannotVerify, view: ReportView): string {
+  const { summary } = explain(error, view);
+  return isServiceFailure(error.setupError) ? summary : view.words.advice.cannotVerify(summary);
+}
+
+export function setupErrorDetails(error: CannotVerify, view: ReportView, outsideCalls?: OutsideCalls): string[] {
+  const { evidence = [], advice, hasNoLog } = explain(error, view);
+  return [
+    ...evidence,
+    ...(hasNoLog ? [] : view.log(error.log)),
+    ...advice.flatMap(({ text, suggestion }) => [
+      '',
+      ...view.prose(text),
+      ...(suggestion ? suggestionLines(suggestion, view) : []),
+    ]),
+    ...(outsideCalls ? blockedCallLines(outsideCalls, view) : []),
+  ];
+}
+
+function explain(error: CannotVerify, view: ReportView): Explanation {
+  const { setupError, log } = error;
+  if (setupError.kind === 'unmet-expectations')
+    return { ...explainUnmetExpectations(setupError.unmet, view), hasNoLog: true };
+  const serverErrors = 'failure' in setupError ? [failureText(setupError.failure, view)] : [];
+  const lacksTables = [...log, ...serverErrors].some((line) => missingTablePattern.test(line));
+  const migrationAdvice: Advice[] = lacksTables
+    ? [{ text: view.words.advice.needsTables, suggestion: suggestSetup('./migrations', view) }]
+    : [];
+  if (isInputOrHelperError(setupError))
+    return { ...explainInputOrHelperError(setupError, view), hasNoLog: log.length === 0 };
+  return isStartupError(setupError)
+    ? explainStartupError(setupError, error, migrationAdvice, view)
+    : explainRunError(setupError, log, migrationAdvice, view);
+}
+
+const startupErrorKinds = [
+  'setup-failed',
+  'port-taken',
+  'exits',
+  'no-postgres',
+  'no-kafka',
+  'still-starting',
+  'not-listening',
+  'topic-not-read',
+  'never-fetches',
+] as const;
+type StartupError = Extract<SetupError, { kind: (typeof startupErrorKinds)[number] }>;
+
+function isStartupError(setupError: SetupError): setupError is StartupError {
+  return startupErrorKinds.some((kind) => kind === setupError.kind);
+}
+
+/**
+ * Explains a startup failure. `migrationAdvice` suggests adding migrations if the log mentions a missing table, and is
+ * empty otherwise.
+ */
+function explainStartupError(
+  setupError: StartupError,
+  error: CannotVerify,
+  migrationAdvice: Advice[],
+  view: ReportView,
+): Explanation {
+  const { service, lang } = view;
+  const words = view.words.advice;
+  const { postgresVariable, kafkaVariable } = guessVariables(error.log);
+  const tripledSeconds = Math.ceil((3 * service.startTimeout) / 1000);
+  const longerTimeout = { lines: [`start-timeout: ${tripledSeconds}s`] };
+  const slowStartAdvice = {
+    text: words.slowStart(durationText(service.startTimeout, lang)),
+    suggestion: longerTimeout,
+  };
+  switch (setupError.kind) {
+    case 'setup-failed': {
+      const { step, detail } = setupError;
+      const isCommand = service.setup.some((setupStep) => setupStep.kind === 'run' && setupStep.run === step);
+      const stepName = isCommand ? step : step.replace(`${service.folder}/`, '');
+      return {
+        summary: words.setupFailed(ellipsize(stepName, displayLimits.text)),
+        evidence: detail
+          .split('\n', displayLimits.lines)
+          .flatMap((line) => view.data(ellipsize(line, displayLimits.text))),
+        advice: [isCommand ? adviseOnSetupCommand(detail, error, view) : { text: words.setupSql }],
+        hasNoLog: !isCommand,
+      };
+    }
+    case 'port-taken':
+      return { summary: words.portTaken(setupError.port), advice: [{ text: words.freePort }], hasNoLog: true };
+    case 'exits':
+      return {
+        summary: words.keepsExiting(setupError.process, setupError.status),
+        advice: adviseOnExit(setupError, error, migrationAdvice, view),
+      };
+    case 'no-postgres': {
+      const hasDatabase = setupError.database !== undefined || service.setup.some(({ kind }) => kind === 'sql');
+      return {
+        summary: setupError.database === undefined ? words.noPostgres : words.noDatabase(setupError.database),
+        advice: [
+          { text: words.providedVariables, suggestion: postgresVariable },
+          { text: words.connectsLater, suggestion: { lines: ['postgres: { connects: later }'] } },
+          ...(hasDatabase ? [] : [{ text: words.hasNoDatabase, suggestion: { lines: ['postgres: none'] } }]),
+        ],
+      };
+    }
+    case 'no-kafka':
+      return {
+        summary: words.noKafka,
+        advice: [...migrationAdvice, { text: words.providedVariables, suggestion: kafkaVariable }, slowStartAdvice],
+      };
+    case 'still-starting': {
+      const lines = [`start-timeout: ${Math.ceil(setupError.milliseconds / 1000)}s`];
+      return {
+        summary: words.stillStarting(durationText(setupError.milliseconds, lang)),
+        advice: [{ text: words.startsSlowly, suggestion: { lines } }],
+      };
+    }
+    case 'not-listening': {
+      const address = `127.0.0.1:\${processes.${setupError.process}.port}`;
+      return {
+        summary: words.notListening(setupError.process, setupError.port),
+        advice: [
+          { text: words.providedPort, suggestion: suggestVariable('HTTP_ADDR', 'PORT', address) },
+          slowStartAdvice,
+        ],
+      };
+    }
+    case 'never-fetches':
+      return {
+        summary: words.neverFetches(setupError.group, setupError.topic),
+        advice: [{ text: setupError.hasListedOffsets ? words.mayBePaused : words.noListOffsets }],
+      };
+    case 'topic-not-read': {
+      const { topic, reads: consumedTopics } = setupError;
+      const [consumedTopic] = consumedTopics;
+      if (!service.input.some((input) => input.kind === 'send' && input.topic === topic))
+        return { summary: words.otherTopicNotRead(topic), advice: [{ text: words.readTopicAtStart }, slowStartAdvice] };
+      const summary = words.topicNotRead(topic);
+      if (consumedTopic === undefined)
+        return { summary, advice: [...migrationAdvice, { text: words.consumesNothing }, slowStartAdvice] };
+      const retargetSend = (send: string) =>
+        splitSend(send).topic === topic ? `${consumedTopic}=${splitSend(send).path}` : send;
+      const suggestion: ConfigSuggestion = {
+        lines: ['input:', `  - send: { topic: ${yamlText(consumedTopic)}, value: { id: e1 } }`],
+        applyToCommand: (invocation) => ({ ...invocation, send: invocation.send.map(retargetSend) }),
+      };
+      return {
+        summary,
+        advice: [
+          {
+            text: words.consumesOtherTopics(view.truncateList(consumedTopics, displayLimits.topics).join(', ')),
+            suggestion,
+          },
+        ],
+      };
+    }
+  }
+}
+
+function adviseOnSetupCommand(status: string, { log, connectedTo }: CannotVerify, view: ReportView): Advice {
+  const words = view.words.advice;
+  if (isNotFound(status)) return { text: words.notFound };
+  if (connectedTo.length > 0) return adviseAfterConnection(log, connectedTo, view);
+  return { text: words.setupCommand, suggestion: guessVariables(log).postgresVariable };
+}
+
+function adviseOnExit(
+  { process, status }: Extract<SetupError, { kind: 'exits' }>,
+  { log: serviceLog, connectedTo }: CannotVerify,
+  migrationAdvice: Advice[],
+  view: ReportView,
+): Advice[] {
+  const words = view.words.advice;
+  const log = view.service.processes.length > 1 ? selectProcessLines(serviceLog, process) : serviceLog;
+  if (isNotFound(status)) return [{ text: words.notFound }];
+  if (log.some((line) => missingCodePattern.test(line))) return [{ text: words.missingCode }];
+  if (migrationAdvice.length > 0) return migrationAdvice;
+  const socketAdvice = adviseOnSocketError(process, log, connectedTo, view);
+  if (socketAdvice) return socketAdvice;
+  if (status === 'exit 0') return [{ text: words.mustStayInForeground }];
+  if (connectedTo.length > 0) return [adviseAfterConnection(log, connectedTo, view)];
+  const { postgresVariable, kafkaVariable } = guessVariables(log);
+  const suggestion = log.some((line) => kafkaMention.test(line)) ? kafkaVariable : postgresVariable;
+  return [{ text: words.providedVariables, suggestion }];
+}
+
+function explainRunError(
+  setupError: Exclude<SetupError, StartupError | InputOrHelperError | { kind: 'unmet-expectations' }>,
+  log: readonly string[],
+  migrationAdvice: Advice[],
+  view: ReportView,
+): Explanation {
+  const { service } = view;
+  const words = view.words.advice;
+  switch (setupError.kind) {
+    case 'request-failed': {
+      const stubSuggestion = {
+        lines: ['stubs: { payments: { json: {} } }', `env: { PAYMENTS_URL: "\${stubs.payments.url}" }`],
+      };
+      return {
+        summary: words.requestFailed(inputText(setupError.input, view), setupError.status),
+        evidence:
+          setupError.body === ''
+            ? []
+            : view.data(words.response(ellipsize(setupError.body.trim(), displayLimits.text)), 2),
+        advice:
+          migrationAdvice.length > 0
+            ? migrationAdvice
+            : [
+                { text: words.needsRows, suggestion: suggestSetup('./seed.sql', view) },
+                service.stubs.length > 0
+                  ? { text: words.checkStub }
+                  : { text: words.needsStub, suggestion: stubSuggestion },
+              ],
+      };
+    }
+    case 'nothing-changed': {
+      const { statuses } = setupError;
+      const checkText = statuses.length > 0 ? words.checkRequest : words.checkRecord;
+      return {
+        summary: words.nothingChanged,
+        evidence: statuses.length > 0 ? view.prose(words.statuses([...new Set(statuses)].join(', '))) : [],
+        advice:
+          migrationAdvice.length > 0
+            ? migrationAdvice
+            : [
+                { text: checkText },
+                { text: words.mayBuffer },
+                { text: words.needsRows, suggestion: suggestSetup('./seed.sql', view) },
+              ],
+      };
+    }
+    case 'never-quiet':
+      return {
+        // The index is negative if no input was sent yet.
+        summary: words.neverIdle(setupError.input < 0 ? null : inputText(setupError.input, view)),
+        evidence: listDifferences(words.keepsChanging, setupError.differences, view),
+        advice: [
+          { text: words.ignoreBackground, suggestion: suggestIgnoring(setupError.differences, view) },
+          ...(setupError.differences.some(({ sink }) => sink.kind === 'stub') ? [{ text: words.periodicCalls }] : []),
+        ],
+      };
+    case 'work-repeats':
+      return {
+        summary: words.workRepeats(inputText(setupError.input, view)),
+        evidence: listDifferences(words.keepsChanging, setupError.differences, view),
+        advice: [{ text: words.lookForLoop }],
+      };
+    case 'events-repeat':
+      return explainRepublishing(setupError, view);
+    case 'clean-runs-differ':
+    case 'work-varies':
+      return explainDisagreement(setupError, log, view);
+    case 'unhandled':
+      return {
+        summary: words.stuckAtInput(inputText(setupError.input, view)),
+        evidence: view.prose(
+          words.recordUncommitted(setupError.group, setupError.topic, durationText(service.recoveryTimeout, view.lang)),
+        ),
+        advice:
+          migrationAdvice.length > 0
+            ? migrationAdvice
+            : [{ text: words.poison(view.subject.lessonCommand('poison-record')) }],
+      };
+    case 'inputs-fail':
+    case 'inputs-dead-lettered':
+    case 'keeps-failing':
+      return explainUnworkableBaseline(setupError, migrationAdvice, view);
+    case 'sees-triggers':
+      return { summary: words.failsOnTriggers, advice: [{ text: words.allowTriggers }] };
+    case 'unknown-topic':
+      return {
+        summary: words.unknownTopic,
+        advice: [{ text: words.declareTopic, suggestion: suggestTopics([{ name: 'TOPIC', partitions: 1 }], view) }],
+      };
+    case 'missing-topics':
+      return {
+        summary: words.missingTopics,
+        advice: [{ text: words.declareMissingTopics, suggestion: suggestTopics(setupError.topics, view) }],
+        hasNoLog: true,
+      };
+    case 'refused': {
+      const [firstSentence = '', ...otherSentences] = rejectedRequestText(setupError, view).split(sentenceBoundary);
+      return {
+        summary:
+          setupError.server === 'stub' || setupError.server === 'registry'
+            ? firstSentence
+            : words.refused(setupError.server, firstSentence),
+        advice: otherSentences.length > 0 ? [{ text: otherSentences.join('. ') }] : [],
+      };
+    }
+    case 'slot-not-read':
+      return { summary: words.slotNotRead(setupError.source), advice: [{ text: words.readSlotAtStart }] };
+    case 'schema-mismatch':
+      return {
+        summary: words.schemaMismatch(setupError.topic, setupError.expected[view.lang], setupError.field),
+        advice: [{ text: words.checkSavedValues }],
+        hasNoLog: true,
+      };
+    case 'too-many-rows':
+      return {
+        summary: words.tooManyRows(setupError.table, setupError.limit),
+        advice: [{ text: words.fewerRows }],
+        hasNoLog: true,
+      };
+  }
+}
+
+/** Explains why baseline runs differ. Never suggests `ignore` for a missing or extra row, event or call. */
+function explainDisagreement(
+  { kind, differences }: Extract<SetupError, { kind: 'clean-runs-differ' | 'work-varies' }>,
+  log: readonly string[],
+  view: ReportView,
+): Explanation {
+  const words = view.words.advice;
+  const mayBeRandom = kind === 'clean-runs-differ' && differences.every((difference) => difference.kind === 'changed');
+  return {
+    summary: kind === 'work-varies' ? words.workVaries : words.runsDiffer,
+    evidence: listDifferences(words.secondRunHeading, differences, view),
+    advice: [
+      mayBeRandom
+        ? { text: words.ignoreRandom, suggestion: suggestIgnoring(differences, view) }
+        : { text: words.lookForRace },
+      ...(view.service.parallel ? [{ text: words.sharedState, suggestion: { lines: ['parallel: false'] } }] : []),
+    ],
+    hasNoLog: log.length === 0,
+  };
+}
+
+/** Whether the shell could not find or execute the command. */
+function isNotFound(status: string): boolean {
+  return status === 'exit 126' || status === 'exit 127';
+}
+
+function suggestSetup(path: string, { service }: ReportView): ConfigSuggestion {
+  const [database, secondDatabase] = service.databases ?? [];
+  if (database !== undefined)
+    return { lines: ['databases:', `  ${secondDatabase === undefined ? database : 'NAME'}: { setup: [${path}] }`] };
+  return {
+    lines: service.setup.length === 0 ? [`setup: [${path}]`] : ['setup:', '  # ...', `  - ${path}`],
+    applyToCommand: (invocation) => ({ ...invocation, setup: [...invocation.setup, path] }),
+  };
+}
+
+function listDifferences(heading: string, differences: readonly Difference[], view: ReportView): string[] {
+  return differences.length === 0 ? [] : [...view.prose(heading), ...differenceLines(differences, view)];
+}
+
+function suggestIgnoring(differences: readonly Difference[], view: ReportView): ConfigSuggestion {
+  // A number may equal a value of an input by chance.
+  const inputTexts = view.service.input.flatMap(inputValues).filter((value) => Number.isNaN(Number(value)));
+  const isRowOfInput = ({ kind, sink, item }: Difference) =>
+    kind !== 'changed' && sink.kind === 'table' && item.some(([, text]) => text !== null && inputTexts.includes(text));
+  const inputTables = differences.filter(isRowOfInput).map(({ sink }) => sink.name);
+  const entries = [...new Set(differences.flatMap(ignoreEntriesFor))]
+    .filter((entry) => !inputTables.includes(entry))
+    .slice(0, displayLimits.ignores);
+  return suggestIgnore(entries.length > 0 ? entries : ['TABLE'], view);
+}

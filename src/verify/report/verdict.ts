@@ -1,0 +1,84 @@
+import { durationText } from '../../common/text/duration.js';
+import type { BaselineSummary, ComparisonSummary, ScheduleResult } from '../model/result.js';
+import type { Schedule } from '../model/schedule.js';
+import type { CannotVerify } from '../model/setup-error.js';
+import type { KnownBug } from '../service-file/service.js';
+import { findUnusedItems, groupIntoBugs } from '../verdict/bugs.js';
+import { hasFired, scheduleSeverity } from '../verdict/severity.js';
+import { decideVerdict, type Verdict } from '../verdict/verdict.js';
+import type { ReportSubject, ReportView } from './view.js';
+
+/** The result of a verification, whether it completed or was stopped. */
+export interface ReportedVerification extends ComparisonSummary {
+  /** Null if the baseline did not finish. */
+  readonly baselineSummary: BaselineSummary | null;
+  readonly schedules: readonly Schedule[];
+  /** The results, in the order of `schedules`. */
+  readonly results: readonly ScheduleResult[];
+  readonly stoppedBy: CannotVerify | 'interrupt' | null;
+}
+
+/** Counts the warnings that are not tied to a schedule. */
+export function countGeneralWarnings(verification: ReportedVerification, subject: ReportSubject): number {
+  const { baselineSummary, refused, unusedEntries, outsideCalls } = verification;
+  return (
+    (baselineSummary?.warnings.length ?? 0) +
+    refused.length +
+    (outsideCalls ? 1 : 0) +
+    unusedEntries.length +
+    findStaleKnownBugs(verification, subject).length
+  );
+}
+
+/** Returns the `known` entries that match no bug. Empty unless all schedules ran. */
+export function findStaleKnownBugs(
+  { baselineSummary, results, stoppedBy }: ReportedVerification,
+  subject: ReportSubject,
+): KnownBug[] {
+  const isPartialRun = subject.replay !== null || subject.part !== null || (subject.shard?.count ?? 1) > 1;
+  if (isPartialRun || !baselineSummary || stoppedBy !== null) return [];
+  if (results.some((result) => scheduleSeverity(result) === 'inconclusive')) return [];
+  // A stress schedule does not show its bug in every run.
+  return findUnusedItems(results, baselineSummary, subject.service).filter(({ after }) =>
+    after.some((trigger) => trigger !== 'stress'),
+  );
+}
+
+export function verificationStatus(verification: ReportedVerification, subject: ReportSubject): Verdict {
+  const { baselineSummary, results, stoppedBy } = verification;
+  return decideVerdict({
+    results,
+    accepted: groupIntoBugs(results, baselineSummary, subject.service).flatMap(({ known, reproductions }) =>
+      known ? reproductions : [],
+    ),
+    hasBaseline: baselineSummary !== null,
+    hasUndecoded: verification.undecoded !== undefined,
+    stoppedBy,
+    generalWarnings: countGeneralWarnings(verification, subject),
+    isStrict: subject.isStrict,
+  });
+}
+
+/** Explains why a run is incomplete. Returns null if it is complete. */
+export function explainIncompleteRun(verification: ReportedVerification, view: ReportView): string | null {
+  const undecoded = (verification.undecoded ?? []).map(({ topic, part, why }) =>
+    view.words.undecoded(topic, part, why[view.lang]),
+  );
+  return [explainUntestedSchedules(verification, view) ?? [], undecoded].flat().join(' ') || null;
+}
+
+function explainUntestedSchedules(
+  { baselineSummary, schedules, results, stoppedBy }: ReportedVerification,
+  { words, subject, lang }: ReportView,
+): string | null {
+  const budget = durationText(subject.budget, lang);
+  const unfinishedCount = schedules.length - results.length;
+  if (stoppedBy === 'interrupt') return words.interrupted(unfinishedCount);
+  if (stoppedBy !== null) return words.stoppedByError(unfinishedCount);
+  if (baselineSummary === null) return words.outOfTimeEarly(budget);
+  if (results.some(({ outcome }) => outcome.kind === 'out-of-time')) return words.outOfTime(budget);
+  if (schedules.length === 0) return words.emptyShard;
+  const explainsWhyUntested = ({ outcome }: ScheduleResult) =>
+    outcome.kind === 'not-tested' || outcome.kind === 'no-occasion';
+  return results.some(hasFired) || results.some(explainsWhyUntested) ? null : words.noFaultFired;
+}

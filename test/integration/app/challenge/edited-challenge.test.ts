@@ -1,9 +1,0 @@
-import { expect, test } from 'vitest';
-import { applyPartTexts } from '../../../../src/app/challenge/edited-challenge.js';
-import { loadSource } from '../../../../src/app/playground/source.js';
-import { findListings } from '../../../../src/simulator/engine/listings/find-listings.js';
-
-test.each(['', ' ', '\n  SELECT 1\ncommit offset -- done'])("lists the student's code %j as written", (code) => {
-  const { scenario } = applyPartTexts(loadSource({ lesson: 'save-boris' }, 'en'), { 'code:billing': code });
-  expect(findListings(scenario, undefined, undefined).get('billing')?.text).toBe(code.trimEnd());
-});

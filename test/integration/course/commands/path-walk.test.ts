@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { inFolder } from '../../../support/cli.js';
+import { Emulator } from '../../../support/emulator.js';
+import { walkPath } from '../../../support/path-walk.js';
+import { SimulatedTerminal } from '../../../support/terminal.js';
+
+test(
+  'Enter leads through the first five items of the path, and nothing scrolls away unread',
+  { tags: 'slow', timeout: 300_000 },
+  () => inFolder(async (cwd) => expect(await walkPath(cwd, 'ru', 5)).toEqual([])),
+);
+
+test('without the pager, all but the last screen of a lesson counts as unread', () =>
+  inFolder(async (cwd) => {
+    const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--no-pager'], { cwd });
+    await terminal.ended;
+    const emulator = new Emulator(terminal);
+    await emulator.look();
+    const lines = (await terminal.shown(/Try next/)).split('\n');
+    expect([emulator.markRead(), emulator.markRead()]).toEqual([lines.slice(0, -24).filter(Boolean), []]);
+  }));

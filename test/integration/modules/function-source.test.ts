@@ -1,9 +1,0 @@
-import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
-import { locateFunction } from '../../../src/modules/inspection/function-source.js';
-
-test('a function is located in the file that defines it', () => {
-  const own = () => {};
-  const file = fileURLToPath(import.meta.url);
-  expect([own, own.bind(null), Math.max, new Function('')].map(locateFunction)).toEqual([file, file, null, null]);
-});

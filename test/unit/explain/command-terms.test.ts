@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { commandExamples } from '../../../src/explain/command-terms.js';
+import { findMeanings } from '../../../src/explain/meanings.js';
+import { type CommandName, commands, firstWordOf } from '../../../src/simulator/programs/inline/commands.js';
+import { diagnoseCode } from '../../../src/simulator/programs/inline/diagnosis/diagnose.js';
+
+test.each(Object.entries(commands))('every form of %s is explained, with a valid example', (name, command) => {
+  const example = commandExamples[name as CommandName];
+  for (const language of ['en', 'ru'] as const)
+    for (const form of command.forms)
+      expect(findMeanings(form, language).flatMap(({ codeExample }) => codeExample ?? [])).toEqual([example]);
+  expect(example).toContain(firstWordOf(command));
+  expect(
+    diagnoseCode(example, { role: command.only?.role ?? 'handler', fields: [], topics: [], schema: null }),
+  ).toEqual([]);
+});
