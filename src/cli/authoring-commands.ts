@@ -1,7 +1,5 @@
-import { Argument, type Command, Option } from 'commander';
-import { entryOption, type ModuleFlags, moduleOption, withModuleFlag } from '../javascript/commands/module-option.js';
-import type { ValidateFlags } from '../simulator/commands/validate.js';
-import { exitCodesHelp } from './help.js';
+import { type Command, Option } from 'commander';
+import { addSchema, addValidate } from '../simulator/commands/add-file-commands.js';
 import { cliMessages } from './messages/cli-messages.js';
 import type { NewFlags } from './new/new.js';
 import { TEMPLATES } from './new/templates/template.js';
@@ -10,21 +8,7 @@ import { languageOption } from './shared-options.js';
 /** Defines `validate`, `new` and `schema`. */
 export function addAuthoringCommands(program: Command, setExitCode: (code: number) => void): void {
   const { help } = cliMessages();
-  program
-    .command('validate')
-    .description(help.validate.about)
-    .argument('[paths...]', help.validate.paths)
-    .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
-    .addOption(languageOption())
-    .option('--strict', help.validate.strict)
-    .addOption(moduleOption())
-    .addOption(entryOption())
-    .addHelpText('after', exitCodesHelp('validate'))
-    .action(async (paths: string[], flags: ValidateFlags & ModuleFlags) => {
-      const start = async () => (await import('../simulator/commands/validate.js')).validate(paths, flags);
-      setExitCode(await withModuleFlag(flags, { target: null, showsConsole: false }, start));
-    });
-
+  addValidate(program, setExitCode);
   program
     .command('new')
     .description(help.new.about)
@@ -38,13 +22,5 @@ export function addAuthoringCommands(program: Command, setExitCode: (code: numbe
       setExitCode(await (await import('./new/new.js')).newScenario(id, flags)),
     );
 
-  program
-    .command('schema')
-    .description(help.schema.about)
-    .addArgument(
-      new Argument('[kind]', help.schema.kind).choices(['scenario', 'service', 'course']).default('scenario'),
-    )
-    .action(async (kind: 'scenario' | 'service' | 'course') =>
-      setExitCode(await (await import('../simulator/commands/schema.js')).schema(kind)),
-    );
+  addSchema(program, setExitCode);
 }

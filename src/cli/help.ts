@@ -2,7 +2,6 @@ import { type Command, Help } from 'commander';
 import { UsageError } from '../common/model/errors.js';
 import { LANGUAGES, type Language } from '../common/model/text.js';
 import { cliMessages } from './messages/cli-messages.js';
-import type { HelpWording } from './messages/help.en.js';
 import type { Translation } from './messages/usage.en.js';
 import { resolveLanguage } from './terminal/terminal.js';
 
@@ -43,9 +42,11 @@ export function setUpHelp(program: Command): void {
     });
 }
 
-export function exitCodesHelp(command: keyof HelpWording['exitCodes']): string {
-  const { exitCodesHeading, exitCodes } = cliMessages().help;
-  const lines = Object.entries(exitCodes[command]).map(([code, meaning]) => `  ${code.padEnd(5)}${meaning}`);
+export function exitCodesHelp(exitCodes: Readonly<Record<number, string>>): string {
+  const { exitCodesHeading, commonExitCodes } = cliMessages().help;
+  const lines = Object.entries({ ...commonExitCodes, ...exitCodes }).map(
+    ([code, meaning]) => `  ${code.padEnd(5)}${meaning}`,
+  );
   return ['', exitCodesHeading, ...lines].join('\n');
 }
 

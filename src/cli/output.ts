@@ -13,9 +13,10 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { commonMessages, fileErrorText } from '../common/messages/common-messages.js';
 import { UsageError } from '../common/model/errors.js';
 import { escapeCiCommands, escapeControlChars } from '../common/text/visible.js';
-import { cliMessages, fileErrorText } from './messages/cli-messages.js';
+import { cliMessages } from './messages/cli-messages.js';
 
 /** The destination of a command's result: stdout or a file. */
 export interface Output<Chunk = string> {
@@ -165,6 +166,6 @@ export function withWriteError<T>(path: string, action: () => T): T {
     return action();
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    throw new UsageError(cliMessages().cannotWrite(escapeControlChars(path), fileErrorText(error)));
+    throw new UsageError(commonMessages().cannotWrite(escapeControlChars(path), fileErrorText(error)));
   }
 }

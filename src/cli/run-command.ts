@@ -1,11 +1,11 @@
 import { CommanderError } from 'commander';
+import { setLanguage } from '../common/messages/language.js';
 import { ModuleStopped, SetupAborted, UsageError } from '../common/model/errors.js';
 import { LANGUAGES } from '../common/model/text.js';
 import { setCustomCourse } from '../simulator/catalog/current-course.js';
 import { exitCodes } from './exit-codes.js';
 import { helpLanguage } from './help.js';
 import { resetInterrupts } from './interrupt.js';
-import { setLanguage } from './messages/cli-messages.js';
 import { createCommandLine } from './program.js';
 import { writeStderr } from './stderr.js';
 import { bugText } from './version.js';

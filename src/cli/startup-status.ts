@@ -1,10 +1,10 @@
 import { localServer } from '../servers/local-postgres/option.js';
-import { cliMessages } from './messages/cli-messages.js';
+import { serverMessages } from '../servers/messages/server-messages.js';
 import { StatusLine } from './terminal/status-line.js';
 
 /** Shows progress until `starting` settles, if `postgres` asks for a temporary server. */
 export function withStartupStatus<T>(postgres: string, starting: Promise<T>): Promise<T> {
   if (postgres !== localServer) return starting;
-  const status = new StatusLine().autoRefresh(() => cliMessages().server.local.starting);
+  const status = new StatusLine().autoRefresh(() => serverMessages().server.local.starting);
   return starting.finally(() => status.end());
 }

@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import { currentLanguage } from '../cli/messages/cli-messages.js';
+import { currentLanguage } from '../common/messages/language.js';
 import { courseLessons } from '../simulator/catalog/course.js';
 import { currentCourse, customCourse } from '../simulator/catalog/current-course.js';
 import { loadFile } from '../simulator/load/load.js';

@@ -5,7 +5,6 @@ import { listUncaughtErrors, ModuleFailed, setSetupChecks } from '../common/mode
 import type { Condition } from '../common/model/survives.js';
 import type { Language, LocalText } from '../common/model/text.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
-import { wordings } from '../simulator/messages/wordings.js';
 import { hasOnlyClientTimers } from '../simulator/scenario/clock-use.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
 import { type ChoiceOptions, type ConditionChoice, chooseConditions } from './condition-choice.js';
@@ -19,6 +18,7 @@ import { checkTies } from './counterexample/clock-ties.js';
 import { listUncaughtExamples } from './counterexample/failed-module.js';
 import type { Exploration, ExploreOptions, Progress } from './exploration.js';
 import { type FinishedWork, WorkLog } from './free-run/work-log.js';
+import { exploreWordings } from './messages/explore-wordings.js';
 import { encodeReplayToken } from './replay.js';
 import type { CheckedCondition, CheckedExploration } from './report/checked.js';
 import { type Exclusion, exclusionTexts } from './report/checklist.js';
@@ -251,7 +251,7 @@ class ChecklistRun {
 /** Some failures of a module end the whole command, as they do in the ordinary search. */
 function withCondition(error: ModuleFailed, exclusion: Exclusion): ModuleFailed {
   const describe = (language: Language) => {
-    const wording = wordings[language];
+    const wording = exploreWordings[language];
     const advice = exclusionTexts(exclusion, wording);
     return [error.text[language], wording.exploration.conditions.during(exclusion.condition), ...advice].join('\n');
   };

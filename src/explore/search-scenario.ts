@@ -1,4 +1,4 @@
-import { cliMessages, currentLanguage } from '../cli/messages/cli-messages.js';
+import { currentLanguage } from '../common/messages/language.js';
 import { SetupAborted, UsageError } from '../common/model/errors.js';
 import { defaultSearchFaults } from '../common/model/fault.js';
 import { setSetupChecks } from '../common/model/program-module.js';
@@ -10,6 +10,7 @@ import { runBranch } from '../simulator/engine/run.js';
 import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
 import type { LoadedScenario } from '../simulator/load/load.js';
 import { checkVariant } from '../simulator/load/variants.js';
+import { simulatorMessages } from '../simulator/messages/simulator-messages.js';
 import { isInlineProgram } from '../simulator/report/narration/inline-program.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
 import { withBranchCode } from '../simulator/scenario/scenario.js';
@@ -18,6 +19,7 @@ import { checkTies } from './counterexample/clock-ties.js';
 import type { Exploration, ExploreOptions } from './exploration.js';
 import type { ConditionOptions } from './explore-conditions.js';
 import { AddedPartitionUsed, selectedBranch } from './free-run/setup.js';
+import { exploreMessages } from './messages/explore-messages.js';
 import { findMissingEventIds, mayLackEventIds } from './missing-event-ids.js';
 import { SharedReplies } from './reply-cache/shared-replies.js';
 import type { CheckedExploration } from './report/checked.js';
@@ -49,7 +51,7 @@ export function baseToExplore({ scenario, file }: LoadedScenario, target: Explor
   const branch = numberedBranch && !branchNames.includes(requested) ? numberedBranch.name : requested;
   if (branch !== null && !branchNames.includes(branch)) {
     throw new UsageError(
-      cliMessages().noBranch(
+      simulatorMessages().noBranch(
         escapeControlChars(branch),
         findSimilarNames(branch, branchNames).join(', '),
         branchNames.join(', '),
@@ -57,7 +59,7 @@ export function baseToExplore({ scenario, file }: LoadedScenario, target: Explor
     );
   }
   const replica = scenario.databases.find((database) => database.replica !== null);
-  if (replica) throw new UsageError(cliMessages().replicaNotExplored(scenario.id, replica.name));
+  if (replica) throw new UsageError(exploreMessages().replicaNotExplored(scenario.id, replica.name));
   return { source: file.text, scenario, branch, variant: target.variant ?? null, processes: target.processes };
 }
 
@@ -134,7 +136,7 @@ async function withOriginalLineNumbers<T>(search: Promise<T>, base: BaseScenario
     return await search;
   } catch (error) {
     if (error instanceof AddedPartitionUsed)
-      throw new UsageError(cliMessages().addedPartitionNotExplored(base.scenario.id));
+      throw new UsageError(exploreMessages().addedPartitionNotExplored(base.scenario.id));
     if (error instanceof InvalidSqlFound) {
       const original = new InvalidSqlFound(error.found, withBranchCode(base.scenario, selectedBranch(base)));
       original.schedule = error.schedule;

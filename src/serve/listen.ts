@@ -1,3 +1,4 @@
+import { fileErrorText } from '../common/messages/common-messages.js';
 import { UsageError } from '../common/model/errors.js';
 import { type KafkaPort, openKafkaPort, type PortOptions } from '../servers/wire/kafka/port.js';
 import type { PortEvent } from '../servers/wire/kafka/port-event.js';
@@ -31,16 +32,13 @@ export async function openBackendPort(
     return await openKafkaPort({ port, cluster: backend.cluster, onEvent, onRequest, credentials });
   } catch (error) {
     await backend.cluster.close();
-    throw await explainListenError(error, options);
+    throw explainListenError(error, options);
   }
 }
 
 /** Converts a failure to listen into a UsageError, and returns any other error unchanged. */
-export async function explainListenError(error: unknown, options: ListenOptions): Promise<unknown> {
-  const { code, syscall } = error as NodeJS.ErrnoException;
+export function explainListenError(error: unknown, options: ListenOptions): unknown {
+  const { syscall } = error as NodeJS.ErrnoException;
   if (syscall !== 'listen') return error;
-  // These messages would slow down the import in every test file.
-  const { cliMessages, fileErrorText } = await import('../cli/messages/cli-messages.js');
-  const reason = code === 'EADDRINUSE' ? cliMessages().pages.portInUse : fileErrorText(error);
-  return new UsageError(options.words.cannotListen(options.port, reason, options.portOption));
+  return new UsageError(options.words.cannotListen(options.port, fileErrorText(error), options.portOption));
 }

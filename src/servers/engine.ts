@@ -1,8 +1,8 @@
 // Keep the imports of this file light: commands load it first, so that PostgreSQL starts while the rest loads.
 
 import { platform } from '#platform';
-import { cliMessages, serverErrorText } from '../cli/messages/cli-messages.js';
 import { UsageError } from '../common/model/errors.js';
+import { serverErrorText, serverMessages } from './messages/server-messages.js';
 import type { DatabaseServer } from './postgres/database.js';
 import { type LimitOptions, toEngineLimits } from './postgres/limit-options.js';
 import { PgliteServer } from './postgres/pglite/pglite-server.js';
@@ -50,7 +50,7 @@ async function openPglite(limits: Partial<EngineLimits>, worker: number): Promis
   pgliteServers[worker] ??= startPglite(limits);
   const server = pgliteServers[worker];
   server.setLimits(limits);
-  const warning = (await server.startedFromArchive()) ? null : cliMessages().noArchive;
+  const warning = (await server.startedFromArchive()) ? null : serverMessages().noArchive;
   return { server, description: null, warning, close: async () => {} };
 }
 

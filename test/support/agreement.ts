@@ -5,6 +5,7 @@ import { globSync } from 'tinyglobby';
 import { UsageError } from '../../src/common/model/errors.js';
 import { searchSchedules } from '../../src/explore/api/search-schedules.js';
 import type { Exploration } from '../../src/explore/exploration.js';
+import { exploreWordings } from '../../src/explore/messages/explore-wordings.js';
 import { verdictText } from '../../src/explore/report/summary.js';
 import { evaluateExploration, isGuaranteed, violatedInvariants } from '../../src/explore/report/verdict.js';
 import { baseToExplore } from '../../src/explore/search-scenario.js';
@@ -14,7 +15,6 @@ import { ScenarioFailed } from '../../src/simulator/engine/scenario-failed.js';
 import { StepRefused } from '../../src/simulator/engine/step-runner.js';
 import { type LoadedScenario, loadFile } from '../../src/simulator/load/load.js';
 import { readScenario } from '../../src/simulator/load/scenario-files.js';
-import { wordings } from '../../src/simulator/messages/wordings.js';
 import type { BranchSpec } from '../../src/simulator/scenario/scenario.js';
 import { root } from './pages.js';
 
@@ -71,8 +71,9 @@ async function findPassedViolations(
   if (!run || run.trace.some(({ kind }) => kind === 'run-stopped')) return [];
   const exploration = await exploreOrNull({ ...loaded, scenario }, branch, server, schedules);
   if (!exploration) return [];
-  const text = verdictText(exploration, wordings.en);
-  const isNamed = (name: string) => text.includes(name) && !text.startsWith(wordings.en.exploration.outcome.holds);
+  const text = verdictText(exploration, exploreWordings.en);
+  const isNamed = (name: string) =>
+    text.includes(name) && !text.startsWith(exploreWordings.en.exploration.outcome.holds);
   const isTolerated = (name: string) =>
     !isGuaranteed(name, exploration) ||
     exploration.written?.violations.some(({ invariant, excuse }) => invariant === name && excuse === 'unavoidable');

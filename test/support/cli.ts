@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { setLanguage } from '../../src/cli/messages/cli-messages.js';
+import { setLanguage } from '../../src/common/messages/language.js';
 
 export const bin = fileURLToPath(new URL('../../bin/inbox-sim.js', import.meta.url));
 

@@ -1,7 +1,8 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { commonMessages, fileErrorText } from '../../common/messages/common-messages.js';
 import { escapeControlChars } from '../../common/text/visible.js';
-import { cliMessages, fileErrorText } from '../messages/cli-messages.js';
+import { cliMessages } from '../messages/cli-messages.js';
 
 /**
  * Returns a path in inbox-sim's state directory (see the XDG Base Directory Specification), or null if there is none.
@@ -37,6 +38,6 @@ export function tryStateChange(path: string | null, change: (path: string) => vo
     change(path);
     return null;
   } catch (error) {
-    return cliMessages().cannotWrite(escapeControlChars(path), fileErrorText(error));
+    return commonMessages().cannotWrite(escapeControlChars(path), fileErrorText(error));
   }
 }

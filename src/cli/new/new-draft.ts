@@ -1,12 +1,13 @@
 import { existsSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
+import { currentLanguage } from '../../common/messages/language.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { pathArgument, suggestCommand } from '../../simulator/api/suggest-command.js';
 import { createFileReader, readText } from '../../simulator/load/scenario-files.js';
 import { ComposeError } from '../../verify/service-file/draft/compose-yaml.js';
 import { draftService } from '../../verify/service-file/draft/draft.js';
-import { cliMessages, currentLanguage } from '../messages/cli-messages.js';
+import { cliMessages } from '../messages/cli-messages.js';
 import { type ExampleFlags, relativeToShell } from './new-example.js';
 import { createFiles, pathExists } from './new-files.js';
 

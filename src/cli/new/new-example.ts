@@ -1,11 +1,12 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { platform } from '#platform';
+import { currentLanguage } from '../../common/messages/language.js';
 import { UsageError } from '../../common/model/errors.js';
 import { quoteHandlerCommand } from '../../common/text/shell.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { suggestCommand } from '../../simulator/api/suggest-command.js';
-import { cliMessages, currentLanguage } from '../messages/cli-messages.js';
+import { cliMessages } from '../messages/cli-messages.js';
 import { examples, goModuleFiles } from './examples.js';
 import { createFiles, pathExists } from './new-files.js';
 import { homeworkFile } from './templates/homework.js';

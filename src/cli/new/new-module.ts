@@ -1,10 +1,11 @@
 import { join } from 'node:path';
 import { withCmdShim } from '../../common/api/path-lookup.js';
+import { currentLanguage } from '../../common/messages/language.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { buildTarball } from '../../course/commands/pages/packed-package.js';
 import { commandInFolder, pathArgument } from '../../simulator/api/suggest-command.js';
-import { cliMessages, currentLanguage } from '../messages/cli-messages.js';
+import { cliMessages } from '../messages/cli-messages.js';
 import { version } from '../version.js';
 import { type ExampleFlags, relativeToShell } from './new-example.js';
 import { createFiles, pathExists } from './new-files.js';

@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { currentLanguage } from '../../common/messages/language.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { pathArgument, suggestCommand } from '../../simulator/api/suggest-command.js';
 import { verifyWordings } from '../../verify/report/view.js';
-import { cliMessages, currentLanguage } from '../messages/cli-messages.js';
+import { cliMessages } from '../messages/cli-messages.js';
 import { serviceFiles } from './examples.js';
 import { type ExampleFlags, examplesFolder, relativeToShell } from './new-example.js';
 import { createFiles, pathExists } from './new-files.js';

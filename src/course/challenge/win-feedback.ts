@@ -6,6 +6,7 @@ import { recordName } from '../../common/model/record.js';
 import type { Condition } from '../../common/model/survives.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { FeedbackWording } from '../../explore/messages/cause.en.js';
+import { feedbackWordings } from '../../explore/messages/feedback-wordings.js';
 import { listTestedPrograms } from '../../simulator/catalog/catalog-entry.js';
 import type { Run } from '../../simulator/engine/run.js';
 import { inputWordings } from '../../simulator/messages/challenge-inputs.js';
@@ -16,7 +17,6 @@ import { listUnspreadConsumers } from '../../simulator/scenario/warnings/unsprea
 import type { TraceEvent } from '../../simulator/trace/event.js';
 import { fetchedRecords } from '../../simulator/trace/fetched-records.js';
 import { conditionTexts } from '../messages/challenge-conditions.js';
-import { feedbackWordings } from '../messages/challenge-wordings.js';
 
 export interface Coverage {
   /** The fault-free run of each branch. */

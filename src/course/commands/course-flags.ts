@@ -8,6 +8,7 @@ import { writeStderr } from '../../cli/stderr.js';
 import { detectDiagnosticLayout } from '../../cli/terminal/terminal.js';
 import type { Separator } from '../../common/text/csv.js';
 import { setCustomCourse } from '../../simulator/catalog/current-course.js';
+import { courseCommandMessages } from '../messages/course-command-messages.js';
 import { courseMessages } from '../messages/course-messages.js';
 
 export interface CourseFlags {
@@ -62,7 +63,7 @@ async function warnAboutUnusedCourse(command: Command): Promise<void> {
 
 /** Defines the `list` command. The caller attaches its action. */
 export function defineList(program: Command): Command {
-  const { help } = cliMessages();
+  const { help } = courseCommandMessages();
   const courseHelp = courseMessages().help;
   return program
     .command('list')
@@ -70,7 +71,9 @@ export function defineList(program: Command): Command {
     .argument('[chapter]', courseHelp.chapter)
     .option('--all', courseHelp.all)
     .option('--long', courseHelp.long)
-    .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
+    .addOption(
+      new Option('--format <format>', cliMessages().help.shared.format).choices(['text', 'json']).default('text'),
+    )
     .addOption(languageOption());
 }
 

@@ -1,9 +1,9 @@
 import { exitCodes } from '../../cli/exit-codes.js';
-import { currentLanguage } from '../../cli/messages/cli-messages.js';
 import { standardOutput } from '../../cli/output.js';
 import { openProgressFile, progressIn } from '../../cli/progress.js';
 import { detectDisplay } from '../../cli/terminal/terminal.js';
 import { launchCommand } from '../../common/api/launcher.js';
+import { currentLanguage } from '../../common/messages/language.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { suggestCommand } from '../../simulator/api/suggest-command.js';

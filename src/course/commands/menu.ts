@@ -1,5 +1,4 @@
 import { exitCodes } from '../../cli/exit-codes.js';
-import { cliMessages, setLanguage } from '../../cli/messages/cli-messages.js';
 import {
   changeProgress,
   inMemoryProgress,
@@ -12,6 +11,7 @@ import { PromptCancelled, unlessDismissed } from '../../cli/terminal/prompt-canc
 import { type Choice, createPrompter, menuLines, type Prompter } from '../../cli/terminal/prompter.js';
 import { resolveLanguage } from '../../cli/terminal/terminal.js';
 import { launchCommand } from '../../common/api/launcher.js';
+import { setLanguage } from '../../common/messages/language.js';
 import type { Language } from '../../common/model/text.js';
 import { quoteArgument } from '../../common/text/shell.js';
 import { searchLessons } from '../../explain/lesson-search.js';
@@ -26,6 +26,7 @@ import {
   pathStops,
 } from '../../simulator/catalog/course.js';
 import { currentCourse } from '../../simulator/catalog/current-course.js';
+import { courseCommandMessages } from '../messages/course-command-messages.js';
 import { pathWordings } from '../messages/path-wordings.js';
 import { findPathPosition, totalMinutes } from '../path.js';
 import { computeScore, withDone } from '../progress.js';
@@ -82,7 +83,7 @@ class Menu {
 
   /** Shows the main menu and runs the chosen action. Returns false if the user quits. */
   async runNextAction(): Promise<boolean> {
-    const texts = cliMessages().menu;
+    const texts = courseCommandMessages().menu;
     const { done } = this.#progress();
     const nextLesson = this.#coursePosition().next ?? this.#lessons.find(({ id }) => !done.includes(id));
     const homeworkChoice = this.#course.homework.length > 0 && {
@@ -136,14 +137,19 @@ class Menu {
     if (path && !next) return pathWordings[this.lang].finished;
     const { done } = this.#progress();
     const lessons = path?.map(({ lesson }) => lesson) ?? this.#lessons;
-    const count = cliMessages().menu.done(lessons.filter(({ id }) => done.includes(id)).length, lessons.length);
+    const count = courseCommandMessages().menu.done(
+      lessons.filter(({ id }) => done.includes(id)).length,
+      lessons.length,
+    );
     return path ? `${count}, ${pathWordings[this.lang].remainingTime(minutesLeft)}` : count;
   }
 
   #browseChoices(): Choice<Action>[] {
     const { path, chapters } = this.#course;
     if (!path)
-      return [{ value: () => this.#browse(chapters.flatMap(chapterEntries)), name: cliMessages().menu.course }];
+      return [
+        { value: () => this.#browse(chapters.flatMap(chapterEntries)), name: courseCommandMessages().menu.course },
+      ];
     const { menu, size } = pathWordings[this.lang];
     return [
       { value: () => this.#browsePath(), name: menu.path(size(path.length, totalMinutes(pathStops(this.#course)))) },
@@ -198,7 +204,10 @@ class Menu {
   async #browsePath(): Promise<void> {
     const chosen = await this.prompter.choose<CatalogEntry | 'homework' | 'recap' | null>(
       pathWordings[this.lang].menu.whichLessonOrChallenge,
-      [...pathChoices(this.#course, this.#progress(), this.lang), { value: null, name: cliMessages().menu.back }],
+      [
+        ...pathChoices(this.#course, this.#progress(), this.lang),
+        { value: null, name: courseCommandMessages().menu.back },
+      ],
       this.#coursePosition().next ?? this.#lessons[0],
     );
     if (chosen === 'homework') await this.#showHomework();
@@ -210,7 +219,7 @@ class Menu {
     const progress = this.#progress();
     const chapter = await this.prompter.choose<Chapter | null>(
       pathWordings[this.lang].menu.whichChapter,
-      [...chapterChoices(this.#course, progress, this.lang), { value: null, name: cliMessages().menu.back }],
+      [...chapterChoices(this.#course, progress, this.lang), { value: null, name: courseCommandMessages().menu.back }],
       this.#course.chapters.find(({ lessons }) => lessons.some(({ id }) => id === progress.last)),
     );
     if (chapter) await this.#browse(chapterEntries(chapter));
@@ -222,7 +231,7 @@ class Menu {
   }
 
   async #search(): Promise<void> {
-    const { wordToSearch, nothingFound } = cliMessages().menu;
+    const { wordToSearch, nothingFound } = courseCommandMessages().menu;
     const texts = courseLessonTexts();
     const find = (query: string) =>
       searchLessons(query, texts).flatMap((id) => this.#lessons.filter((lesson) => lesson.id === id));
@@ -234,7 +243,7 @@ class Menu {
 
   /** Returns null if the user goes back. */
   #chooseLesson(entries: readonly CatalogEntry[]): Promise<CatalogEntry | null> {
-    const { back, whichLesson } = cliMessages().menu;
+    const { back, whichLesson } = courseCommandMessages().menu;
     const progress = this.#progress();
     const choices = entries.map((entry) => lessonChoice(this.#course, entry, progress, this.lang));
     const lastChosen = entries.find(({ id }) => id === progress.last) ?? null;
@@ -247,7 +256,7 @@ class Menu {
 
   async #openLesson(entry: CatalogEntry): Promise<void> {
     if (isChallenge(entry)) return this.followPath(entry);
-    const { whichMode, modes, back } = cliMessages().menu;
+    const { whichMode, modes, back } = courseCommandMessages().menu;
     const modeChoices = (Object.keys(modes) as LessonMode[]).map((mode) => ({ value: mode, name: modes[mode] }));
     const mode = await this.prompter.choose<LessonMode | null>(
       whichMode(localizedLine(entry.title, this.lang)),
@@ -274,7 +283,7 @@ class Menu {
     const next = findPathSuccessor(this.#course, id);
     if (!next && this.flags.plain) return false;
     // The main menu would push the lesson's summary off a small screen.
-    const { whatNext, toMainMenu } = cliMessages().menu;
+    const { whatNext, toMainMenu } = courseCommandMessages().menu;
     return this.prompter.choose(whatNext, [
       ...(next ? [{ value: true, name: nextLabel(next, this.lang) }] : []),
       { value: false, name: toMainMenu },

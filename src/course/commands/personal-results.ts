@@ -1,11 +1,11 @@
 import { exitCodes } from '../../cli/exit-codes.js';
 import { openNamedOutput } from '../../cli/files/named-output.js';
-import { currentLanguage } from '../../cli/messages/cli-messages.js';
 import { standardOutput } from '../../cli/output.js';
 import { openProgressFile, progressIn } from '../../cli/progress.js';
 import { PromptCancelled } from '../../cli/terminal/prompt-cancelled.js';
 import type { Prompter } from '../../cli/terminal/prompter.js';
 import { detectDisplay, isInCi } from '../../cli/terminal/terminal.js';
+import { currentLanguage } from '../../common/messages/language.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { suggestCommand } from '../../simulator/api/suggest-command.js';

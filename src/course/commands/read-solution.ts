@@ -1,5 +1,5 @@
 import { readFileSync, statSync } from 'node:fs';
-import { fileErrorText } from '../../cli/messages/cli-messages.js';
+import { fileErrorText } from '../../common/messages/common-messages.js';
 import type { LoadedScenario } from '../../simulator/load/load.js';
 import {
   type InvalidSolution,

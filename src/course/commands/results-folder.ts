@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { expandWindowsWildcards } from '../../cli/files/wildcards.js';
-import { fileErrorText } from '../../cli/messages/cli-messages.js';
 import { decodeText } from '../../common/base/encoding.js';
+import { fileErrorText } from '../../common/messages/common-messages.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { findChallengeId } from '../challenge/solution-format.js';
 import { solutionMessages } from '../challenge/solution-texts.js';

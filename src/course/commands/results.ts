@@ -1,10 +1,10 @@
 import { exitCodes } from '../../cli/exit-codes.js';
 import { openNamedOutput } from '../../cli/files/named-output.js';
 import { withoutSignalHandlers } from '../../cli/interrupt.js';
-import { currentLanguage } from '../../cli/messages/cli-messages.js';
 import { standardOutput } from '../../cli/output.js';
 import { writeStderr } from '../../cli/stderr.js';
 import { detectDisplay } from '../../cli/terminal/terminal.js';
+import { currentLanguage } from '../../common/messages/language.js';
 import { UsageError } from '../../common/model/errors.js';
 import { defaultSeparators } from '../../common/text/csv.js';
 import { escapeControlChars } from '../../common/text/visible.js';

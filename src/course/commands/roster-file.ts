@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
-import { fileErrorText } from '../../cli/messages/cli-messages.js';
 import { decodeText } from '../../common/base/encoding.js';
+import { fileErrorText } from '../../common/messages/common-messages.js';
 import { UsageError } from '../../common/model/errors.js';
 import { mayBeFormula } from '../../common/text/csv.js';
 import { escapeControlChars } from '../../common/text/visible.js';

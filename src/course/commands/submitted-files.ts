@@ -2,7 +2,7 @@ import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkNameEncoding } from '../../cli/files/file-names.js';
 import { comparePaths } from '../../cli/files/path-order.js';
-import { cliMessages, fileErrorText } from '../../cli/messages/cli-messages.js';
+import { commonMessages, fileErrorText } from '../../common/messages/common-messages.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { courseLimits } from '../limits.js';
@@ -36,7 +36,7 @@ export function listSubmittedFiles(paths: readonly string[]): string[] {
     } catch (error) {
       if (error instanceof UsageError) throw error;
       const failedPath = (error as NodeJS.ErrnoException).path ?? path;
-      throw new UsageError(cliMessages().cannotRead(escapeControlChars(failedPath), fileErrorText(error)));
+      throw new UsageError(commonMessages().cannotRead(escapeControlChars(failedPath), fileErrorText(error)));
     }
   }
   return [...pathsByRealPath.values()];

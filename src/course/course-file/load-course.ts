@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import { currentLanguage } from '../../cli/messages/cli-messages.js';
+import { currentLanguage } from '../../common/messages/language.js';
 import type { Diagnostic } from '../../common/model/diagnostic.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';

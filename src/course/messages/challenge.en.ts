@@ -90,11 +90,6 @@ export const challenge = {
     finalRestart: 'Every run ends with a restart, as in a deploy, to check what was saved:',
     keepsRetrying: (name: string) => `${name} keeps retrying, with the same result.`,
     empty: (tables: string) => `Empty: ${tables}`,
-    workNotDone: (subject: string, expected: string, found: string) =>
-      `The work is not done. ${subject} should have ${expected}, but has ${found}.`,
-    wrongResponse: (expected: string, found: string) =>
-      `The client should get ${expected}, but gets ${found === 'none' ? 'no response' : found}.`,
-    nothing: 'nothing',
   },
 
   attack: {

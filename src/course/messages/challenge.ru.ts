@@ -87,11 +87,6 @@ export const challenge: ChallengeWording = {
     finalRestart: 'В конце прогона — перезапуск, как при деплое: он покажет, что сохранилось.',
     keepsRetrying: (name) => `${name} бесконечно ретраит, и результат не меняется.`,
     empty: (tables) => `Пусто: ${tables}`,
-    workNotDone: (subject, expected, found) =>
-      `Работа не сделана. ${subject}: должно быть ${expected}, а там ${found}.`,
-    wrongResponse: (expected, found) =>
-      `Клиент должен получить ${expected}, а ${found === 'none' ? 'ответа нет' : `получает ${found}`}.`,
-    nothing: 'пусто',
   },
 
   attack: {

@@ -1,4 +1,4 @@
-import { currentLanguage } from '../../cli/messages/cli-messages.js';
+import { currentLanguage } from '../../common/messages/language.js';
 import type { CourseWording } from './course.en.js';
 import { courseWordings } from './course-wordings.js';
 

@@ -25,15 +25,12 @@ export const en = {
   noCourseFile: (path: string) =>
     `there is no course file ${path}; to start a course, run: inbox-sim new --template course`,
   notCourse: (path: string) => `${path} is not a course file; a course has "title" and "chapters"`,
-  isCourseFile: (path: string) => `${path} is a course file, not a scenario; pass it as --course ${path}`,
   invalidCourse: (path: string) => `${path} is not a valid course`,
   bundledCourseNote: 'note: this is the bundled course; for the one in this folder, add --course course.yaml',
-  localCourseHint: 'For a lesson of the course in this folder, add --course course.yaml.',
   nothingToCheck: 'no lesson of this course has a consumer that your handler can replace',
   checked: (count: number, total: number, program: string) =>
     `Your handler replaces the consumer "${program}", which runs in ${count} of the course's ${pluralize(total, 'lesson')}.`,
   unexpectedEnd: (file: string) => `warning: ${file} did not end as expected; "inbox-sim test" shows the difference`,
-  homeworkNext: 'this was the last lesson; the homework is next',
 
   list: {
     homework: 'Homework',

@@ -22,16 +22,13 @@ export const ru: CourseWording = {
   },
   noCourseFile: (path) => `файла курса ${path} нет; создать свой курс: inbox-sim new --template course`,
   notCourse: (path) => `${path} — не файл курса; в курсе должны быть "title" и "chapters"`,
-  isCourseFile: (path) => `${path} — файл курса, а не сценарий; укажите его так: --course ${path}`,
   invalidCourse: (path) => `в курсе ${path} есть ошибки`,
   bundledCourseNote: 'примечание: это встроенный курс; для курса из этой папки добавьте --course course.yaml',
-  localCourseHint: 'Для урока из курса в этой папке добавьте --course course.yaml.',
   nothingToCheck: 'в уроках этого курса нет консьюмера, который можно заменить вашим обработчиком',
   checked: (count, total, program) =>
     `Ваш обработчик заменяет консьюмер «${program}». Уроков с ним в курсе: ${count} из ${total}.`,
   unexpectedEnd: (file) =>
     `предупреждение: ${file} заканчивается не так, как описано в сценарии; разницу покажет "inbox-sim test"`,
-  homeworkNext: 'это последний урок; дальше домашнее задание',
 
   list: {
     homework: 'Домашнее задание',

@@ -17,7 +17,6 @@ export const pages = {
   noBrowser: 'The browser did not start. Open the address yourself, or set BROWSER.',
   variantNeedsScenario: '--variant needs a scenario: a lesson id or a YAML file',
   cannotListen: (port: number, reason: string) => `cannot use port ${port}: ${reason}; choose another with --port`,
-  portInUse: 'it is in use',
   wrongHost: 'Open this page at 127.0.0.1 or localhost.',
   noPage: 'There is no such page.',
   notRegularFile: 'it is not a regular file',

@@ -16,7 +16,6 @@ export const pages = {
   noBrowser: 'Браузер не запустился. Откройте адрес сами или задайте BROWSER.',
   variantNeedsScenario: 'для --variant нужен сценарий: id урока или файл YAML',
   cannotListen: (port, reason) => `не удалось открыть порт ${port}: ${reason}; укажите другой в --port`,
-  portInUse: 'он занят',
   wrongHost: 'Откройте страницу по адресу 127.0.0.1 или localhost.',
   noPage: 'Такой страницы нет.',
   notRegularFile: 'это не обычный файл',

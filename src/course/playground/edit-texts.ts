@@ -1,11 +1,11 @@
 import type { Language, LocalText } from '../../common/model/text.js';
+import { explainStepFailure } from '../../explore/error-texts.js';
 import type { AppliedEdit, EditedRun } from '../../explore/stepping/edited-run.js';
 import { edits as en } from '../../simulator/messages/edits.en.js';
 import { edits as ru } from '../../simulator/messages/edits.ru.js';
 import { stepping as steppingEn } from '../../simulator/messages/stepping.en.js';
 import { stepping as steppingRu } from '../../simulator/messages/stepping.ru.js';
 import { operationName } from '../../simulator/report/narration/reply.js';
-import { explainStepFailure } from '../../simulator/run/error-texts.js';
 
 export const editMessages = { en: { ...en, stepping: steppingEn }, ru: { ...ru, stepping: steppingRu } };
 

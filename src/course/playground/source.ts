@@ -1,4 +1,3 @@
-import { cliMessages } from '../../cli/messages/cli-messages.js';
 import { limits } from '../../common/base/limits.js';
 import { UsageError } from '../../common/model/errors.js';
 import type { Language } from '../../common/model/text.js';
@@ -7,6 +6,7 @@ import { findSimilarNames } from '../../common/yaml/nearest.js';
 import { catalog } from '../../simulator/catalog/catalog.js';
 import { type LoadedScenario, loadFile, parseFile } from '../../simulator/load/load.js';
 import { readScenario, type ScenarioFile } from '../../simulator/load/scenario-files.js';
+import { simulatorMessages } from '../../simulator/messages/simulator-messages.js';
 import type { Source } from './run-spec.js';
 import { withoutStaleExpectations } from './stale-expectations.js';
 
@@ -21,7 +21,9 @@ export function toScenarioFile(source: Source): ScenarioFile {
   const name = 'scenario.yaml';
   const { length } = new TextEncoder().encode(source.text);
   if (length > limits.scenarioBytes)
-    throw new UsageError(cliMessages().tooLarge(name, (length / mebibyte).toFixed(1), limits.scenarioBytes / mebibyte));
+    throw new UsageError(
+      simulatorMessages().tooLarge(name, (length / mebibyte).toFixed(1), limits.scenarioBytes / mebibyte),
+    );
   return { target: name, path: '', name, text: source.text, ...(source.files && { attached: source.files }) };
 }
 
@@ -30,7 +32,7 @@ function readLesson(id: string): ScenarioFile {
   const bundledIds = catalog().map((entry) => entry.id);
   if (bundledIds.includes(id)) return readScenario(id);
   throw new UsageError(
-    cliMessages().noScenario(escapeControlChars(id), findSimilarNames(id, bundledIds).join(', '), null),
+    simulatorMessages().noScenario(escapeControlChars(id), findSimilarNames(id, bundledIds).join(', '), null),
   );
 }
 

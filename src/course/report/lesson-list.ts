@@ -4,6 +4,7 @@ import { type Language, toOneLine } from '../../common/model/text.js';
 import { wrapHanging, wrapParagraph } from '../../common/text/layout.js';
 import { createPalette } from '../../common/text/paint.js';
 import { adaptExample } from '../../common/text/shell.js';
+import { shorten } from '../../common/text/shorten.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { type CatalogEntry, type Chapter, type Course, courseLessons } from '../../simulator/catalog/course.js';
 import { courseWordings } from '../messages/course-wordings.js';
@@ -15,7 +16,6 @@ import {
   type ListOptions,
   lessonLines,
   runArguments,
-  shorten,
   toText,
 } from './list-layout.js';
 import {

@@ -1,9 +1,8 @@
 // Layout helpers shared by the sections of `list`.
 
 import { type Language, toOneLine } from '../../common/model/text.js';
-import { padEnd, splitGraphemes, widthOf, wrapHanging, wrapParagraph } from '../../common/text/layout.js';
+import { padEnd, wrapHanging, wrapParagraph } from '../../common/text/layout.js';
 import { type ColorLevel, createPalette } from '../../common/text/paint.js';
-import { escapeControlChars } from '../../common/text/visible.js';
 import type { CatalogEntry } from '../../simulator/catalog/course.js';
 
 export interface ListOptions {
@@ -48,17 +47,6 @@ export function hintLines(hints: readonly Hint[], { color, toCommand }: ListOpti
 export function firstThatFits(layouts: readonly (readonly string[])[], rows: number): string {
   const candidates = layouts.flatMap((lines) => [lines, lines.filter((line) => line !== '')]);
   return toText(candidates.find((lines) => lines.length <= rows) ?? candidates.at(-1) ?? []);
-}
-
-export function shorten(text: string, columns: number): string {
-  const fullText = escapeControlChars(text);
-  if (widthOf(fullText) <= columns) return fullText;
-  let prefix = '';
-  for (const grapheme of splitGraphemes(fullText)) {
-    if (widthOf(prefix + grapheme) >= columns) break;
-    prefix += grapheme;
-  }
-  return `${prefix.trimEnd()}…`;
 }
 
 export function toText(lines: readonly string[]): string {

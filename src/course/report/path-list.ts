@@ -3,6 +3,7 @@
 import { toOneLine } from '../../common/model/text.js';
 import { padEnd, widthOf, wrapHanging, wrapParagraph } from '../../common/text/layout.js';
 import { createPalette } from '../../common/text/paint.js';
+import { shorten } from '../../common/text/shorten.js';
 import {
   type CatalogEntry,
   type Course,
@@ -23,7 +24,6 @@ import {
   type ListOptions,
   lessonLines,
   runArguments,
-  shorten,
   toText,
 } from './list-layout.js';
 

@@ -1,4 +1,3 @@
-import { cliMessages } from '../../cli/messages/cli-messages.js';
 import type { PostgresEngine } from '../../servers/engine.js';
 import { catalog } from '../../simulator/catalog/catalog.js';
 import { currentCourse, customCourse } from '../../simulator/catalog/current-course.js';
@@ -12,6 +11,7 @@ import { declaredVariants, runVariants } from '../../simulator/run/run-variants.
 import { listVariantNames } from '../../simulator/suite/cases.js';
 import { repeatsSolution, withoutSolutions, withoutTestSolutions } from '../challenge/public-source.js';
 import { checkSubtests } from '../challenge/skipped-subtests.js';
+import { courseCommandMessages } from '../messages/course-command-messages.js';
 import { courseMessages } from '../messages/course-messages.js';
 import { toPageChallenge } from '../playground/challenge-page.js';
 import { type CourseOptions, courseSite, type PlaygroundScenario, type Site } from './site.js';
@@ -51,7 +51,7 @@ async function withholdSolutions(
   const subtestLists = await checkSubtests(loaded, server);
   const publicFile = { ...file, text: withoutSolutions(file.text, scenario.challenge, subtestLists) };
   if (repeatsSolution(scenario.challenge, [publicFile.text, ...Object.values(filesToAttach(publicFile))]))
-    warn(`${cliMessages().pages.repeatsSolution(file.name)}\n`);
+    warn(`${courseCommandMessages().pages.repeatsSolution(file.name)}\n`);
   return loadFile(publicFile, lang);
 }
 

@@ -1,14 +1,16 @@
 import { platform } from '#platform';
-import { cliMessages, currentLanguage, fileErrorText } from '../../cli/messages/cli-messages.js';
+import { commonMessages, fileErrorText } from '../../common/messages/common-messages.js';
+import { currentLanguage } from '../../common/messages/language.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import type { TraceDocument } from '../../simulator/json-trace/document.js';
 import { readTraceDocument, type TraceReadResult, traceSizeProblem } from '../../simulator/json-trace/read-document.js';
+import { courseCommandMessages } from '../messages/course-command-messages.js';
 
 /** @throws UsageError if the file is not a JSON trace. */
 export function readTraceFile(path: string): TraceDocument {
   const cannotReadError = (reason: string) =>
-    new UsageError(cliMessages().cannotRead(escapeControlChars(path), reason));
+    new UsageError(commonMessages().cannotRead(escapeControlChars(path), reason));
   const withReadError = <T>(action: () => T): T => {
     try {
       return action();
@@ -18,7 +20,7 @@ export function readTraceFile(path: string): TraceDocument {
   };
   const { kind, bytes } = withReadError(() => platform.files.stat(path));
   // Reading a pipe or a device might never end.
-  if (kind !== 'file') throw cannotReadError(cliMessages().pages.notRegularFile);
+  if (kind !== 'file') throw cannotReadError(courseCommandMessages().pages.notRegularFile);
   const problem = traceSizeProblem(bytes);
   const readResult: TraceReadResult = problem
     ? { problem }

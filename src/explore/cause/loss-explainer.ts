@@ -1,10 +1,10 @@
 import { effectOnRequest, isCrash, isLoss } from '../../common/model/fault.js';
 import type { Language } from '../../common/model/text.js';
 import { quoteBlank } from '../../common/text/visible.js';
-import { feedbackWordings } from '../../course/messages/challenge-wordings.js';
 import type { Run } from '../../simulator/engine/run.js';
 import type { Instruction } from '../../simulator/programs/inline/code.js';
 import type { FeedbackWording } from '../messages/cause.en.js';
+import { feedbackWordings } from '../messages/feedback-wordings.js';
 import { type Harm, isAffectedRow, nameAffectedEvent } from './harm.js';
 import type { CodeProcess, ExecutedLine, Iteration } from './iterations.js';
 import { listWrites, type Write } from './writes.js';

@@ -3,8 +3,6 @@
 import { declaredName, listDeclared } from '../../common/model/instance-name.js';
 import { type LocalText, toOneLine } from '../../common/model/text.js';
 import { quoteBlank } from '../../common/text/visible.js';
-import { feedbackWordings } from '../../course/messages/challenge-wordings.js';
-import { describeImpact } from '../../course/report/challenge/ending.js';
 import type { Run } from '../../simulator/engine/run.js';
 import { invariantTraits } from '../../simulator/invariants/registry.js';
 import type { Instruction } from '../../simulator/programs/inline/code.js';
@@ -13,9 +11,11 @@ import { localText, sentence } from '../../simulator/report/picture/local-text.j
 import { type FixChallenge, lossPlaceholder } from '../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
+import { feedbackWordings } from '../messages/feedback-wordings.js';
 import { explainCause, explainHowItGotStuck } from './cause.js';
 import { findEndlessSend, findEndlessWait } from './endless-work.js';
 import { affectedRows, findHarm, type Harm, isLossFor, nameAffectedEvent } from './harm.js';
+import { describeImpact } from './impact.js';
 import { type CodeProcess, type Iteration, listCodeProcesses, traceIterations } from './iterations.js';
 import { LossExplainer } from './loss-explainer.js';
 import { describeModuleFaults } from './module.js';

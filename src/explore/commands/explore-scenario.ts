@@ -21,12 +21,13 @@ import { loadAndWarn } from '../../simulator/commands/load.js';
 import { withReportOutput } from '../../simulator/commands/report-output.js';
 import type { ScenarioCommand } from '../../simulator/commands/scenario-command.js';
 import { scenarioInputPaths } from '../../simulator/commands/scenario-inputs.js';
-import { wordings } from '../../simulator/messages/wordings.js';
-import { explainStoppedSearch } from '../../simulator/run/error-texts.js';
 import { listExternalHandlers } from '../../simulator/scenario/external-handlers.js';
 import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
 import { searchSchedules } from '../api/search-schedules.js';
 import type { Counterexample } from '../counterexample/counterexample.js';
+import { explainStoppedSearch } from '../error-texts.js';
+import { exploreMessages } from '../messages/explore-messages.js';
+import { exploreWordings } from '../messages/explore-wordings.js';
 import { type CheckedExploration, findFirstExample, listFailures } from '../report/checked.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../report/json.js';
 import { renderExplorationMarkdown } from '../report/markdown.js';
@@ -46,7 +47,7 @@ export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): P
   const base = baseToExplore(loaded, flags);
   const { crashes = 0, maxFaults } = flags;
   if (maxFaults !== undefined && crashes > maxFaults)
-    throw new UsageError(cliMessages().tooManyCrashes(crashes, maxFaults));
+    throw new UsageError(exploreMessages().tooManyCrashes(crashes, maxFaults));
   if (flags.save !== undefined && flags.out !== undefined && resolve(flags.save) === resolve(flags.out)) {
     throw new UsageError(cliMessages().sameFile('--out', '--save'));
   }
@@ -133,7 +134,7 @@ async function exploreVariant(
     onFirstCounterexample: hasStatusLine() ? pinCounterexample : undefined,
     onFirstFailure: hasStatusLine() ? pinCounterexample : undefined,
     onFirstDepth: hasStatusLine() ? pinChecklist : undefined,
-    onShorten: () => status.show(wordings[lang].exploration.stateless.shortening),
+    onShorten: () => status.show(exploreWordings[lang].exploration.stateless.shortening),
   })
     .catch((error: unknown) => {
       throw explainStoppedSearch(error, file.name, lang, toCommand);
@@ -190,12 +191,12 @@ async function saveCounterexample(
   { flags, lang }: ScenarioCommand<ExploreFlags>,
 ): Promise<void> {
   if (!counterexample) {
-    writeStderr(`inbox-sim: ${cliMessages().nothingToSave}\n`);
+    writeStderr(`inbox-sim: ${exploreMessages().nothingToSave}\n`);
     return;
   }
   output.write(withSavedMark(counterexample.text));
   await output.finish();
-  const { saved, savedWithModule, stateless } = wordings[lang].exploration;
+  const { saved, savedWithModule, stateless } = exploreWordings[lang].exploration;
   const name = escapeControlChars(flags.save ?? '');
   const command = suggestRunCommand(pathArgument(flags.save ?? ''), counterexample, flags);
   let text = saved(name);

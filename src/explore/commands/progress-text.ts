@@ -1,13 +1,13 @@
 import type { Language } from '../../common/model/text.js';
-import { wordings } from '../../simulator/messages/wordings.js';
 import type { Progress } from '../exploration.js';
 import type { SubtestProgress } from '../explore-conditions.js';
 import type { Budget } from '../explore-defaults.js';
+import { exploreWordings } from '../messages/explore-wordings.js';
 import { formatCount } from '../report/summary.js';
 
 export function progressText(progress: Progress, milliseconds: number, budget: Budget, lang: Language): string {
   const { executedSchedules: executedCount, states, foundViolation, queued } = progress;
-  const texts = wordings[lang].exploration;
+  const texts = exploreWordings[lang].exploration;
   const format = (count: number) => formatCount(Math.round(count), lang);
   const executed = format(executedCount) + ('schedules' in budget ? `/${format(budget.schedules)}` : '');
   // Only the stateless search has a queue of schedules.
@@ -27,11 +27,11 @@ export function subtestProgressText(
   lang: Language,
 ): string {
   const { executedSchedules } = progress;
-  const texts = wordings[lang].exploration.conditions;
+  const texts = exploreWordings[lang].exploration.conditions;
   const schedules = executedSchedules > 0 ? formatCount(executedSchedules, lang) : null;
   return withDepth(texts.progress(condition, number, count, schedules), progress, lang);
 }
 
 function withDepth(text: string, { depth }: Progress, lang: Language): string {
-  return depth === undefined ? text : wordings[lang].exploration.depth.progress(text, depth);
+  return depth === undefined ? text : exploreWordings[lang].exploration.depth.progress(text, depth);
 }

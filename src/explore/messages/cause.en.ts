@@ -288,6 +288,13 @@ export const challengeFeedback = {
     innerRaces: 'races inside a single statement or function',
     lateDuplicate: 'a late duplicate',
   },
+  impact: {
+    workNotDone: (subject: string, expected: string, found: string) =>
+      `The work is not done. ${subject} should have ${expected}, but has ${found}.`,
+    wrongResponse: (expected: string, found: string) =>
+      `The client should get ${expected}, but gets ${found === 'none' ? 'no response' : found}.`,
+    nothing: 'nothing',
+  },
 };
 
 function later(milliseconds: number): string {

@@ -276,6 +276,13 @@ export const challengeFeedback: FeedbackWording = {
     innerRaces: 'гонки внутри одного запроса или функции',
     lateDuplicate: 'поздний дубль',
   },
+  impact: {
+    workNotDone: (subject, expected, found) =>
+      `Работа не сделана. ${subject}: должно быть ${expected}, а там ${found}.`,
+    wrongResponse: (expected, found) =>
+      `Клиент должен получить ${expected}, а ${found === 'none' ? 'ответа нет' : `получает ${found}`}.`,
+    nothing: 'пусто',
+  },
 };
 
 function delayText(milliseconds: number): string {

@@ -4,18 +4,18 @@ import { SHUTDOWN } from '../../common/model/fault.js';
 import { recordName } from '../../common/model/record.js';
 import { isProgress } from '../../simulator/engine/recovery.js';
 import type { Run } from '../../simulator/engine/run.js';
-import type { Wording } from '../../simulator/messages/wordings.js';
 import { fetchedRecords } from '../../simulator/trace/fetched-records.js';
 import type { Counterexample } from '../counterexample/counterexample.js';
 import { isShutdown } from '../counterexample/shrink-rules.js';
 import type { Exploration } from '../exploration.js';
+import type { ExploreWording } from '../messages/explore-wordings.js';
 import { shutsDownOnlyModules } from './modules.js';
 
 /** Names each assumption, and says how to search without it. */
 export function assumptionTexts(
   { run, scenario, schedule, isWritten }: Counterexample,
   { bound }: Exploration,
-  { exploration: texts }: Wording,
+  { exploration: texts }: ExploreWording,
 ): string[] {
   if (isWritten) return [];
   const sentences: string[] = [];

@@ -1,14 +1,18 @@
 import { type BugPattern, type BugPatternKind, findBugPatterns } from '../../simulator/bug-patterns/bug-patterns.js';
 import type { Run } from '../../simulator/engine/run.js';
-import type { Wording } from '../../simulator/messages/wordings.js';
 import { runsExternalHandler } from '../../simulator/trace/external-handler.js';
+import type { ExploreWording } from '../messages/explore-wordings.js';
 
 export function findHandlerBugs(run: Pick<Run, 'trace' | 'world'>): BugPattern[] {
   return findBugPatterns(run).filter(({ process }) => runsExternalHandler(process, run.world));
 }
 
 /** Describes a bug pattern. The severity is `mistake` if it explains a violation, or `warning` if it caused none. */
-export function describeBugPattern(kind: BugPatternKind, severity: 'mistake' | 'warning', wording: Wording): string {
+export function describeBugPattern(
+  kind: BugPatternKind,
+  severity: 'mistake' | 'warning',
+  wording: ExploreWording,
+): string {
   const { name, what: description, advice } = wording.programReport.bugPatterns[kind];
   return `${wording.exploration.stateless[severity](name)} ${description} ${advice}`;
 }

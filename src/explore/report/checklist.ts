@@ -3,12 +3,12 @@
 import { findInstanceSpec } from '../../common/model/instance-name.js';
 import type { Condition } from '../../common/model/survives.js';
 import { escapeControlChars } from '../../common/text/visible.js';
-import type { Wording } from '../../simulator/messages/wordings.js';
 import { stopText } from '../../simulator/stored/problems/stop.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import type { Counterexample } from '../counterexample/counterexample.js';
 import { hasUndecided } from '../coverage.js';
 import { type Exploration, isFinished } from '../exploration.js';
+import type { ExploreWording } from '../messages/explore-wordings.js';
 import { assumptionTexts } from './assumptions.js';
 import {
   type CheckedCondition,
@@ -57,7 +57,7 @@ const marks: Record<Status, string> = { held: '✓', failed: '✗', 'not-applica
 const shortLineLength = 65;
 
 /** The first row is the ordinary search. */
-export function buildChecklist(exploration: CheckedExploration, wording: Wording): ChecklistRow[] {
+export function buildChecklist(exploration: CheckedExploration, wording: ExploreWording): ChecklistRow[] {
   if (!exploration.checklist) return [];
   const { language } = wording;
   const texts = wording.exploration.conditions;
@@ -84,7 +84,7 @@ export function buildChecklist(exploration: CheckedExploration, wording: Wording
   return [toRow({ name: 'faults', status, depth: exploration.depth }, details), ...rows];
 }
 
-function summarizeSearch(exploration: CheckedExploration, wording: Wording): [Status, string[]] {
+function summarizeSearch(exploration: CheckedExploration, wording: ExploreWording): [Status, string[]] {
   const texts = wording.exploration.conditions;
   const violated = violatedInvariants(exploration).join(', ');
   if (violated !== '' || hasUncaughtError(exploration)) return ['failed', [violated || texts.otherFailure]];
@@ -94,7 +94,7 @@ function summarizeSearch(exploration: CheckedExploration, wording: Wording): [St
   return [isFinished(exploration) ? 'untested' : 'incomplete', []];
 }
 
-export function listNotes(result: CheckedCondition, wording: Wording): string[] {
+export function listNotes(result: CheckedCondition, wording: ExploreWording): string[] {
   const obstacle = describeObstacle(result, wording);
   return [...(obstacle ? [obstacle] : []), ...result.notes.map((note) => note[wording.language])];
 }
@@ -102,7 +102,7 @@ export function listNotes(result: CheckedCondition, wording: Wording): string[] 
 /** Why a condition did not finish; null if it did, or if only the budget or the user stopped it. */
 export function describeObstacle(
   { unfinished }: Pick<CheckedCondition, 'unfinished'>,
-  wording: Wording,
+  wording: ExploreWording,
 ): string | null {
   const { outcome, endless, conditions } = wording.exploration;
   const { exploration, run } = unfinished ?? {};
@@ -119,7 +119,7 @@ export function describeObstacle(
 export function summarizeFailure(
   failure: ConditionFailure,
   ordinary: CheckedExploration,
-  wording: Wording,
+  wording: ExploreWording,
 ): FailureSummary {
   const { language } = wording;
   const texts = wording.exploration.conditions;
@@ -166,7 +166,7 @@ function describeSearch(failure: ConditionFailure, { scenario }: Counterexample,
 function describeExclusion(
   { condition, base, partitionPins }: ConditionFailure,
   { checklist }: CheckedExploration,
-  wording: Wording,
+  wording: ExploreWording,
 ): string[] {
   const texts = wording.exploration.conditions;
   const others = (checklist?.conditions ?? []).filter((result) => result.condition !== condition);
@@ -195,7 +195,7 @@ export interface Exclusion {
   readonly source: ChoiceSource;
 }
 
-export function exclusionTexts({ condition, kept, dropped, source }: Exclusion, wording: Wording): string[] {
+export function exclusionTexts({ condition, kept, dropped, source }: Exclusion, wording: ExploreWording): string[] {
   const texts = wording.exploration.conditions;
   const note = dropped.length > 0 ? [texts.alsoDropped(dropped.join(', '))] : [];
   const exclude = source === 'option' ? texts.excludeWithoutFlag : texts.exclude;
@@ -203,7 +203,7 @@ export function exclusionTexts({ condition, kept, dropped, source }: Exclusion, 
 }
 
 /** The sentences of the verdict that name the failed conditions. */
-export function failedConditionTexts(exploration: CheckedExploration, wording: Wording): string[] {
+export function failedConditionTexts(exploration: CheckedExploration, wording: ExploreWording): string[] {
   const names = listFailures(exploration).map(({ condition }) => condition);
   return names.length === 0 ? [] : [wording.exploration.conditions.failed(names.join(', '))];
 }

@@ -3,7 +3,6 @@ import { faultTexts } from '../../common/model/fault-descriptions.js';
 import type { Language, LocalText } from '../../common/model/text.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { programFailureText } from '../../simulator/messages/program-failure.js';
-import type { Wording } from '../../simulator/messages/wordings.js';
 import { stepHeading } from '../../simulator/report/narration/heading.js';
 import { isInlineProgram } from '../../simulator/report/narration/inline-program.js';
 import { operationName } from '../../simulator/report/narration/reply.js';
@@ -14,6 +13,7 @@ import type { Counterexample } from '../counterexample/counterexample.js';
 import { rankByImpact } from '../counterexample/impact.js';
 import { isShutdown, isSlowStep } from '../counterexample/shrink-rules.js';
 import type { Exploration } from '../exploration.js';
+import type { ExploreWording } from '../messages/explore-wordings.js';
 import { findSharedReaders } from './assumptions.js';
 import { describeBugPattern, findHandlerBugs } from './bug-patterns.js';
 import { restartsEveryProcess, worksBeforeRestart } from './drain.js';
@@ -53,7 +53,7 @@ const tieText: LocalText = {
 /** The heading above the steps. */
 export function shortestTitle(
   { run, faults, schedule: { steps }, isWritten }: Counterexample,
-  { exploration }: Wording,
+  { exploration }: ExploreWording,
 ): string {
   if (isWritten) return exploration.written.title(steps.length);
   return faults === 0 && hasCrash(run, steps)
@@ -71,7 +71,7 @@ function hasCrash({ trace }: Counterexample['run'], steps: Counterexample['sched
 export function summarizeSteps(
   counterexample: Counterexample,
   { callSites: sites, codeSites }: Exploration,
-  wording: Wording,
+  wording: ExploreWording,
   language: Language,
   isSingleRun = false,
 ): StepSummary[] {
@@ -150,7 +150,7 @@ function summarizeStandby(name: string, language: Language): StepSummary {
 function headingWithFileLine(
   step: StepEvents,
   sites: Exploration['codeSites'],
-  wording: Wording,
+  wording: ExploreWording,
   language: Language,
 ): string {
   const { actor, subject } = step.began;
@@ -167,7 +167,7 @@ function headingWithFileLine(
  * Returns one sentence of evidence for each violation that the exploration counts, starting with the impact. Appends a note if no
  * fault was needed, and any bugs detected in an external handler.
  */
-export function violationTexts(example: Counterexample, result: Exploration, wording: Wording): string[] {
+export function violationTexts(example: Counterexample, result: Exploration, wording: ExploreWording): string[] {
   const { run, schedule, faults, violated, isWritten } = example;
   const { exploration } = wording;
   const counted = [...result.ends.flatMap((end) => end.violated), ...violatedInvariants(result)];
@@ -200,6 +200,6 @@ export function violationTexts(example: Counterexample, result: Exploration, wor
   return [...new Set(findings), ...failures, ...notes];
 }
 
-export function causeTexts({ cause }: { readonly cause?: LocalText | null }, wording: Wording): string[] {
+export function causeTexts({ cause }: { readonly cause?: LocalText | null }, wording: ExploreWording): string[] {
   return cause ? [`${wording.exploration.conditions.why} ${cause[wording.language]}`] : [];
 }

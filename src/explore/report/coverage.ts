@@ -2,10 +2,10 @@
 
 import type { Language } from '../../common/model/text.js';
 import { escapeControlChars } from '../../common/text/visible.js';
-import type { Wording } from '../../simulator/messages/wordings.js';
 import { sqlMayReadClock } from '../../simulator/scenario/clock-use.js';
 import { exercisedNothing } from '../coverage.js';
 import type { Exploration } from '../exploration.js';
+import type { ExploreWording } from '../messages/explore-wordings.js';
 import type { UntestedLine } from '../untested-lines.js';
 import { type CheckedExploration, hasHeld, listFailures, listOpenConditions, listUnrequested } from './checked.js';
 import { findDepthLimit } from './depth.js';
@@ -13,7 +13,7 @@ import { moduleAssumptionTexts } from './module-assumptions.js';
 import { hasUncaughtError } from './uncaught.js';
 import { violatedInvariants } from './verdict.js';
 
-type Texts = Wording['exploration']['coverage'];
+type Texts = ExploreWording['exploration']['coverage'];
 
 /** The lines that a pass did not test. A failed search may have stopped before them. */
 export function listUntestedLines(exploration: Exploration): readonly UntestedLine[] {
@@ -32,7 +32,7 @@ function isPass(exploration: CheckedExploration): boolean {
 export function untestedTexts(
   exploration: Exploration,
   severity: UntestedLine['severity'],
-  { exploration: { untested: texts } }: Wording,
+  { exploration: { untested: texts } }: ExploreWording,
 ): string[] {
   const lines = listUntestedLines(exploration).filter((line) => line.severity === severity);
   return [...new Set(lines.map(({ reason }) => reason))].map((reason) => {
@@ -41,7 +41,7 @@ export function untestedTexts(
   });
 }
 
-export function passCoverageTexts(exploration: CheckedExploration, wording: Wording): string[] {
+export function passCoverageTexts(exploration: CheckedExploration, wording: ExploreWording): string[] {
   const texts = wording.exploration.coverage;
   const { coverage, complete } = exploration;
   if (!isPass(exploration)) return [];

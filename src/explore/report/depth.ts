@@ -1,6 +1,6 @@
 // Says how deep a search went, unless it is complete.
 
-import type { Wording } from '../../simulator/messages/wordings.js';
+import type { ExploreWording } from '../messages/explore-wordings.js';
 import { type CheckedCondition, type CheckedExploration, listOpenConditions } from './checked.js';
 
 /** The depth that the user asked for, or at which a condition ran out of budget, if it has left some schedules out. */
@@ -25,7 +25,7 @@ export function depthTexts(
   exploration: CheckedExploration,
   hasFailed: boolean,
 
-  { exploration: { depth: texts } }: Wording,
+  { exploration: { depth: texts } }: ExploreWording,
 ): string[] {
   const stoppedAt = findStoppedDepth(exploration);
   if (stoppedAt !== undefined) return [texts.finished(stoppedAt)];

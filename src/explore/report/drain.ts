@@ -3,12 +3,12 @@ import type { Language } from '../../common/model/text.js';
 import { durationText } from '../../common/text/duration.js';
 import { escapeControlChars, quoteBlank } from '../../common/text/visible.js';
 import { isProgress } from '../../simulator/engine/recovery.js';
-import type { Wording } from '../../simulator/messages/wordings.js';
 import type { OperationDone, TraceEvent } from '../../simulator/trace/event.js';
 import { fetchedRecords } from '../../simulator/trace/fetched-records.js';
 import { measureRecovery } from '../../simulator/trace/recovery-events.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import type { Counterexample } from '../counterexample/counterexample.js';
+import type { ExploreWording } from '../messages/explore-wordings.js';
 import { describeModuleDrain, listUnrestarted, nameWithSource } from './modules.js';
 import { createResultDescriber, type ResultDescriber } from './statement-results.js';
 
@@ -43,7 +43,11 @@ function listStopped(trace: readonly TraceEvent[]): readonly string[] {
 }
 
 /** Says which processes restart after the steps. */
-function describeRestarts({ scenario, run: { trace } }: Counterexample, wording: Wording, language: Language): string {
+function describeRestarts(
+  { scenario, run: { trace } }: Counterexample,
+  wording: ExploreWording,
+  language: Language,
+): string {
   const { exploration } = wording;
   const { drain } = splitDrain(trace);
   const milliseconds = measureRecovery(trace);
@@ -61,7 +65,7 @@ function describeRestarts({ scenario, run: { trace } }: Counterexample, wording:
 }
 
 /** For each phase after the steps of a counterexample: a sentence, and then the units of work that change something. */
-export function drainTexts(counterexample: Counterexample, wording: Wording, language: Language): string[][] {
+export function drainTexts(counterexample: Counterexample, wording: ExploreWording, language: Language): string[][] {
   const { exploration } = wording;
   const { trace } = counterexample.run;
   const { drain, before, after } = splitDrain(trace);

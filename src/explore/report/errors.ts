@@ -1,11 +1,11 @@
 import type { Language } from '../../common/model/text.js';
 import { escapeControlChars } from '../../common/text/visible.js';
-import type { Wording } from '../../simulator/messages/wordings.js';
 import { operationName } from '../../simulator/report/narration/reply.js';
 import { requestText } from '../../simulator/scenario/steps/world/run.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import type { Exploration } from '../exploration.js';
 import { deadlockDetected } from '../free-run/failures.js';
+import type { ExploreWording } from '../messages/explore-wordings.js';
 import { type StepSummary, summarizeSteps } from './counterexample.js';
 
 /** A warning about an error that no fault caused, with the shortest schedule that has it. */
@@ -16,7 +16,7 @@ export interface ErrorSummary {
   readonly finding: string;
 }
 
-export function summarizeErrors(exploration: Exploration, wording: Wording, language: Language): ErrorSummary[] {
+export function summarizeErrors(exploration: Exploration, wording: ExploreWording, language: Language): ErrorSummary[] {
   const texts = wording.exploration.errors;
   return exploration.errors.map(({ error, example }) => {
     const code = error.kind === 'deadlock' ? deadlockDetected : error.code;

@@ -1,7 +1,7 @@
 // What a search shows of its first failure while it goes on.
 
 import { assertDefined } from '../../common/base/assert.js';
-import type { Wording } from '../../simulator/messages/wordings.js';
+import type { ExploreWording } from '../messages/explore-wordings.js';
 import { type CheckedExploration, listFailures } from './checked.js';
 import { summarizeFailure } from './checklist.js';
 import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
@@ -12,7 +12,7 @@ export interface CounterexampleView {
   readonly findings: readonly string[];
 }
 
-export function summarizeFirstExample(soFar: CheckedExploration, wording: Wording): CounterexampleView {
+export function summarizeFirstExample(soFar: CheckedExploration, wording: ExploreWording): CounterexampleView {
   const [failure] = listFailures(soFar);
   if (failure) {
     const { situation, steps, findings } = summarizeFailure(failure, soFar, wording);

@@ -1,6 +1,6 @@
 // An outage repeats one attempt many times, and a backlog has up to a thousand inputs.
 
-import type { Wording } from '../../simulator/messages/wordings.js';
+import type { ExploreWording } from '../messages/explore-wordings.js';
 import type { StepSummary } from './counterexample.js';
 import { maskRowCounts } from './statement-results.js';
 
@@ -9,7 +9,7 @@ const minRepeats = 3;
 const wordWithDigit = /\S*\d\S*/g;
 
 /** Keeps the first round of steps that repeat with other numbers, and replaces the later rounds with one line. */
-export function foldSteps(steps: readonly StepSummary[], { exploration }: Wording): StepSummary[] {
+export function foldSteps(steps: readonly StepSummary[], { exploration }: ExploreWording): StepSummary[] {
   const shapes = steps.map(({ heading, operations, faults }) =>
     [heading.replaceAll(wordWithDigit, '#'), maskRowCounts(operations), ...faults].join('\n'),
   );

@@ -4,7 +4,6 @@ import type { LoggedError } from '../../common/model/program-module.js';
 import type { Condition } from '../../common/model/survives.js';
 import { toEscapedJson } from '../../common/text/escaped-json.js';
 import type { BugPattern, BugPatternKind } from '../../simulator/bug-patterns/bug-patterns.js';
-import { wordings } from '../../simulator/messages/wordings.js';
 import { listCrashWarnings } from '../../simulator/report/findings/crash-warnings.js';
 import { stepText } from '../../simulator/report/listing/step-text.js';
 import type { ProgramFailed } from '../../simulator/trace/program-event.js';
@@ -12,6 +11,7 @@ import { eventsOf } from '../../simulator/trace/steps.js';
 import type { SearchCoverage } from '../coverage.js';
 import type { Exploration, StatelessFacts } from '../exploration.js';
 import type { UninjectedError } from '../free-run/error-tracker.js';
+import { exploreWordings } from '../messages/explore-wordings.js';
 import type { CallSite, UnavoidableViolations } from '../search/state-graph.js';
 import type { WrittenResult } from '../written-steps.js';
 import { findHandlerBugs } from './bug-patterns.js';
@@ -223,7 +223,7 @@ function conditionDocument(result: CheckedCondition): ConditionDocument {
     status,
     ...(depth ? { depth } : {}),
     tested: tested.map(({ en }) => en),
-    notes: failure?.situation.map(({ en }) => en) ?? listNotes(result, wordings.en),
+    notes: failure?.situation.map(({ en }) => en) ?? listNotes(result, exploreWordings.en),
     violated: failure?.violated ?? [],
     cause: failure?.cause?.en ?? null,
     counterexample: failure ? counterexampleDocument(failure.counterexample, failure.token) : null,

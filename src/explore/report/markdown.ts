@@ -1,6 +1,6 @@
 import type { Language } from '../../common/model/text.js';
 import { escapeControlChars } from '../../common/text/visible.js';
-import { wordings } from '../../simulator/messages/wordings.js';
+import { exploreWordings } from '../messages/explore-wordings.js';
 import { describeBugPattern } from './bug-patterns.js';
 import { needsMatrix } from './checked.js';
 import { buildChecklist } from './checklist.js';
@@ -25,7 +25,7 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
 
 function resultParts(named: NamedExploration, lang: Language): string[] {
   const { name, exploration, warnings = [], thoroughCommand = null } = named;
-  const wording = wordings[lang];
+  const wording = exploreWordings[lang];
   return [
     `## ${escapeMarkdown(formatHeading(exploration, name, lang))}`,
     escapeMarkdown(verdictText(exploration, wording)),
@@ -65,7 +65,7 @@ function blockParts(block: Block): string[] {
 }
 
 function matrixParts(explorations: readonly NamedExploration[], lang: Language): string[] {
-  const wording = wordings[lang];
+  const wording = exploreWordings[lang];
   const texts = wording.exploration;
   const matrix = buildMatrix(explorations, wording);
   const { heading, rows } = matrix;
@@ -91,7 +91,7 @@ function renderCommand(command: string | null): string {
 }
 
 function statisticsParts({ name, exploration }: NamedExploration, lang: Language): string[] {
-  const wording = wordings[lang];
+  const wording = exploreWordings[lang];
   const texts = wording.exploration;
   const rows = exploration.ends.map(({ count, violated }) => [
     formatCount(count, lang),

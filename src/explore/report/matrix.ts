@@ -1,8 +1,8 @@
 import { SEARCH_FAULTS } from '../../common/model/fault.js';
 import { type GridRow, tableFits } from '../../common/text/table.js';
 import { escapeControlChars } from '../../common/text/visible.js';
-import type { Wording } from '../../simulator/messages/wordings.js';
 import type { Exploration } from '../exploration.js';
+import type { ExploreWording } from '../messages/explore-wordings.js';
 import type { CallSite, Cell } from '../search/state-graph.js';
 import type { UntestedLine } from '../untested-lines.js';
 import { listUntestedLines } from './coverage.js';
@@ -32,7 +32,7 @@ export interface Matrix {
  */
 export function buildMatrix(
   explorations: readonly { readonly name: string; readonly exploration: Exploration }[],
-  { exploration: wording }: Wording,
+  { exploration: wording }: ExploreWording,
 ): Matrix {
   const allCells = explorations.flatMap(({ exploration }) => exploration.callSites);
   if (allCells.length > 0 && allCells.every(({ verdict }) => verdict === 'masked')) {
@@ -117,7 +117,7 @@ function listUntestedSites(explorations: readonly Exploration[]): (CallSite & Pi
 }
 
 /** Returns the legend for the invariant numbers, followed by the notes. */
-export function buildFootnotes({ invariants, notes }: Matrix, { exploration }: Wording): string[] {
+export function buildFootnotes({ invariants, notes }: Matrix, { exploration }: ExploreWording): string[] {
   const legend = invariants.map((invariant, index) => `${index + 1} ${invariant}`).join(', ');
   return [...(legend === '' ? [] : [`✗ ${exploration.violated}: ${legend}`]), ...notes];
 }

@@ -2,8 +2,8 @@
 
 import type { Language } from '../../common/model/text.js';
 import type { BugPatternKind } from '../../simulator/bug-patterns/bug-patterns.js';
-import { wordings } from '../../simulator/messages/wordings.js';
 import { logLines } from '../../simulator/report/findings/external-handler.js';
+import { exploreWordings } from '../messages/explore-wordings.js';
 import { assumptionTexts } from './assumptions.js';
 import { type CheckedExploration, listFailures } from './checked.js';
 import { summarizeFailure } from './checklist.js';
@@ -52,7 +52,10 @@ function toBlocks(kind: 'paragraph' | 'advice' | 'detail' | 'finding', texts: re
 
 /** The warnings that follow the checklist. */
 export function listResultWarnings({ exploration }: NamedExploration, lang: Language): string[] {
-  return [...untestedTexts(exploration, 'warning', wordings[lang]), ...moduleWarningTexts(exploration.scenario, lang)];
+  return [
+    ...untestedTexts(exploration, 'warning', exploreWordings[lang]),
+    ...moduleWarningTexts(exploration.scenario, lang),
+  ];
 }
 
 export function listFailureBlocks(explorations: readonly NamedExploration[], lang: Language): Block[] {
@@ -62,7 +65,7 @@ export function listFailureBlocks(explorations: readonly NamedExploration[], lan
 }
 
 function describeCounterexample({ name, exploration, replay }: NamedExploration, lang: Language): Block[] {
-  const wording = wordings[lang];
+  const wording = exploreWordings[lang];
   const { counterexample, ends } = exploration;
   if (!counterexample) {
     const hasViolation = ends.some(({ violated }) => violated.length > 0);
@@ -95,7 +98,7 @@ function describeUncaught({ uncaught = [] }: NamedExploration, lang: Language): 
 
 function describeConditions({ name, exploration, failureReplays = [] }: NamedExploration, lang: Language): Block[] {
   return listFailures(exploration).flatMap((failure, index): Block[] => {
-    const summary = summarizeFailure(failure, exploration, wordings[lang]);
+    const summary = summarizeFailure(failure, exploration, exploreWordings[lang]);
     return [
       { kind: 'heading', text: summary.title, name },
       { kind: 'paragraph', text: summary.situation },
@@ -110,10 +113,12 @@ function describeConditions({ name, exploration, failureReplays = [] }: NamedExp
 }
 
 function describeErrors({ name, exploration, errorReplays = [] }: NamedExploration, lang: Language): Block[] {
-  return summarizeErrors(exploration, wordings[lang], lang).flatMap(({ title, steps, finding }, index): Block[] => [
-    { kind: 'heading', text: title, name, isWarning: true },
-    { kind: 'steps', steps },
-    { kind: 'finding', text: finding, mark: '! ', isWarning: true },
-    { kind: 'replay', command: errorReplays[index] },
-  ]);
+  return summarizeErrors(exploration, exploreWordings[lang], lang).flatMap(
+    ({ title, steps, finding }, index): Block[] => [
+      { kind: 'heading', text: title, name, isWarning: true },
+      { kind: 'steps', steps },
+      { kind: 'finding', text: finding, mark: '! ', isWarning: true },
+      { kind: 'replay', command: errorReplays[index] },
+    ],
+  );
 }

@@ -4,7 +4,6 @@ import { REBALANCE, SHUTDOWN } from '../../common/model/fault.js';
 import type { Language } from '../../common/model/text.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { UnsupportedError } from '../../servers/postgres/database.js';
-import type { Wording } from '../../simulator/messages/wordings.js';
 import { unsupportedSentence } from '../../simulator/report/errors/failures.js';
 import { stepText } from '../../simulator/report/listing/step-text.js';
 import { isInlineProgram } from '../../simulator/report/narration/inline-program.js';
@@ -16,6 +15,7 @@ import { exercisedNothing, hasUndecided } from '../coverage.js';
 import { type Exploration, isFinished } from '../exploration.js';
 import { isUnsupported } from '../free-run/script.js';
 import { selectedBranch } from '../free-run/setup.js';
+import type { ExploreWording } from '../messages/explore-wordings.js';
 import { programFailed } from '../stateless/stateless-search.js';
 import type { WrittenViolation } from '../written-steps.js';
 import { type CheckedExploration, listFailures, listOpenConditions } from './checked.js';
@@ -32,7 +32,7 @@ import {
 } from './verdict.js';
 
 /** Returns the opening lines of the report: the result and all its caveats. The statistics appear much later. */
-export function verdictText(exploration: CheckedExploration, allWording: Wording): string {
+export function verdictText(exploration: CheckedExploration, allWording: ExploreWording): string {
   const { exploration: wording, evidence, language } = allWording;
   const { base, ends, omittedSteps, unavoidable, stateless } = exploration;
   const skippedStepList = listSteps(omittedSteps.filter(isUnsupported), exploration);
@@ -74,7 +74,7 @@ export function verdictText(exploration: CheckedExploration, allWording: Wording
 }
 
 /** Replaces the result of an ordinary search that passed, if a condition failed or is open. Otherwise returns null. */
-function conditionTexts(exploration: CheckedExploration, wording: Wording): string[] | null {
+function conditionTexts(exploration: CheckedExploration, wording: ExploreWording): string[] | null {
   const { outcome, conditions: texts } = wording.exploration;
   if (violatedInvariants(exploration).length > 0) return null;
   if (listFailures(exploration).length > 0)
@@ -91,7 +91,7 @@ function listSteps(steps: readonly Step[], { scenario }: Exploration): string {
 }
 
 /** Says where the result of the written steps differs from that of the search. */
-function writtenTexts(exploration: Exploration, { written: texts }: Wording['exploration']): string[] {
+function writtenTexts(exploration: Exploration, { written: texts }: ExploreWording['exploration']): string[] {
   const { written, ends, unavoidable, stateless } = exploration;
   const alreadyNamed = [
     ...ends.flatMap(({ violated }) => violated),
@@ -121,7 +121,7 @@ function hasToleratedViolation({ written }: Exploration): boolean {
 }
 
 /** Says what a search that found no violation did not check. */
-function coverageCaveats(exploration: CheckedExploration, wording: Wording['exploration']): string[] {
+function coverageCaveats(exploration: CheckedExploration, wording: ExploreWording['exploration']): string[] {
   const { stateless } = exploration;
   const caveats: string[] = [];
   const untested = listUntestedConditions(exploration);
@@ -168,7 +168,7 @@ function actorsMissingFaults({ actors, bound }: Exploration): string[] {
   return actors.flatMap(({ name, missesFaults }) => (missesFaults && bound.maxFaults > 0 ? name : []));
 }
 
-function resultTexts(exploration: CheckedExploration, wording: Wording): string[] {
+function resultTexts(exploration: CheckedExploration, wording: ExploreWording): string[] {
   const { outcome, hints: hintTexts } = wording.exploration;
   const { ends, expected, notGuaranteed } = exploration;
   const complete = isFinished(exploration);
@@ -223,7 +223,7 @@ function resultTexts(exploration: CheckedExploration, wording: Wording): string[
  */
 function externalHandlerTexts(
   exploration: Exploration,
-  { stateless: texts, outcome }: Wording['exploration'],
+  { stateless: texts, outcome }: ExploreWording['exploration'],
 ): string[] | null {
   const { processes } = exploration.scenario;
   const divergence = exploration.stateless?.divergence;
@@ -248,7 +248,7 @@ function externalHandlerTexts(
 }
 
 /** Why a violation has no counterexample. */
-export function notFoundText({ stateless }: Exploration, { exploration: wording }: Wording): string {
+export function notFoundText({ stateless }: Exploration, { exploration: wording }: ExploreWording): string {
   return stateless ? wording.stateless.notReproduced : wording.notFound;
 }
 
@@ -267,7 +267,7 @@ export function formatHeading({ base, branch }: Exploration, name: string, langu
 }
 
 /** Says what each actor does after a fault. */
-function recoveryTexts({ actors }: Exploration, { exploration: { recovery } }: Wording): string[] {
+function recoveryTexts({ actors }: Exploration, { exploration: { recovery } }: ExploreWording): string[] {
   return (['writer', 'relay', 'consumer', null] as const).flatMap((role) => {
     const names = actors.filter((actor) => actor.role === role).map(({ name }) => name);
     return names.length === 0 ? [] : recovery[role ?? 'none'](names.join(', '));
@@ -275,7 +275,7 @@ function recoveryTexts({ actors }: Exploration, { exploration: { recovery } }: W
 }
 
 /** Describes what a stateless search ran and skipped. Returns null for the cached search. */
-function statelessTexts(exploration: Exploration, wording: Wording, language: Language): string[] | null {
+function statelessTexts(exploration: Exploration, wording: ExploreWording, language: Language): string[] | null {
   const { stateless, complete, executedSchedules: runCount, scenario } = exploration;
   if (!stateless) return null;
   const { queued, diverged, varyingStatements, unavoidable } = stateless;
@@ -296,12 +296,12 @@ function statelessTexts(exploration: Exploration, wording: Wording, language: La
   return sentences;
 }
 
-function describeLimit({ exceededLimit }: Exploration, wording: Wording): string | undefined {
+function describeLimit({ exceededLimit }: Exploration, wording: ExploreWording): string | undefined {
   return exceededLimit && wording.exploration.outcome.exceededLimit(stopText(exceededLimit, wording));
 }
 
 /** Says how the search treated the retries and batches that can change a result. */
-function clientTexts({ scenario, fired }: Exploration, { exploration: texts }: Wording): string[] {
+function clientTexts({ scenario, fired }: Exploration, { exploration: texts }: ExploreWording): string[] {
   const processes = scenario.processes.filter(({ module }) => !module?.isEntry);
   const mayDuplicate = [...processes, ...scenario.actors].some(({ producer }) => retriesWithoutIdempotence(producer));
   const pollsBatches = processes.some(({ consumer }) => consumer && consumer.config['max.poll.records'] !== 1);
@@ -317,7 +317,7 @@ function retriesWithoutIdempotence(producer: ConfigValues): boolean {
 }
 
 /** Describes the bound of the search and how much of it was covered. */
-export function coverageTexts(exploration: CheckedExploration, wording: Wording, language: Language): string[] {
+export function coverageTexts(exploration: CheckedExploration, wording: ExploreWording, language: Language): string[] {
   const {
     bound,
     complete,

@@ -4,8 +4,8 @@ import { wrapHanging, wrapParagraph } from '../../common/text/layout.js';
 import { type ColorLevel, createPalette, type Palette } from '../../common/text/paint.js';
 import { type GridRow, renderTextTable, tableFits } from '../../common/text/table.js';
 import { escapeControlChars } from '../../common/text/visible.js';
-import { type Wording, wordings } from '../../simulator/messages/wordings.js';
 import type { Exploration } from '../exploration.js';
+import { type ExploreWording, exploreWordings } from '../messages/explore-wordings.js';
 import { describeBugPattern } from './bug-patterns.js';
 import { type CheckedExploration, needsMatrix } from './checked.js';
 import { buildChecklist } from './checklist.js';
@@ -25,7 +25,7 @@ export interface ExplorationTextOptions {
 }
 
 interface Context {
-  readonly wording: Wording;
+  readonly wording: ExploreWording;
   readonly paint: Palette;
   readonly columns: number;
   readonly lang: Language;
@@ -224,7 +224,7 @@ export function firstDepthLines(soFar: CheckedExploration, options: ExplorationT
 
 function createContext({ columns, color, lang }: ExplorationTextOptions): Context {
   const paint = createPalette(color);
-  return { wording: wordings[lang], paint, columns: Math.max(limits.minimumColumns, columns), lang };
+  return { wording: exploreWordings[lang], paint, columns: Math.max(limits.minimumColumns, columns), lang };
 }
 
 function stepLines(steps: readonly StepSummary[], { paint, columns }: Context): string[] {

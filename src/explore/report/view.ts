@@ -1,5 +1,5 @@
 import type { Language } from '../../common/model/text.js';
-import { type Wording, wordings } from '../../simulator/messages/wordings.js';
+import { type ExploreWording, exploreWordings } from '../messages/explore-wordings.js';
 import { assumptionTexts } from './assumptions.js';
 import { type CheckedExploration, listFailures, needsMatrix } from './checked.js';
 import { buildChecklist, type ChecklistRow, type FailureSummary, summarizeFailure } from './checklist.js';
@@ -34,7 +34,7 @@ export interface ExplorationView {
 }
 
 export function explorationView(name: string, exploration: CheckedExploration, lang: Language): ExplorationView {
-  const wording = withoutFlags(wordings[lang]);
+  const wording = withoutFlags(exploreWordings[lang]);
   const texts = wording.exploration;
   const { counterexample, ends } = exploration;
   const matrix = buildMatrix([{ name, exploration }], wording);
@@ -79,11 +79,11 @@ export function explorationView(name: string, exploration: CheckedExploration, l
 
 /** The counterexample of a search that is still running. */
 export function firstCounterexampleView(soFar: CheckedExploration, lang: Language): CounterexampleView {
-  return summarizeFirstExample(soFar, withoutFlags(wordings[lang]));
+  return summarizeFirstExample(soFar, withoutFlags(exploreWordings[lang]));
 }
 
 /** Replaces the messages that suggest command-line flags, which a page does not have. */
-function withoutFlags(wording: Wording): Wording {
+function withoutFlags(wording: ExploreWording): ExploreWording {
   const { exploration } = wording;
   const { notFound, options, excludeShutdown, conditions, ...outcome } = exploration.inPage;
   const coverage = { ...exploration.coverage, options: { ...exploration.coverage.options, ...options } };

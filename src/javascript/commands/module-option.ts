@@ -1,7 +1,7 @@
 // Keep the imports of this file light: help loads it.
 
 import { InvalidArgumentError, Option } from 'commander';
-import { currentLanguage } from '../../cli/messages/cli-messages.js';
+import { currentLanguage } from '../../common/messages/language.js';
 import type { NamedEntry } from '../scope/named-entries.js';
 import type { ModuleCommand } from './run-with-modules.js';
 

@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import { currentLanguage } from '../../cli/messages/cli-messages.js';
+import { currentLanguage } from '../../common/messages/language.js';
 import { UsageError } from '../../common/model/errors.js';
 import type { FailedSchedule, ReplayableError } from '../../common/model/program-module.js';
 import type { LocalText } from '../../common/model/text.js';

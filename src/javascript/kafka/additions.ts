@@ -3,9 +3,9 @@
 import { relative } from 'node:path';
 import type { LocalText } from '../../common/model/text.js';
 import { quoteArgument } from '../../common/text/shell.js';
+import { yamlText } from '../../common/yaml/yaml-text.js';
 import type { GroupSpec, ProcessSpec } from '../../simulator/scenario/setup.js';
 import { topicsOf } from '../../simulator/trace/world-event.js';
-import { yamlText } from '../../verify/report/config-suggestion.js';
 import type { ObservedModule } from '../scope/observed-module.js';
 
 /** A new handler, or one that needs another group. */

@@ -1,7 +1,7 @@
-import { serverErrorText } from '../../cli/messages/cli-messages.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { localServer } from '../../servers/local-postgres/option.js';
+import { serverErrorText } from '../../servers/messages/server-messages.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import type { CommitFaults } from '../../servers/wire/postgres-proxy/commit-rule.js';
 import { openPostgresProxy } from '../../servers/wire/postgres-proxy/proxy.js';

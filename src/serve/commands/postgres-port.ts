@@ -1,6 +1,6 @@
-import { currentLanguage } from '../../cli/messages/cli-messages.js';
 import { withStartupStatus } from '../../cli/startup-status.js';
 import { writeStderr } from '../../cli/stderr.js';
+import { currentLanguage } from '../../common/messages/language.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { toPsqlScripts } from '../../servers/postgres/schemas/psql-scripts.js';
 import type { CommitFaults } from '../../servers/wire/postgres-proxy/commit-rule.js';

@@ -1,11 +1,12 @@
 import { withoutSignalHandlers } from '../../cli/interrupt.js';
-import { cliMessages as cliWords, currentLanguage } from '../../cli/messages/cli-messages.js';
 import { StatusLine } from '../../cli/terminal/status-line.js';
+import { currentLanguage } from '../../common/messages/language.js';
 import { UsageError } from '../../common/model/errors.js';
 import { findSimilarNames } from '../../common/yaml/nearest.js';
 import { loadAndWarn } from '../../simulator/commands/load.js';
 import { buildInitialContents, type KafkaContents } from '../../simulator/engine/kafka-contents.js';
 import { readScenario } from '../../simulator/load/scenario-files.js';
+import { simulatorMessages } from '../../simulator/messages/simulator-messages.js';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
 import type { ServeWording } from '../messages/serve.en.js';
 
@@ -42,6 +43,10 @@ function chooseBranch({ branches }: Scenario, requestedBranch = '1'): BranchSpec
   if (branch) return branch;
   const names = branches.flatMap(({ name }) => name ?? []);
   throw new UsageError(
-    cliWords().noBranch(requestedBranch, findSimilarNames(requestedBranch, names).join(', '), names.join(', ')),
+    simulatorMessages().noBranch(
+      requestedBranch,
+      findSimilarNames(requestedBranch, names).join(', '),
+      names.join(', '),
+    ),
   );
 }

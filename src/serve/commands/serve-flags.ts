@@ -9,6 +9,7 @@ import { quoteArgument } from '../../common/text/shell.js';
 import { isLocaleName, versionRange } from '../../servers/local-postgres/option.js';
 import { parseHostAndPort } from '../../servers/wire/address.js';
 import type { Address } from '../../servers/wire/kafka/cluster.js';
+import { serveMessages } from '../messages/serve-messages.js';
 
 interface NewTopic {
   readonly name: string;
@@ -47,7 +48,7 @@ const exampleRules = [
 
 /** Defines the `serve` command. The caller attaches its action. */
 export function defineServe(program: Command): Command {
-  const help = cliMessages().help.serve;
+  const help = serveMessages().help.serve;
   const examples = () => [
     ...exampleRules.map((rule) => `  ${launchCommand()} serve --fault ${quoteArgument(rule)}`),
     `  ${launchCommand()} serve --postgres local --fault ${quoteArgument('commit: lost-reply')}`,
@@ -76,7 +77,7 @@ export function defineServe(program: Command): Command {
     )
     .addOption(languageOption())
     .addHelpText('after', () => ['', help.examples, ...examples(), '', help.input].join('\n'))
-    .addHelpText('after', exitCodesHelp('serve'));
+    .addHelpText('after', exitCodesHelp(serveMessages().help.exitCodes.serve));
 }
 
 function parseTopic(text: string, earlier: readonly NewTopic[] = []): NewTopic[] {

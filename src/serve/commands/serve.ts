@@ -1,9 +1,11 @@
 import { exitCodes } from '../../cli/exit-codes.js';
 import { interruptSignal } from '../../cli/interrupt.js';
-import { cliMessages as cliWords, currentLanguage, fileErrorText } from '../../cli/messages/cli-messages.js';
+import { cliMessages as cliWords } from '../../cli/messages/cli-messages.js';
 import { writeStderr } from '../../cli/stderr.js';
 import { bugText } from '../../cli/version.js';
 import { unlessAborted } from '../../common/api/abort.js';
+import { fileErrorText } from '../../common/messages/common-messages.js';
+import { currentLanguage } from '../../common/messages/language.js';
 import { UsageError } from '../../common/model/errors.js';
 import { localServer } from '../../servers/local-postgres/option.js';
 import type { Address } from '../../servers/wire/kafka/cluster.js';

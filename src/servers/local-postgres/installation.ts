@@ -4,10 +4,11 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
-import { cliMessages, fileErrorText } from '../../cli/messages/cli-messages.js';
 import { withCmdShim } from '../../common/api/path-lookup.js';
+import { fileErrorText } from '../../common/messages/common-messages.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
+import { serverMessages } from '../messages/server-messages.js';
 import { oldestVersion } from '../postgres/server/unavailable.js';
 import { findPackage } from './embedded-package.js';
 import type { ServerUser } from './server-user.js';
@@ -71,7 +72,7 @@ export function findInstallation(machine: Machine, prefersContrib = false, versi
     firstWithoutContrib ??= installation;
   }
   if (firstWithoutContrib) return firstWithoutContrib;
-  const { skippedLocation, notFound, noSuchVersion } = cliMessages().server.local;
+  const { skippedLocation, notFound, noSuchVersion } = serverMessages().server.local;
   const lines = [...skipReasons].map(([location, reason]) =>
     skippedLocation(escapeControlChars(location), escapeControlChars(reason)),
   );
@@ -85,7 +86,7 @@ export function findInstallation(machine: Machine, prefersContrib = false, versi
 
 /** Records in `skipReasons` why each unusable location was skipped. */
 function* usableInstallations(machine: Machine, skipReasons: Map<string, string>): Generator<Installation> {
-  const { tooOld } = cliMessages().server.local;
+  const { tooOld } = serverMessages().server.local;
   for (const bin of serverFolders(machine)) {
     if (skipReasons.has(bin)) continue;
     const probe = probeVersion(bin, machine);
@@ -167,7 +168,7 @@ function probeVersion(bin: string, { env, user }: Machine): { majorVersion: numb
   const [, major] = majorVersionInOutput.exec(stdout ?? '') ?? [];
   if (major !== undefined) return { majorVersion: Number(major) };
   const reason = error ? fileErrorText(error) : stderr.trim().split('\n')[0];
-  return { failure: cliMessages().server.local.cannotRun(user?.name ?? null, reason ?? '') };
+  return { failure: serverMessages().server.local.cannotRun(user?.name ?? null, reason ?? '') };
 }
 
 /** Returns the command that installs PostgreSQL, or null if no supported package manager is found. */

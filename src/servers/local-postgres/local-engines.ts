@@ -1,6 +1,6 @@
-import { serverErrorText } from '../../cli/messages/cli-messages.js';
 import { UsageError } from '../../common/model/errors.js';
 import { type EngineOptions, openEngine, type PostgresEngine } from '../engine.js';
+import { serverErrorText } from '../messages/server-messages.js';
 import { readAddress } from '../postgres/server/address.js';
 import { ServerConnection } from '../postgres/server/connection.js';
 import { commonSettings } from '../postgres/server/settings.js';

@@ -2,10 +2,11 @@ import { randomBytes } from 'node:crypto';
 import { chmodSync, chownSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { cliMessages, fileErrorText } from '../../cli/messages/cli-messages.js';
+import { fileErrorText } from '../../common/messages/common-messages.js';
 import { UsageError } from '../../common/model/errors.js';
 import { ProcessReaper } from '../../common/processes/process-reaper.js';
 import { escapeControlChars } from '../../common/text/visible.js';
+import { serverMessages } from '../messages/server-messages.js';
 import { markServerReachable } from '../postgres/server/connect-timeout.js';
 import type { Installation } from './installation.js';
 import { canEnter, type ServerUser } from './server-user.js';
@@ -96,7 +97,10 @@ export async function startLocalServer(
   signal?.throwIfAborted();
   if ('failure' in report) {
     throw new UsageError(
-      cliMessages().server.local.notStarted(escapeControlChars(installation.bin), escapeControlChars(report.failure)),
+      serverMessages().server.local.notStarted(
+        escapeControlChars(installation.bin),
+        escapeControlChars(report.failure),
+      ),
     );
   }
   const { port } = report.result;
@@ -125,7 +129,7 @@ function createFolder(password: string, user: ServerUser | null): Pick<ServerPla
     if (folder !== null) rmSync(folder, { recursive: true, force: true });
     const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
     throw new UsageError(
-      cliMessages().server.local.noFolder(escapeControlChars(parent), fileErrorText(error), variable),
+      serverMessages().server.local.noFolder(escapeControlChars(parent), fileErrorText(error), variable),
     );
   }
 }

@@ -1,7 +1,7 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { cliMessages } from '../../cli/messages/cli-messages.js';
 import { UsageError } from '../../common/model/errors.js';
+import { serverMessages } from '../messages/server-messages.js';
 
 /** The user that a server runs as when root starts it. PostgreSQL refuses to run as root. */
 export interface ServerUser {
@@ -24,7 +24,7 @@ const executeBits = { owner: 0o100, group: 0o010, others: 0o001 };
 export function pickServerUser(): ServerUser | null {
   if (process.geteuid?.() !== 0) return null;
   const user = unprivilegedUserIn(readPasswdFile());
-  if (!user) throw new UsageError(cliMessages().server.local.noUser);
+  if (!user) throw new UsageError(serverMessages().server.local.noUser);
   return user;
 }
 

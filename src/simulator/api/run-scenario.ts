@@ -1,5 +1,4 @@
 import { platform } from '#platform';
-import { cliMessages } from '../../cli/messages/cli-messages.js';
 import {
   type Check,
   checkOptions,
@@ -16,6 +15,7 @@ import { checkLimits } from '../../servers/postgres/limit-options.js';
 import { toModuleFailure } from '../engine/participants/uncaught-failure.js';
 import { type LoadedScenario, loadFile } from '../load/load.js';
 import { checkVariant } from '../load/variants.js';
+import { simulatorMessages } from '../messages/simulator-messages.js';
 import { describeCrashWarning, listCrashWarnings } from '../report/findings/crash-warnings.js';
 import { evidenceNotes } from '../report/findings/evidence-notes.js';
 import { renderStoredNotes, runLoadedScenario } from '../run/run-branches.js';
@@ -61,7 +61,7 @@ export async function checkAndRun(
 async function applyReplay({ file, scenario }: LoadedScenario, token: string): Promise<LoadedScenario> {
   const { applyReplayToken } = await import('../../explore/replay.js');
   const applied = applyReplayToken(file.text, scenario, token);
-  if ('problem' in applied) throw new UsageError(cliMessages().replay[applied.problem](scenario.id));
+  if ('problem' in applied) throw new UsageError(simulatorMessages().replay[applied.problem](scenario.id));
   return { ...loadFile({ ...file, text: applied.text }, 'en'), file };
 }
 

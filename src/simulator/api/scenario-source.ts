@@ -1,5 +1,4 @@
 import { platform } from '#platform';
-import { cliMessages } from '../../cli/messages/cli-messages.js';
 import { isFileUrl, isObject, shapeCheck, stringCheck, wrongType } from '../../common/api/arguments.js';
 import { ScenarioError } from '../../common/api/errors.js';
 import { limits } from '../../common/base/limits.js';
@@ -7,6 +6,7 @@ import { ModuleStopped, SetupAborted, UsageError } from '../../common/model/erro
 import { escapeMultiline } from '../../common/text/visible.js';
 import { type LoadedScenario, loadFile, type WarningOptions } from '../load/load.js';
 import { readScenario, type ScenarioFile } from '../load/scenario-files.js';
+import { simulatorMessages } from '../messages/simulator-messages.js';
 import type { ScenarioSource } from './scenario-types.js';
 
 /** Also serves as the path of an inline scenario, which places it in the current directory. */
@@ -42,7 +42,7 @@ function readPath(target: string): ScenarioFile {
 function readInline(text: string): ScenarioFile {
   const sizeMiB = Buffer.byteLength(text) / bytesPerMiB;
   const maxMiB = limits.scenarioBytes / bytesPerMiB;
-  if (sizeMiB > maxMiB) throw new UsageError(cliMessages().tooLarge(inlineName, sizeMiB.toFixed(1), maxMiB));
+  if (sizeMiB > maxMiB) throw new UsageError(simulatorMessages().tooLarge(inlineName, sizeMiB.toFixed(1), maxMiB));
   return { target: inlineName, path: inlineName, name: inlineName, text };
 }
 

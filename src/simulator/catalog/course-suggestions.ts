@@ -1,8 +1,6 @@
 // Suggests what to do after a lesson or challenge in a course.
 
 import type { Language } from '../../common/model/text.js';
-import { courseWordings } from '../../course/messages/course-wordings.js';
-import { pathWordings } from '../../course/messages/path-wordings.js';
 import { wordings } from '../messages/wordings.js';
 import { type Course, chapterEntries, isChallenge, pathStops, stopEntries } from './course.js';
 
@@ -18,7 +16,7 @@ export interface Suggestion {
  */
 export function nextOnPath(course: Course, id: string, language: Language): Suggestion[] {
   const { path = [], final } = course;
-  const texts = pathWordings[language].next;
+  const texts = wordings[language].nextLesson;
   const stops = pathStops(course);
   const index = stops.findIndex((stop) => stopEntries(stop).some((entry) => entry.id === id));
   const stop = stops[index];
@@ -44,7 +42,7 @@ export function nextOnPath(course: Course, id: string, language: Language): Sugg
 export function lessonAfterChallenge({ path = [] }: Course, id: string, language: Language): Suggestion[] {
   const index = path.findIndex(({ lesson }) => lesson.id === id);
   const nextStop = index < 0 ? undefined : path[index + 1];
-  const why = pathWordings[language].next.lesson(index + 2, path.length);
+  const why = wordings[language].nextLesson.lesson(index + 2, path.length);
   return nextStop ? [{ command: `run ${nextStop.lesson.id}`, why }] : [];
 }
 
@@ -59,7 +57,7 @@ export function startOfPath(
   const earlierIds = path.slice(0, Math.max(0, index)).map(({ lesson }) => lesson.id);
   const [firstId] = earlierIds;
   if (!firstId || earlierIds.some((earlierId) => done.includes(earlierId))) return [];
-  return [{ command: `run ${firstId}`, why: pathWordings[language].next.start(path.length) }];
+  return [{ command: `run ${firstId}`, why: wordings[language].nextLesson.start(path.length) }];
 }
 
 /** Suggests a lesson's companion lesson and, for a lesson or challenge in a chapter, what comes next. */
@@ -80,7 +78,7 @@ export function nextInChapters(course: Course, id: string, language: Language): 
   const nextLessonId = laterEntries.find((entry) => !isChallenge(entry))?.id;
   return [
     ...(nextEntry?.challenge
-      ? [{ command: `run ${nextEntry.id}`, why: pathWordings[language].next.optionalChallenge }]
+      ? [{ command: `run ${nextEntry.id}`, why: wordings[language].nextLesson.optionalChallenge }]
       : []),
     ...suggestCompanion({ isNext: companion === nextLessonId }),
     ...(nextLessonId === undefined ? [afterCourse(course, language)] : []),
@@ -95,6 +93,6 @@ export function nextInCourse(course: Course, id: string, language: Language): Su
 
 function afterCourse({ homework }: Course, language: Language): Suggestion {
   return homework.length > 0
-    ? { command: 'list homework', why: courseWordings[language].homeworkNext }
+    ? { command: 'list homework', why: wordings[language].nextLesson.homeworkNext }
     : { command: 'new my-scenario', why: wordings[language].runReport.suggestions.newScenario };
 }

@@ -3,16 +3,17 @@ import { basename, dirname, join } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 import { expandWindowsWildcards } from '../../cli/files/wildcards.js';
 import { isYaml } from '../../cli/files/yaml-name.js';
-import { cliMessages, fileErrorText } from '../../cli/messages/cli-messages.js';
+import { cliMessages } from '../../cli/messages/cli-messages.js';
+import { commonMessages, fileErrorText } from '../../common/messages/common-messages.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { findSimilarNames } from '../../common/yaml/nearest.js';
-import { courseMessages } from '../../course/messages/course-messages.js';
 import { catalog } from '../catalog/catalog.js';
 import { testCases } from '../catalog/check-lessons.js';
 import { courseEntries } from '../catalog/course.js';
 import { customCourse, resolveLesson } from '../catalog/current-course.js';
 import { readScenario, type ScenarioFile } from '../load/scenario-files.js';
+import { simulatorMessages } from '../messages/simulator-messages.js';
 import { detectFileKind } from '../scenario/expand/definitions.js';
 
 /**
@@ -36,12 +37,12 @@ export function expandTargets(targets: readonly string[], nonScenarios: 'skip' |
   });
   if (selectedFiles.length > 0) return selectedFiles.map(({ path }) => path);
   const course = allFiles.find(({ kind }) => kind === 'course');
-  if (course) throw new UsageError(courseMessages().isCourseFile(escapeControlChars(course.path)));
+  if (course) throw new UsageError(simulatorMessages().isCourseFile(escapeControlChars(course.path)));
   const service = allFiles.find(({ kind }) => kind === 'service');
   throw new UsageError(
     service
-      ? cliMessages().isServiceFile(escapeControlChars(service.path))
-      : cliMessages().onlyDefinitions(escapeControlChars(targets.join(', '))),
+      ? simulatorMessages().isServiceFile(escapeControlChars(service.path))
+      : simulatorMessages().onlyDefinitions(escapeControlChars(targets.join(', '))),
   );
 }
 
@@ -71,11 +72,11 @@ export function readTarget(target: string): ScenarioFile {
   const suggestions = similarPaths(target);
   if (suggestions.length > 0 || /[/\\]/.test(target)) {
     throw new UsageError(
-      cliMessages().noScenarioFolder(escapeControlChars(target), escapeControlChars(suggestions.join(', '))),
+      simulatorMessages().noScenarioFolder(escapeControlChars(target), escapeControlChars(suggestions.join(', '))),
     );
   }
   if (findSimilarNames(target, lessons).length > 0) return readScenario(target);
-  throw new UsageError(cliMessages().noFolderOrLesson(escapeControlChars(target)));
+  throw new UsageError(simulatorMessages().noFolderOrLesson(escapeControlChars(target)));
 }
 
 /** Existing folders and scenarios with nearly this path. The typo may be in any part of it. */
@@ -105,9 +106,9 @@ function expandFolder(folder: string): string[] {
   try {
     matches = findYamlFiles(folder);
   } catch (error) {
-    throw new UsageError(cliMessages().cannotRead(escapeControlChars(folder), fileErrorText(error)));
+    throw new UsageError(commonMessages().cannotRead(escapeControlChars(folder), fileErrorText(error)));
   }
-  if (matches.length === 0) throw new UsageError(cliMessages().noScenarioIn(escapeControlChars(folder)));
+  if (matches.length === 0) throw new UsageError(simulatorMessages().noScenarioIn(escapeControlChars(folder)));
   return matches;
 }
 

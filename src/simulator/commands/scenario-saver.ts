@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { cliMessages } from '../../cli/messages/cli-messages.js';
 import { fileOutput } from '../../cli/output.js';
 import { UsageError } from '../../common/model/errors.js';
 import type { Language } from '../../common/model/text.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import type { Counterexample } from '../../explore/counterexample/counterexample.js';
-import { wordings } from '../messages/wordings.js';
+import { exploreWordings } from '../../explore/messages/explore-wordings.js';
+import { simulatorMessages } from '../messages/simulator-messages.js';
 
 /** Saves the steps of `play` or `run --step` as a scenario file. */
 export class ScenarioSaver {
@@ -16,7 +16,7 @@ export class ScenarioSaver {
 
   /** Returns the message for the user. Overwrites only files that this instance saved earlier. */
   async save(name: string, scenario: Counterexample | null): Promise<string> {
-    const { notSaved, fileExists } = cliMessages().stepping;
+    const { notSaved, fileExists } = simulatorMessages().stepping;
     if (!scenario) return notSaved;
     const path = resolve(name);
     if (existsSync(path) && !this.#savedPaths.has(path)) return fileExists(escapeControlChars(name));
@@ -25,7 +25,7 @@ export class ScenarioSaver {
       output.write(scenario.text);
       await output.finish().finally(output.abandon);
       this.#savedPaths.add(path);
-      return wordings[this.lang].exploration.saved(escapeControlChars(name));
+      return exploreWordings[this.lang].exploration.saved(escapeControlChars(name));
     } catch (error) {
       if (error instanceof UsageError) return error.message;
       throw error;

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { platform } from '#platform';
-import { cliMessages } from '../../cli/messages/cli-messages.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
+import { simulatorMessages } from '../messages/simulator-messages.js';
 
 /** The JSON Schema of the scenario language. The build generates it from the grammar. */
 export const schemaFile = platform.files.packagePath('dist/scenario.schema.json');
@@ -41,7 +41,7 @@ export function locateSchema(folder: string): SchemaLocation {
   if (existingCopy === currentSchema) return { reference: `./${schemaCopyName}`, copyTo: null };
   // Every version of the schema has this title.
   if (!existingCopy.includes('"title": "A scenario of inbox-sim"')) {
-    throw new UsageError(cliMessages().schemaNameTaken(escapeControlChars(join(folder, schemaCopyName))));
+    throw new UsageError(simulatorMessages().schemaNameTaken(escapeControlChars(join(folder, schemaCopyName))));
   }
   return { reference: `./${schemaCopyName}`, copyTo: copy };
 }

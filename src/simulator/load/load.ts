@@ -1,11 +1,10 @@
-import { cliMessages } from '../../cli/messages/cli-messages.js';
 import { type Diagnostic, isEffectWarning, isWarning } from '../../common/model/diagnostic.js';
 import { UsageError } from '../../common/model/errors.js';
 import type { Language, LocalText } from '../../common/model/text.js';
 import { quoteArgument } from '../../common/text/shell.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { courseMessages } from '../../course/messages/course-messages.js';
 import { diagnoseBlocks } from '../diagnosis/scenario.js';
+import { simulatorMessages } from '../messages/simulator-messages.js';
 import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../report/errors/diagnostics.js';
 import { detectFileKind } from '../scenario/expand/definitions.js';
 import { explainErrors, loadScenario } from '../scenario/load.js';
@@ -81,9 +80,9 @@ export function loadFile(
     return { scenario: parsed.scenario, file, lang, warnings: renderWarnings(shownWarnings), storedWarnings };
   }
   const kind = file.attached ? 'scenario' : detectFileKind(file.text);
-  if (kind === 'service') throw new UsageError(cliMessages().isServiceFile(file.name));
+  if (kind === 'service') throw new UsageError(simulatorMessages().isServiceFile(file.name));
   if (kind === 'compose') throw composeFileError(file);
-  if (kind === 'course') throw new UsageError(courseMessages().isCourseFile(file.name));
+  if (kind === 'course') throw new UsageError(simulatorMessages().isCourseFile(file.name));
   const { invalidScenario, errors } = diagnosticWordings[lang];
   const errorCount = parsed.diagnostics.filter(({ code }) => !isWarning(code)).length;
   const paragraphs = [invalidScenario(file.name, errors(errorCount)), render(parsed.diagnostics).trimEnd()];
@@ -91,7 +90,7 @@ export function loadFile(
 }
 
 export function composeFileError({ name, path }: Pick<ScenarioFile, 'name' | 'path'>): UsageError {
-  return new UsageError(cliMessages().isComposeFile(name, quoteArgument(path)));
+  return new UsageError(simulatorMessages().isComposeFile(name, quoteArgument(path)));
 }
 
 export function lacksCode(diagnostics: readonly Diagnostic[]): boolean {

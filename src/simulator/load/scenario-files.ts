@@ -1,16 +1,16 @@
 import { platform } from '#platform';
-import { cliMessages, fileErrorText } from '../../cli/messages/cli-messages.js';
 import { decodeText, detectEncoding } from '../../common/base/encoding.js';
 import { limits } from '../../common/base/limits.js';
+import { commonMessages, fileErrorText } from '../../common/messages/common-messages.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { findSimilarNames } from '../../common/yaml/nearest.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { courseMessages } from '../../course/messages/course-messages.js';
 import { normalizeLineEnds } from '../../servers/postgres/sql/line-ends.js';
 import { bundledPath, catalog } from '../catalog/catalog.js';
 import { testCases } from '../catalog/check-lessons.js';
 import { customCourse } from '../catalog/current-course.js';
+import { simulatorMessages } from '../messages/simulator-messages.js';
 import type { ReadFile } from '../scenario/link/databases.js';
 
 const { files } = platform;
@@ -47,8 +47,10 @@ export function readScenario(target: string): ScenarioFile {
   const bundledIds = catalog().map(({ id }) => id);
   const similarNames = findSimilarNames(target, [...new Set([...(customPaths?.keys() ?? []), ...bundledIds])]);
   const path = files.exists(target) ? `./${escapeControlChars(target)}` : null;
-  const hint = hasUnusedLocalCourse() ? `\n${courseMessages().localCourseHint}` : '';
-  throw new UsageError(cliMessages().noScenario(escapeControlChars(target), similarNames.join(', '), path) + hint);
+  const hint = hasUnusedLocalCourse() ? `\n${simulatorMessages().localCourseHint}` : '';
+  throw new UsageError(
+    simulatorMessages().noScenario(escapeControlChars(target), similarNames.join(', '), path) + hint,
+  );
 }
 
 /** Whether the working directory contains a course, although the command is using the bundled one. */
@@ -65,20 +67,20 @@ export function readText(path: string, name: string): string {
   let bytes: Uint8Array;
   try {
     const stats = files.stat(path);
-    if (stats.kind === 'folder') throw new UsageError(cliMessages().scenarioIsFolder(shownName));
+    if (stats.kind === 'folder') throw new UsageError(simulatorMessages().scenarioIsFolder(shownName));
     // Reading a pipe or a device might never end.
-    if (stats.kind !== 'file') throw new UsageError(cliMessages().notRegularFile(shownName));
+    if (stats.kind !== 'file') throw new UsageError(simulatorMessages().notRegularFile(shownName));
     if (stats.bytes > limits.scenarioBytes) {
       const size = (stats.bytes / 1024 / 1024).toFixed(1);
-      throw new UsageError(cliMessages().tooLarge(shownName, size, limits.scenarioBytes / 1024 / 1024));
+      throw new UsageError(simulatorMessages().tooLarge(shownName, size, limits.scenarioBytes / 1024 / 1024));
     }
     bytes = files.read(path);
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    throw new UsageError(cliMessages().cannotRead(shownName, fileErrorText(error)));
+    throw new UsageError(commonMessages().cannotRead(shownName, fileErrorText(error)));
   }
   const text = decodeText(bytes);
-  if (text === null) throw new UsageError(cliMessages().notUtf8(shownName));
+  if (text === null) throw new UsageError(simulatorMessages().notUtf8(shownName));
   return text;
 }
 

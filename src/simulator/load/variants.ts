@@ -1,9 +1,9 @@
-import { cliMessages } from '../../cli/messages/cli-messages.js';
 import { assertDefined } from '../../common/base/assert.js';
 import { UsageError } from '../../common/model/errors.js';
 import { quoteArgument } from '../../common/text/shell.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { findSimilarNames } from '../../common/yaml/nearest.js';
+import { simulatorMessages } from '../messages/simulator-messages.js';
 import { programOf, programs } from '../programs/registry.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { scenarioVariants, type VariantInfo } from '../scenario/variants.js';
@@ -16,7 +16,7 @@ export function checkVariant(scenario: Scenario, variant: string | undefined): v
   if (variantNames.includes(variant)) return;
   const similarNames = findSimilarNames(variant, variantNames);
   throw new UsageError(
-    cliMessages().noVariant(escapeControlChars(variant), similarNames.join(', '), variantNames.join(', ')),
+    simulatorMessages().noVariant(escapeControlChars(variant), similarNames.join(', '), variantNames.join(', ')),
   );
 }
 
@@ -36,23 +36,27 @@ export function findVariantPair(
   const scenarioItself = { variants: scenarioVariants(scenario) };
   const usedPrograms = programs.filter(({ name }) => scenario.processes.some(({ program }) => program === name));
   if (usedPrograms.length + scenarioItself.variants.length === 0)
-    throw new UsageError(cliMessages().nothingToCompare(quoteArgument(target)));
+    throw new UsageError(simulatorMessages().nothingToCompare(quoteArgument(target)));
   for (const name of [left, right]) {
     const otherProgram = programs.find((program) => !usedPrograms.includes(program) && findVariant(program, name));
     const isInScenario = [scenarioItself, ...usedPrograms].some((program) => findVariant(program, name));
     if (otherProgram && usedPrograms.length > 0 && !isInScenario) {
       const names = usedPrograms.map((program) => program.name).join(', ');
-      throw new UsageError(cliMessages().variantOfOtherProgram(escapeControlChars(name), otherProgram.name, names));
+      throw new UsageError(
+        simulatorMessages().variantOfOtherProgram(escapeControlChars(name), otherProgram.name, names),
+      );
     }
     checkVariant(scenario, name);
   }
-  if (left === right) throw new UsageError(cliMessages().variantTwice(escapeControlChars(left)));
+  if (left === right) throw new UsageError(simulatorMessages().variantTwice(escapeControlChars(left)));
   for (const program of [scenarioItself, ...usedPrograms]) {
     const one = findVariant(program, left);
     const other = findVariant(program, right);
     if (one && other) return [one, other];
   }
-  throw new UsageError(cliMessages().variantsOfDifferentPrograms(escapeControlChars(left), escapeControlChars(right)));
+  throw new UsageError(
+    simulatorMessages().variantsOfDifferentPrograms(escapeControlChars(left), escapeControlChars(right)),
+  );
 }
 
 function findVariant(

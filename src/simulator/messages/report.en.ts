@@ -4,7 +4,6 @@ import type { InvariantVerdict, Operation } from '../../common/model/names.js';
 import { formatLocation } from '../../common/model/place-text.js';
 import type { Language, LocalText } from '../../common/model/text.js';
 import { quoteBlank } from '../../common/text/visible.js';
-import { exploration } from '../../explore/messages/exploration.en.js';
 import type { RunVerdict } from '../engine/run.js';
 import type { ProgramFailed } from '../trace/program-event.js';
 import type { StepSkipped } from '../trace/skip-event.js';
@@ -14,6 +13,7 @@ import { end, subjects } from './end.en.js';
 import { failure } from './failure.en.js';
 import { kafka } from './kafka.en.js';
 import { moments } from './moments.en.js';
+import { nextLesson } from './next-lesson.en.js';
 import { prediction } from './prediction.en.js';
 import { programFailureText } from './program-failure.js';
 import { programReport } from './program-report.en.js';
@@ -134,7 +134,7 @@ export const en = {
   atEnd: end,
   suite,
   comparison,
-  exploration,
+  nextLesson,
   prediction,
   failure,
   /** Labels that only `show` prints. */

@@ -1,13 +1,13 @@
 import { pluralize } from '../../common/messages/pluralize.ru.js';
 import { formatLocation } from '../../common/model/place-text.js';
 import { quoteBlank } from '../../common/text/visible.js';
-import { exploration } from '../../explore/messages/exploration.ru.js';
 import { brokerFacts } from './broker.ru.js';
 import { comparison } from './comparison.ru.js';
 import { end, subjects } from './end.ru.js';
 import { failure } from './failure.ru.js';
 import { kafka } from './kafka.ru.js';
 import { moments } from './moments.ru.js';
+import { nextLesson } from './next-lesson.ru.js';
 import { prediction } from './prediction.ru.js';
 import { programFailureText } from './program-failure.js';
 import { programReport } from './program-report.ru.js';
@@ -114,7 +114,7 @@ export const ru = {
   atEnd: end,
   suite,
   comparison,
-  exploration,
+  nextLesson,
   prediction,
   failure,
   script: {

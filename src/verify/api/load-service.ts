@@ -1,6 +1,6 @@
 import { platform } from '#platform';
-import { currentLanguage } from '../../cli/messages/cli-messages.js';
 import { limits } from '../../common/base/limits.js';
+import { currentLanguage } from '../../common/messages/language.js';
 import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';

@@ -1,7 +1,7 @@
-import { serverErrorText } from '../../cli/messages/cli-messages.js';
 import { UsageError } from '../../common/model/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { serveWordings } from '../../serve/report/port-narrator.js';
+import { serverErrorText } from '../../servers/messages/server-messages.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import { ClusterUnavailable } from '../../servers/wire/kafka/forward/cluster-unavailable.js';
 import { KafkaWriteFailed } from '../../servers/wire/kafka/internal-client.js';

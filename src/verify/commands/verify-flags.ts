@@ -6,9 +6,12 @@ import { forceOption, languageOption } from '../../cli/shared-options.js';
 import { launchCommand } from '../../common/api/launcher.js';
 import { formatDuration, parseDuration } from '../../common/base/time.js';
 import { parseAddress } from '../../serve/commands/serve-flags.js';
+import { serveMessages } from '../../serve/messages/serve-messages.js';
 import { parseReporter, type TestFlags } from '../../simulator/commands/test/test-flags.js';
+import { simulatorMessages } from '../../simulator/messages/simulator-messages.js';
 import { SUITE_REPORTERS } from '../../simulator/report/reporters/reporter.js';
 import { defaultBudget, type VerifySettings, verifyLimits } from '../api/settings.js';
+import { verifyMessages } from '../messages/verify-messages.js';
 
 export interface VerifyFlags extends VerifySettings, Pick<TestFlags, 'reporter' | 'force'> {
   readonly yes?: boolean;
@@ -18,7 +21,7 @@ export interface VerifyFlags extends VerifySettings, Pick<TestFlags, 'reporter' 
 
 /** Defines the `verify` command. The caller attaches its action. */
 export function defineVerify(program: Command): Command {
-  const { help } = cliMessages();
+  const { help } = verifyMessages();
   const verifyHelp = help.verify;
   const examples = ["'./stock' --send orders=events.jsonl", 'service.yaml --quick', 'service.yaml --replay 3c'];
   return program
@@ -31,7 +34,7 @@ export function defineVerify(program: Command): Command {
     .option('--schema <topic=file...>', verifyHelp.schema)
     .option('--setup <path...>', verifyHelp.setup)
     .option('--postgres <local|url>', verifyHelp.postgres)
-    .option('--kafka <host:port>', help.serve.kafka, parseAddress)
+    .option('--kafka <host:port>', serveMessages().help.serve.kafka, parseAddress)
     .option('--recovery-timeout <duration>', verifyHelp.recoveryTimeout)
     .addOption(
       new Option('--budget <duration>', verifyHelp.budget).argParser(parseBudget).default(defaultBudget, '30m'),
@@ -54,14 +57,18 @@ export function defineVerify(program: Command): Command {
     .option('--no-isolate', verifyHelp.noIsolate)
     .option('--yes', verifyHelp.yes)
     .addOption(new Option('--format <format>', verifyHelp.format).choices(['text', 'html']).default('text'))
-    .option('--out <file>', help.shared.out)
-    .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter)
+    .option('--out <file>', cliMessages().help.shared.out)
+    .option(
+      '--reporter <name[:file]>',
+      simulatorMessages().help.test.reporter(SUITE_REPORTERS.join(', ')),
+      parseReporter,
+    )
     .addOption(forceOption())
     .addOption(languageOption())
     .addHelpText('after', () =>
       ['', verifyHelp.examples, ...examples.map((args) => `  ${launchCommand()} verify ${args}`)].join('\n'),
     )
-    .addHelpText('after', exitCodesHelp('verify'));
+    .addHelpText('after', exitCodesHelp(help.exitCodes.verify));
 }
 
 function parseBudget(text: string): number {

@@ -2,7 +2,7 @@
 
 import { escapeControlChars } from '../../common/text/visible.js';
 import type { SkippedCase, SuiteSummary } from '../../simulator/report/reporters/reporter.js';
-import type { CaseResult, FindingCode } from '../../simulator/report/reporters/result.js';
+import type { CaseResult } from '../../simulator/report/reporters/result.js';
 import type { ScheduleResult } from '../model/result.js';
 import type { Schedule } from '../model/schedule.js';
 import { effectiveSeverity, type FoundBug, groupIntoBugs } from '../verdict/bugs.js';
@@ -19,7 +19,7 @@ import { formatBaselineWarning, lateWarnings, questionDetails } from './warnings
 
 const joinText = (sentence: string, details: readonly string[] = []) =>
   [escapeControlChars(sentence), ...details].join('\n');
-const toFinding = (code: FindingCode, text: string, causeKey: string) => ({
+const toFinding = (code: string, text: string, causeKey: string) => ({
   code,
   line: null,
   text,

@@ -1,6 +1,7 @@
 // Formats suggested configuration changes, as service file lines or as an equivalent command line.
 
 import { groupBy } from '../../common/base/groups.js';
+import { yamlText } from '../../common/yaml/yaml-text.js';
 import type { Service } from '../service-file/service.js';
 import type { Invocation, ReportView } from './view.js';
 
@@ -49,14 +50,6 @@ export function suggestTopics(added: Service['topics'], { service }: ReportView)
     return `  ${yamlText(name)}: { partitions: ${partitions}${orderField} }`;
   };
   return { lines: ['topics:', ...[...service.topics, ...added].map(topicLine)] };
-}
-
-const nameOrPath = /^(?:\.{0,2}\/)?[\p{L}_][\p{L}\w./-]*$/u;
-const yamlKeyword = /^(?:null|true|false)$/i;
-
-export function yamlText(text: string): string {
-  const isPlain = nameOrPath.test(text) && !yamlKeyword.test(text);
-  return isPlain ? text : JSON.stringify(text);
 }
 
 export function splitSend(send: string): { topic: string; path: string } {

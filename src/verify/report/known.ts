@@ -1,6 +1,6 @@
+import { yamlText } from '../../common/yaml/yaml-text.js';
 import type { KnownBug } from '../service-file/service.js';
 import type { FoundBug } from '../verdict/bugs.js';
-import { yamlText } from './config-suggestion.js';
 import type { ReportView } from './view.js';
 
 const maxListedIds = 3;

@@ -1,10 +1,11 @@
 // The start of the report: the baseline results and the plan.
 
 import { groupBy } from '../../common/base/groups.js';
+import { yamlText } from '../../common/yaml/yaml-text.js';
 import type { Hint } from '../model/hint.js';
 import type { BaselineSummary } from '../model/result.js';
 import { type Schedule, scheduleKinds } from '../model/schedule.js';
-import { splitSend, suggestionLines, suggestTopics, yamlText } from './config-suggestion.js';
+import { splitSend, suggestionLines, suggestTopics } from './config-suggestion.js';
 import { byBaselineOrder } from './fault-point-order.js';
 import { inputSummaryLines } from './input-summary.js';
 import { faultPointText, inputContent, inputText, scheduleText } from './phrases.js';

@@ -1,6 +1,7 @@
 // Explains why the baseline failed, and suggests changes to the service file.
 
 import { durationText } from '../../common/text/duration.js';
+import { yamlText } from '../../common/yaml/yaml-text.js';
 import type { Difference } from '../compare/difference.js';
 import { ignoreEntriesFor } from '../compare/roles/comparison-rules.js';
 import { inputValues } from '../model/inputs.js';
@@ -16,7 +17,6 @@ import {
   suggestionLines,
   suggestTopics,
   suggestVariable,
-  yamlText,
 } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
 import { explainUnmetExpectations } from './expectations.js';

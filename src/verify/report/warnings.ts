@@ -1,12 +1,13 @@
 // Formats run-level warnings, and the "Is this a bug?" questions.
 
 import { groupBy } from '../../common/base/groups.js';
+import { yamlText } from '../../common/yaml/yaml-text.js';
 import type { Difference, Question } from '../compare/difference.js';
 import { duplicatesEntry, orderPrefix } from '../compare/roles/comparison-rules.js';
 import { multiDatabaseNames, qualifyTable } from '../model/database-names.js';
 import type { BaselineWarning, KeyWarning, ScheduleResult } from '../model/result.js';
 import { CannotVerify } from '../model/setup-error.js';
-import { listLine, suggestionLines, yamlText } from './config-suggestion.js';
+import { listLine, suggestionLines } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
 import { knownText } from './known.js';
 import { describeUntestedCalls } from './outside-calls.js';

@@ -3,12 +3,12 @@ import { assertDefined } from '../../../src/common/base/assert.js';
 import { FAULT_KINDS, type FaultKind } from '../../../src/common/model/fault.js';
 import type { Exploration } from '../../../src/explore/exploration.js';
 import { prepareSetup } from '../../../src/explore/free-run/setup.js';
+import { exploreWordings } from '../../../src/explore/messages/explore-wordings.js';
 import { applyReplayToken, encodeReplayToken } from '../../../src/explore/replay.js';
 import { buildMatrix } from '../../../src/explore/report/matrix.js';
 import { verdictText } from '../../../src/explore/report/summary.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import { runBranch } from '../../../src/simulator/engine/run.js';
-import { wordings } from '../../../src/simulator/messages/wordings.js';
 import { consumer, outbox, steps } from '../../support/actor-services.js';
 import { bundledText } from '../../support/bundled.js';
 import { explored } from '../../support/explore.js';
@@ -105,7 +105,7 @@ describe('faults in actors', () => {
     const b = await withOneFault(consumer([fetch, claim, saveFresh, commitOffset]));
     const { rows } = buildMatrix(
       Object.entries({ a, b }).map(([name, exploration]) => ({ name, exploration })),
-      wordings.en,
+      exploreWordings.en,
     );
     expect(rows.flatMap(({ cells }) => cells.filter(Boolean)).join(' ')).toBe(
       'fetch a ok b ok INSERT inbox a - b ✗ 2 INSERT charges a ✗ 1 b ok commit-offset a ok b ok',
@@ -115,7 +115,7 @@ describe('faults in actors', () => {
   it('have a row for each step but those of the publisher, and point at steps that fit one schedule', async () => {
     const ignored = "C: INSERT INTO inbox VALUES ('e1') ON CONFLICT DO NOTHING";
     const exploration = await withOneFault(consumer([fetch, ignored, save, ignored, 'C: {commit-offset: 1}']));
-    const { rows, notes } = buildMatrix([{ name: '', exploration }], wordings.en);
+    const { rows, notes } = buildMatrix([{ name: '', exploration }], exploreWordings.en);
     expect([...rows.map(({ cells }) => cells.join(' | ')), ...notes]).toEqual([
       'fetch | ok',
       'INSERT inbox 1 | ok',
@@ -125,7 +125,7 @@ describe('faults in actors', () => {
       'INSERT inbox 1 of C: line 17',
       'INSERT inbox 2 of C: line 20',
     ]);
-    expect(verdictText(exploration, wordings.en)).toMatch(
+    expect(verdictText(exploration, exploreWordings.en)).toMatch(
       /Line 21 commits a fixed offset.*after line 17 runs for a dup/,
     );
   });

@@ -1,8 +1,9 @@
 // Writes docs/reference/cli.md and its translation from the command definitions, with the texts of `--help`.
 
 import type { Command } from 'commander';
-import { cliMessages, currentLanguage, setLanguage } from '../../../src/cli/messages/cli-messages.js';
+import { cliMessages } from '../../../src/cli/messages/cli-messages.js';
 import { createCommandLine } from '../../../src/cli/program.js';
+import { currentLanguage, setLanguage } from '../../../src/common/messages/language.js';
 import type { Language } from '../../../src/common/model/text.js';
 import { code, markdownTable, type Row } from './markdown.js';
 

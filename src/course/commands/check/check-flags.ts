@@ -1,13 +1,14 @@
 import type { Command } from 'commander';
 import { parseInteger } from '../../../cli/flag-parsers.js';
 import { exitCodesHelp } from '../../../cli/help.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { addEngineOptions, forceOption, languageOption } from '../../../cli/shared-options.js';
 import { limits } from '../../../common/base/limits.js';
 import type { LimitOptions } from '../../../servers/postgres/limit-options.js';
 import { programTimeoutOption } from '../../../simulator/commands/external-handler/program-options.js';
 import { parseReporter, parseWorkers, type TestFlags } from '../../../simulator/commands/test/test-flags.js';
+import { simulatorMessages } from '../../../simulator/messages/simulator-messages.js';
 import { SUITE_REPORTERS } from '../../../simulator/report/reporters/reporter.js';
+import { courseCommandMessages } from '../../messages/course-command-messages.js';
 import { courseMessages } from '../../messages/course-messages.js';
 
 export interface CheckFlags
@@ -22,7 +23,7 @@ export interface CheckFlags
 
 /** Defines the `check` command. The caller attaches its action. */
 export function defineCheck(program: Command): Command {
-  const { help, grade } = cliMessages();
+  const { help, grade } = courseCommandMessages();
   const { race, faults } = limits.externalHandler.searchSchedules;
   return addEngineOptions(
     program
@@ -36,12 +37,16 @@ export function defineCheck(program: Command): Command {
         parseInteger(text, [1, limits.grading.schedules]),
       )
       .option('--bail', grade.help.bail)
-      .option('--workers <n>', help.test.workers, parseWorkers, 1)
-      .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter)
+      .option('--workers <n>', simulatorMessages().help.test.workers, parseWorkers, 1)
+      .option(
+        '--reporter <name[:file]>',
+        simulatorMessages().help.test.reporter(SUITE_REPORTERS.join(', ')),
+        parseReporter,
+      )
       .option('--no-progress', courseMessages().help.noCheckProgress)
       .addOption(forceOption())
       .addOption(programTimeoutOption()),
   )
     .addOption(languageOption())
-    .addHelpText('after', exitCodesHelp('check'));
+    .addHelpText('after', exitCodesHelp(help.exitCodes.check));
 }

@@ -1,6 +1,5 @@
 import { exitCodeByStatus } from '../../../cli/exit-codes.js';
 import { interruptSignal } from '../../../cli/interrupt.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { StatusLine } from '../../../cli/terminal/status-line.js';
 import { unlessAborted } from '../../../common/api/abort.js';
 import { assertDefined } from '../../../common/base/assert.js';
@@ -32,6 +31,7 @@ import { runInOrder } from '../../../simulator/suite/in-order.js';
 import { endAllSessions, usesServerWideState } from '../../../simulator/suite/server-wide.js';
 import { checkHandler, type HandlerCheckOptions } from '../../challenge/check-handler.js';
 import { isUnchanged, type Variation, variationToSchedule } from '../../check/variations.js';
+import { courseCommandMessages } from '../../messages/course-command-messages.js';
 import { gradeReporter } from '../../report/grade/grade-reporter.js';
 import { type LessonResult, toLessonResult } from '../../report/grade/lesson-result.js';
 import { nameSearch } from '../../report/grade/search-lines.js';
@@ -91,7 +91,8 @@ export async function checkLessons(
         const { id } = lesson.scenario;
         const result = await checkLesson(request, lesson, server, {
           signal: reportEnded.signal,
-          onSchedule: (executed, planned) => showProgress(cliMessages().grade.progress(id, executed + 1, planned)),
+          onSchedule: (executed, planned) =>
+            showProgress(courseCommandMessages().grade.progress(id, executed + 1, planned)),
           onSearch: (search, budget) => showProgress(`${id}: ${describeProgress(search, budget, lang)}`),
         });
         return { ...result, durationMs: Math.round(performance.now() - start) };
@@ -124,7 +125,7 @@ export async function checkLessons(
 }
 
 function describeProgress(search: SearchResult, budget: number, lang: Language): string {
-  const { shortening, progress } = cliMessages().grade.searches;
+  const { shortening, progress } = courseCommandMessages().grade.searches;
   if (search.status === 'failed') return shortening;
   return progress(escapeControlChars(nameSearch(search, lang)), Math.min(search.schedules + 1, budget), budget);
 }
@@ -138,7 +139,7 @@ function findSetupError(firstResult: LessonResult | undefined): 'no-start' | 'no
 /** @throws UsageError if a single command cannot replace the scenario's consumers. */
 function requireConsumer(loaded: LoadedScenario): LoadedScenario {
   if (replacedProgram(loaded.scenario.processes) !== null) return loaded;
-  throw new UsageError(cliMessages().grade.noConsumer(loaded.file.name));
+  throw new UsageError(courseCommandMessages().grade.noConsumer(loaded.file.name));
 }
 
 async function checkLesson(

@@ -2,7 +2,6 @@ import { existsSync, statSync } from 'node:fs';
 import { startEngines } from '../../../cli/engine.js';
 import { expandWindowsWildcards } from '../../../cli/files/wildcards.js';
 import { isYaml } from '../../../cli/files/yaml-name.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { resolveLanguage } from '../../../cli/terminal/terminal.js';
 import { UsageError } from '../../../common/model/errors.js';
 import { adaptExample, quoteArgument, quoteHandlerCommand } from '../../../common/text/shell.js';
@@ -13,6 +12,7 @@ import { catalog } from '../../../simulator/catalog/catalog.js';
 import { gradedLessons, testCases } from '../../../simulator/catalog/check-lessons.js';
 import { customCourse, resolveLesson } from '../../../simulator/catalog/current-course.js';
 import { expandTargets } from '../../../simulator/commands/scenario-paths.js';
+import { courseCommandMessages } from '../../messages/course-command-messages.js';
 import type { CheckFlags } from './check-flags.js';
 
 const bundledIds = [...gradedLessons, ...testCases];
@@ -20,7 +20,7 @@ const bundledIds = [...gradedLessons, ...testCases];
 /** Grades the program that `command` starts. Returns the exit code. */
 export async function check(command: string, lessonArguments: readonly string[], flags: CheckFlags): Promise<number> {
   const lang = resolveLanguage(flags.lang, process.stdout, process.env);
-  if (isCommandMissing(command)) throw new UsageError(adaptExample(cliMessages().grade.noCommand));
+  if (isCommandMissing(command)) throw new UsageError(adaptExample(courseCommandMessages().grade.noCommand));
   const targets = lessonArguments
     .flatMap(expandWindowsWildcards)
     .flatMap((word) => resolveTargets(word, command, lessonArguments, flags));
@@ -64,7 +64,7 @@ function resolveTargets(
   if (isCustomLesson(word)) return [resolveLesson(word)];
   if (bundledIds.includes(word)) return [word];
   if (isYaml(word) || (existsSync(word) && statSync(word).isDirectory())) return expandTargets([word]);
-  const { notGraded, misspelled, unquoted } = cliMessages().grade;
+  const { notGraded, misspelled, unquoted } = courseCommandMessages().grade;
   if (isLesson(word)) throw new UsageError([notGraded(word), ...bundledIds].join('\n  '));
   // A word from an unquoted command, such as `run`, could match part of a test case name, so suggest test cases only
   // for hyphenated words.

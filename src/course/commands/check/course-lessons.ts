@@ -1,5 +1,5 @@
-import { currentLanguage } from '../../../cli/messages/cli-messages.js';
 import { writeStderr } from '../../../cli/stderr.js';
+import { currentLanguage } from '../../../common/messages/language.js';
 import { UsageError } from '../../../common/model/errors.js';
 import { gradedLessons } from '../../../simulator/catalog/check-lessons.js';
 import { courseLessons } from '../../../simulator/catalog/course.js';

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { startEngine } from '../../../cli/engine.js';
 import { exitCodes } from '../../../cli/exit-codes.js';
-import { cliMessages, currentLanguage } from '../../../cli/messages/cli-messages.js';
 import { writeStderr } from '../../../cli/stderr.js';
+import { currentLanguage } from '../../../common/messages/language.js';
 import { UsageError } from '../../../common/model/errors.js';
 import { courseEntries } from '../../../simulator/catalog/course.js';
 import { currentCourse } from '../../../simulator/catalog/current-course.js';
@@ -11,6 +11,7 @@ import { withCommand } from '../../../simulator/commands/scenario-command.js';
 import { checkVariant } from '../../../simulator/load/variants.js';
 import { renderNotes, renderRunWarnings } from '../../../simulator/run/run-branches.js';
 import { declaredVariants, runVariants } from '../../../simulator/run/run-variants.js';
+import { courseCommandMessages } from '../../messages/course-command-messages.js';
 import { lessonUrl } from '../../site/course-markup.js';
 import { currentCourseSite, toPlaygroundScenario } from '../../site/course-site.js';
 import { playerSite, type Site, scenarioSite } from '../../site/site.js';
@@ -24,7 +25,7 @@ import { serveSite } from './site-server.js';
 export async function open(target: string | undefined, flags: OpenFlags): Promise<number> {
   const isTrace = target !== undefined && /\.json$/i.test(target);
   if (flags.variant && (isTrace || target === undefined))
-    throw new UsageError(cliMessages().pages.variantNeedsScenario);
+    throw new UsageError(courseCommandMessages().pages.variantNeedsScenario);
   if (target === undefined) return openCourse(flags);
   if (isTrace) return serve(playerSite({ traces: [readTraceFile(target)], lang: currentLanguage() }), flags);
   const isInCourse = courseEntries(currentCourse()).some(({ id }) => id === target);
@@ -58,7 +59,7 @@ async function openCourse(flags: OpenFlags, page = ''): Promise<number> {
 }
 
 async function serve(site: Site, flags: OpenFlags, page = ''): Promise<number> {
-  const texts = cliMessages().pages;
+  const texts = courseCommandMessages().pages;
   const { server, address } = await serveSite(site, flags.port);
   process.stdout.write(`${address}${page}\n`);
   writeStderr(`${texts.serving}\n`);

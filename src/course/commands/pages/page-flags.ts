@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 import type { ForceFlag } from '../../../cli/files/named-output.js';
 import { parseInteger } from '../../../cli/flag-parsers.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { addEngineOptions, languageOption } from '../../../cli/shared-options.js';
 import type { EngineOptions } from '../../../servers/engine.js';
+import { courseCommandMessages } from '../../messages/course-command-messages.js';
 
 export interface OpenFlags extends EngineOptions {
   readonly lang?: string;
@@ -26,7 +26,7 @@ export function hasExplicitLanguage(flags: Pick<OpenFlags, 'lang'>): boolean {
 
 /** Defines the `open` command. The caller attaches its action. */
 export function defineOpen(program: Command): Command {
-  const { help } = cliMessages().pages;
+  const { help } = courseCommandMessages().pages;
   return addEngineOptions(
     program
       .command('open')
@@ -41,7 +41,7 @@ export function defineOpen(program: Command): Command {
 
 /** Defines the `site` command. The caller attaches its action. */
 export function defineSite(program: Command): Command {
-  const { help } = cliMessages().pages;
+  const { help } = courseCommandMessages().pages;
   return program
     .command('site')
     .description(help.site)

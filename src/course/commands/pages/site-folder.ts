@@ -6,6 +6,7 @@ import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { fileOutput, withWriteError } from '../../../cli/output.js';
 import { UsageError } from '../../../common/model/errors.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { courseCommandMessages } from '../../messages/course-command-messages.js';
 import { tarballFileName } from '../../site/install-section.js';
 import type { Content, Site } from '../../site/site.js';
 
@@ -27,14 +28,14 @@ export async function writeSite(
   { force }: ForceFlag,
   onWritten: (path: string) => void,
 ): Promise<void> {
-  if (folder === '') throw new UsageError(cliMessages().pages.noFolder);
+  if (folder === '') throw new UsageError(courseCommandMessages().pages.noFolder);
   const paths = [...site.keys()];
   const earlierPaths = readList(folder);
   const pathsToCheck = force ? [] : [...paths, listPath];
   for (const path of pathsToCheck) {
     const file = join(folder, path);
     if (detectOwner(folder, path, earlierPaths) === 'user')
-      throw new UsageError(cliMessages().pages.foreignFile(escapeControlChars(file)));
+      throw new UsageError(courseCommandMessages().pages.foreignFile(escapeControlChars(file)));
     if (isReadOnly(file))
       throw new UsageError(cliMessages().needsForce(escapeControlChars(file), cliMessages().protections['read-only']));
   }

@@ -2,10 +2,11 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type OutgoingHttpHeaders, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname } from 'node:path';
-import { cliMessages, fileErrorText } from '../../../cli/messages/cli-messages.js';
 import { writeStderr } from '../../../cli/stderr.js';
 import { bugText } from '../../../cli/version.js';
+import { fileErrorText } from '../../../common/messages/common-messages.js';
 import { SetupAborted, UsageError } from '../../../common/model/errors.js';
+import { courseCommandMessages } from '../../messages/course-command-messages.js';
 import { type Content, indexAddress, type Site } from '../../site/site.js';
 
 /** The browser cache is per port, so reusing a port avoids downloading everything again. */
@@ -59,9 +60,7 @@ async function listen(server: Server, [port = 0, ...fallbackPorts]: readonly num
     await once(server.listen(port, '127.0.0.1'), 'listening');
   } catch (error) {
     if (fallbackPorts.length > 0) return listen(server, fallbackPorts);
-    const { cannotListen, portInUse } = cliMessages().pages;
-    const isInUse = (error as NodeJS.ErrnoException).code === 'EADDRINUSE';
-    throw new UsageError(cannotListen(port, isInUse ? portInUse : fileErrorText(error)));
+    throw new UsageError(courseCommandMessages().pages.cannotListen(port, fileErrorText(error)));
   }
 }
 
@@ -79,7 +78,7 @@ async function replyTo(
   site: Site,
   cache: Map<string, Content | Promise<Content>>,
 ): Promise<Reply> {
-  const texts = cliMessages().pages;
+  const texts = courseCommandMessages().pages;
   if (!loopbackHost.test(headers.host ?? '')) return { status: 403, body: texts.wrongHost };
   if (method !== 'GET' && method !== 'HEAD') return { status: 405, body: '' };
   const leadingSlashOrQuery = /^\/|\?.*/g;

@@ -1,12 +1,13 @@
 import { join } from 'node:path';
 import { startEngine } from '../../../cli/engine.js';
 import { exitCodes } from '../../../cli/exit-codes.js';
-import { cliMessages, currentLanguage } from '../../../cli/messages/cli-messages.js';
 import { standardOutput } from '../../../cli/output.js';
 import { writeStderr } from '../../../cli/stderr.js';
+import { currentLanguage } from '../../../common/messages/language.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { courseEntries, courseLessons, isChallenge } from '../../../simulator/catalog/course.js';
 import { currentCourse, customCourse } from '../../../simulator/catalog/current-course.js';
+import { courseCommandMessages } from '../../messages/course-command-messages.js';
 import { currentCourseSite } from '../../site/course-site.js';
 import { indexAddress } from '../../site/site.js';
 import { buildTarball } from './packed-package.js';
@@ -33,14 +34,14 @@ export async function site(folder: string, flags: SiteFlags): Promise<number> {
   if (!flags.solutions) writeStderr(describeWithheld());
   const output = standardOutput(process.stdout);
   output.write(
-    `${cliMessages().pages.written(courseLessons(currentCourse()).length, escapeControlChars(join(folder, indexAddress)))}\n`,
+    `${courseCommandMessages().pages.written(courseLessons(currentCourse()).length, escapeControlChars(join(folder, indexAddress)))}\n`,
   );
   await output.finish();
   return exitCodes.success;
 }
 
 function describeWithheld(): string {
-  const { withheld, nothingWithheld, bundledArePublic } = cliMessages().pages;
+  const { withheld, nothingWithheld, bundledArePublic } = courseCommandMessages().pages;
   const ids = courseEntries(currentCourse()).flatMap((entry) => (isChallenge(entry) ? entry.id : []));
   const ownIds = ids.filter((id) => customCourse()?.lessonPaths.has(id));
   return `${ownIds.length > 0 ? withheld(ownIds.join(', ')) : nothingWithheld}\n${bundledArePublic}\n`;

@@ -9,6 +9,7 @@ import { writeStderr } from '../../../cli/stderr.js';
 import { UsageError } from '../../../common/model/errors.js';
 import { listDeclared } from '../../../common/model/instance-name.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { exploreMessages } from '../../../explore/messages/explore-messages.js';
 import { findModulePath } from '../../../javascript/commands/module-option.js';
 import { pathArgument, suggestCommand } from '../../../simulator/api/suggest-command.js';
 import { withReportOutput } from '../../../simulator/commands/report-output.js';
@@ -107,7 +108,7 @@ async function saveFailingRun(
   loaded: LoadedScenario,
 ): Promise<void> {
   const scenario = await grade.toScenario?.();
-  if (!scenario) return writeStderr(`inbox-sim: ${cliMessages().nothingToSave}\n`);
+  if (!scenario) return writeStderr(`inbox-sim: ${exploreMessages().nothingToSave}\n`);
   output.write(withSavedMark(formatSavedRun(scenario.text, scenario.branch, loaded)));
   await output.finish();
   const watchCommand = suggestCommand(`run ${pathArgument(flags.save ?? '')}`, {

@@ -3,6 +3,7 @@ import { isCrash, isDelay } from '../../../common/model/fault.js';
 import type { Condition } from '../../../common/model/survives.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { findTestedConditions } from '../../../explore/conditions/tested-conditions.js';
+import { feedbackWordings } from '../../../explore/messages/feedback-wordings.js';
 import { currentCourse } from '../../../simulator/catalog/current-course.js';
 import { listUntaughtConditions } from '../../../simulator/catalog/taught-conditions.js';
 import type { FoldedGoal } from '../../../simulator/json-trace/page-challenge.js';
@@ -11,7 +12,6 @@ import { localText } from '../../../simulator/report/picture/local-text.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { conditionNames, conditionTexts as texts } from '../../messages/challenge-conditions.js';
-import { feedbackWordings } from '../../messages/challenge-wordings.js';
 
 /** The author's goal and, for a fix challenge, the list of its faults and of all conditions that apply. */
 export function describeGoal(scenario: Scenario): LocalText {

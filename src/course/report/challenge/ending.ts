@@ -3,10 +3,10 @@
 import { limits } from '../../../common/base/limits.js';
 import { padEnd, widthOf } from '../../../common/text/layout.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { describeImpact } from '../../../explore/cause/impact.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Formatter } from '../../../simulator/report/formatter.js';
 import { type NamedTable, namedTables } from '../../../simulator/report/run-report/tables.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
 import { challengeWordings } from '../../messages/challenge-wordings.js';
 
 /** Renders the final tables, next to each other if they fit, to leave more room for the timeline. */
@@ -45,31 +45,6 @@ function tableLines({ name, table }: NamedTable, format: Formatter): string[] {
     ...format.table([table.info.columns.map(escapeControlChars), ...rows].map((cells) => ({ cells }))),
     ...(omitted > 0 ? format.item(format.wording.furtherItems(omitted), 5) : []),
   ];
-}
-
-/**
- * Describes the impact, or returns null if there is none. Several invariants often report the same problem, so this
- * picks the shortest message.
- */
-export function describeImpact({ invariants, trace }: Run, format: Formatter): string | null {
-  const { workNotDone, wrongResponse, nothing } = challengeWordings[format.language].narration;
-  const [shortestEvidence] = invariants
-    .flatMap(({ verdict, evidence: [first] }) =>
-      verdict === 'violated' && first ? format.wording.evidence[first.code](first.args, first.shownArgs) : [],
-    )
-    .toSorted((one, other) => one.length - other.length);
-  const failedExpectation = eventsOf(trace, 'expectation').find(({ met }) => !met);
-  const formatRows = (rows: readonly string[]) => rows.join('; ') || nothing;
-  if (!shortestEvidence && failedExpectation?.subject === 'response')
-    return wrongResponse(formatRows(failedExpectation.expected), formatRows(failedExpectation.found));
-  if (shortestEvidence !== undefined) return shortestEvidence;
-  return failedExpectation
-    ? workNotDone(
-        failedExpectation.subject,
-        formatRows(failedExpectation.expected),
-        formatRows(failedExpectation.found),
-      )
-    : null;
 }
 
 /** Describes what happened in a run that missed the goal. `baseline` is the run without faults. */

@@ -8,7 +8,6 @@ import { listCurrentModules } from '../../../javascript/scope/loaded-module.js';
 import { addFacts, type ModuleFacts, readFacts } from '../../../javascript/scope/module-facts.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { loadFile } from '../../../simulator/load/load.js';
-import { wordings } from '../../../simulator/messages/wordings.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { DelegatedResult } from '../../conditions/delegation.js';
 import { planConditions } from '../../conditions/plan.js';
@@ -16,6 +15,7 @@ import type { SubtestOutcome } from '../../conditions/subtest.js';
 import { type DeepeningContext, SubtestLog } from '../../conditions/subtest-log.js';
 import { explore } from '../../explore.js';
 import type { FinishedWork } from '../../free-run/work-log.js';
+import { exploreWordings } from '../../messages/explore-wordings.js';
 import { SharedReplies } from '../../reply-cache/shared-replies.js';
 import { describeObstacle } from '../../report/checklist.js';
 import { createSubtestSearch } from '../../subtest-search.js';
@@ -100,5 +100,5 @@ function createContext(
 function toPlainOutcome(outcome: SubtestOutcome): DelegatedResult['outcome'] | null {
   if (outcome.kind === 'failed' || outcome.kind === 'tolerated') return null;
   if (outcome.kind !== 'incomplete') return outcome;
-  return describeObstacle({ unfinished: outcome }, wordings.en) === null ? { kind: 'incomplete' } : null;
+  return describeObstacle({ unfinished: outcome }, exploreWordings.en) === null ? { kind: 'incomplete' } : null;
 }

@@ -1,8 +1,8 @@
 // Starts workers when a search needs them, and stops them before all processes together exceed the memory limit.
 
-import { currentLanguage } from '../../../cli/messages/cli-messages.js';
 import { limits } from '../../../common/base/limits.js';
 import { sum } from '../../../common/base/sum.js';
+import { currentLanguage } from '../../../common/messages/language.js';
 import { SetupAborted } from '../../../common/model/errors.js';
 import { escapeMultiline } from '../../../common/text/visible.js';
 import type { SubtestWorker, WorkerListener } from './worker-process.js';

@@ -1,4 +1,4 @@
-import { setLanguage } from '../../../cli/messages/cli-messages.js';
+import { setLanguage } from '../../../common/messages/language.js';
 import { SetupAborted, UsageError } from '../../../common/model/errors.js';
 import type { PlaygroundContext } from '../../../course/playground/context.js';
 import type { PostgresEngine } from '../../../servers/engine.js';

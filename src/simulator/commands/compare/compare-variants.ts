@@ -1,12 +1,12 @@
 import { exitCodes } from '../../../cli/exit-codes.js';
 import { withoutSignalHandlers } from '../../../cli/interrupt.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { page, pagerPrompt } from '../../../cli/terminal/pager.js';
 import { detectDisplay } from '../../../cli/terminal/terminal.js';
 import { UsageError } from '../../../common/model/errors.js';
 import { externalHandlerVariantName } from '../../../common/model/external-handler.js';
 import type { LoadedScenario } from '../../load/load.js';
 import { findScenarioVariant, findVariantPair } from '../../load/variants.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import { compare } from '../../report/compare/comparison.js';
 import { renderComparisonJson } from '../../report/compare/json.js';
 import { renderComparison } from '../../report/compare/text.js';
@@ -36,7 +36,7 @@ function resolveSides(
 ): [Side, Side] {
   const toSide = (info: VariantInfo) => ({ info, loaded, variant: info.name });
   if (otherName !== undefined) {
-    if (flags.program) throw new UsageError(cliMessages().programFlag.oneVariant);
+    if (flags.program) throw new UsageError(simulatorMessages().programFlag.oneVariant);
     const [left, right] = findVariantPair(loaded.scenario, [name, otherName], loaded.file.target);
     return [toSide(left), toSide(right)];
   }

@@ -1,9 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { cliMessages, currentLanguage } from '../../../cli/messages/cli-messages.js';
 import { StatusLine } from '../../../cli/terminal/status-line.js';
 import { limits } from '../../../common/base/limits.js';
 import { formatDuration } from '../../../common/base/time.js';
+import { currentLanguage } from '../../../common/messages/language.js';
 import type {
   DeliveredRecord,
   ExternalHandler,
@@ -14,6 +14,7 @@ import type {
 } from '../../../common/model/external-handler.js';
 import { intendedAnswer } from '../../../common/model/intended-answer.js';
 import { serveWire } from '../../../servers/wire/postgres/wire-server.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import { maskConnection, parseAnswer, programEnvironment, serializeRecord } from './contract.js';
 import { LineReader } from './line-reader.js';
 import { ProcessGroup } from './process-group.js';
@@ -203,7 +204,9 @@ class RunningChild implements RunningProgram {
     this.#waitedMilliseconds += elapsed;
     const limit = this.options.programTimeout ?? (this.#hasStarted ? answerMilliseconds : startMilliseconds);
     const seconds = Math.round(this.#waitedMilliseconds / 1000);
-    status.update(() => cliMessages().programFlag.waiting(this.#hasStarted, `${seconds}s`, formatDuration(limit)));
+    status.update(() =>
+      simulatorMessages().programFlag.waiting(this.#hasStarted, `${seconds}s`, formatDuration(limit)),
+    );
     if (this.#waitedMilliseconds < limit) return;
     this.#updateSuspectLine('stdout', this.#readers.stdout?.partialLine ?? '');
     const line = this.#suspectLine;

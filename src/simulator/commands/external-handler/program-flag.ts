@@ -1,8 +1,8 @@
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { UsageError } from '../../../common/model/errors.js';
 import type { ExternalHandler } from '../../../common/model/external-handler.js';
 import { adaptExample } from '../../../common/text/shell.js';
 import type { LoadedScenario } from '../../load/load.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import { programOf } from '../../programs/registry.js';
 import { replacedProgram, withExternalHandlers } from '../../scenario/external-handlers.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -22,7 +22,7 @@ export function checkVariantNotReplaced({ processes }: Scenario, variant: string
   const spec = processes.find(
     (process) => process.externalHandler && programOf(process).variants.some(({ name }) => name === variant),
   );
-  if (spec) throw new UsageError(cliMessages().programFlag.variantReplaced(spec.name));
+  if (spec) throw new UsageError(simulatorMessages().programFlag.variantReplaced(spec.name));
 }
 
 /**
@@ -33,7 +33,7 @@ export function programReplacer(
   scenarios: readonly Scenario[],
   flags: ProgramFlags,
 ): (scenario: Scenario) => Scenario | null {
-  const texts = cliMessages().programFlag;
+  const texts = simulatorMessages().programFlag;
   const processes = scenarios.flatMap((scenario) => scenario.processes);
   const consumers = processes.filter(isConsumer);
   if (consumers.length === 0) throw new UsageError(texts.noConsumer);
@@ -72,7 +72,7 @@ function splitValue(text: string, processes: readonly ProcessSpec[]): { name: st
   const isEnvironmentVariable = matchingProcesses.length === 0 && /^[A-Z_][A-Z\d_]*$/.test(name);
   if (isEnvironmentVariable) return { name: null, command: text };
   if (matchingProcesses.some(isConsumer)) return { name, command };
-  const { noProcess, notConsumer } = cliMessages().programFlag;
+  const { noProcess, notConsumer } = simulatorMessages().programFlag;
   const describeProblem = matchingProcesses.length === 0 ? noProcess : notConsumer;
   throw new UsageError(describeProblem(name, formatNames(processes.filter(isConsumer))));
 }
@@ -82,10 +82,11 @@ function splitValue(text: string, processes: readonly ProcessSpec[]): { name: st
  * programs.
  */
 function defaultProgram(consumers: readonly ProcessSpec[]): string {
-  if (consumers.length === 0) throw new UsageError(adaptExample(cliMessages().programFlag.duplicateCommand(null)));
+  if (consumers.length === 0)
+    throw new UsageError(adaptExample(simulatorMessages().programFlag.duplicateCommand(null)));
   const program = replacedProgram(consumers);
   if (program === null)
-    throw new UsageError(adaptExample(cliMessages().programFlag.whichProcess(formatNames(consumers))));
+    throw new UsageError(adaptExample(simulatorMessages().programFlag.whichProcess(formatNames(consumers))));
   return program;
 }
 

@@ -2,11 +2,11 @@
 
 import { InvalidArgumentError, Option } from 'commander';
 import { parseTimeout } from '../../../cli/flag-parsers.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { limits } from '../../../common/base/limits.js';
 import { formatDuration } from '../../../common/base/time.js';
 import { adaptExample } from '../../../common/text/shell.js';
 import type { ModuleFlags } from '../../../javascript/commands/module-option.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 
 export interface ProgramFlags extends ModuleFlags {
   /** Each `[process=]COMMAND` as the user typed it. */
@@ -16,12 +16,12 @@ export interface ProgramFlags extends ModuleFlags {
 }
 
 export function programOption(): Option {
-  return new Option('--program <command>', cliMessages().programFlag.help).argParser(collectCommand);
+  return new Option('--program <command>', simulatorMessages().programFlag.help).argParser(collectCommand);
 }
 
 export function programTimeoutOption(): Option {
   const { startMilliseconds, answerMilliseconds } = limits.externalHandler;
-  const help = cliMessages().programFlag.timeoutHelp(
+  const help = simulatorMessages().programFlag.timeoutHelp(
     formatDuration(startMilliseconds),
     formatDuration(answerMilliseconds),
   );
@@ -31,6 +31,6 @@ export function programTimeoutOption(): Option {
 function collectCommand(text: string, previous: readonly string[] = []): readonly string[] {
   const isEmpty = /^([\w.-]+=)?\s*$/.test(text);
   if (isEmpty || text.startsWith('-'))
-    throw new InvalidArgumentError(adaptExample(cliMessages().programFlag.noCommand));
+    throw new InvalidArgumentError(adaptExample(simulatorMessages().programFlag.noCommand));
   return [...previous, text];
 }

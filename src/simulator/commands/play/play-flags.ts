@@ -2,10 +2,11 @@ import type { Command } from 'commander';
 import { parseMemoryLimit, parseTimeout } from '../../../cli/flag-parsers.js';
 import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { languageOption, postgresOption } from '../../../cli/shared-options.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 
 /** Defines the `play` command. The caller attaches its action. */
 export function definePlay(program: Command): Command {
-  const { help } = cliMessages();
+  const { help } = simulatorMessages();
   return program
     .command('play')
     .description(help.play.about)
@@ -14,6 +15,6 @@ export function definePlay(program: Command): Command {
     .option('--plain', help.play.plain)
     .addOption(languageOption())
     .addOption(postgresOption())
-    .option('--statement-timeout <duration>', help.shared.statementTimeout, parseTimeout)
-    .option('--memory-limit <MiB>', help.shared.memoryLimit, parseMemoryLimit);
+    .option('--statement-timeout <duration>', cliMessages().help.shared.statementTimeout, parseTimeout)
+    .option('--memory-limit <MiB>', cliMessages().help.shared.memoryLimit, parseMemoryLimit);
 }

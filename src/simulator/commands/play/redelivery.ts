@@ -1,4 +1,4 @@
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { restartPosition } from '../../trace/restart-position.js';
 import { eventsOf, groupBySteps } from '../../trace/steps.js';
@@ -21,7 +21,7 @@ export function redeliveryHints(trace: readonly TraceEvent[], stepNumber: number
   const { topic, partition, offset } = record;
   const group = world.groupOf(process);
   if (!group || !world.isInLog(record)) return [];
-  const { redeliveryHints: hints } = cliMessages().sandbox;
+  const { redeliveryHints: hints } = simulatorMessages().sandbox;
   const isScriptedConsumer = unit === 0;
   const readCommand = isScriptedConsumer ? `${process}: fetch` : `run ${process}`;
   const position = world.position(process, topic, partition) ?? Number.POSITIVE_INFINITY;

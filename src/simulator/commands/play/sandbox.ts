@@ -1,4 +1,3 @@
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import type { Output } from '../../../cli/output.js';
 import { FAULT_KINDS } from '../../../common/model/fault.js';
 import { ACTOR_STEPS, WORLD_STEPS } from '../../../common/model/names.js';
@@ -9,6 +8,7 @@ import { parseStep } from '../../../common/yaml/syntax.js';
 import { type ManualRun, runManually, scenarioToSave } from '../../../explore/stepping/manual-run.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { findListings } from '../../engine/listings/find-listings.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import { Formatter, type TextOptions } from '../../report/formatter.js';
 import { groupListings, listingLines } from '../../report/listing/code-lines.js';
 import type { ReportOptions } from '../../report/report.js';
@@ -63,7 +63,7 @@ export class Sandbox {
     const { processes, actors, events } = this.base.scenario;
     const names = [...processes, ...actors, ...events].map(({ name }) => name);
     return [
-      ...Object.keys(cliMessages().sandbox.commands),
+      ...Object.keys(simulatorMessages().sandbox.commands),
       ...WORLD_STEPS,
       ...ACTOR_STEPS,
       ...FAULT_KINDS,
@@ -93,7 +93,7 @@ export class Sandbox {
   /** Prints the setup, its code, and three things to try. */
   async welcome(): Promise<void> {
     const { scenario, variant } = this.base;
-    const { welcome, tryFirst } = cliMessages().sandbox;
+    const { welcome, tryFirst } = simulatorMessages().sandbox;
     const format = new Formatter(this.lang, this.textOptions);
     const world = (await this.#currentRun())?.run.world;
     const listings = findListings(scenario, scenario.branches[0], variant ?? undefined);
@@ -114,7 +114,7 @@ export class Sandbox {
   }
 
   help(): void {
-    const { commands, steps, guest, availableNames } = cliMessages().sandbox;
+    const { commands, steps, guest, availableNames } = simulatorMessages().sandbox;
     const { processes, actors, events, databases } = this.base.scenario;
     const examples = buildExamples(this.base.scenario);
     const typicalSteps = [
@@ -223,7 +223,7 @@ export class Sandbox {
   }
 
   async #undo(): Promise<void> {
-    const { undone, nothingToUndo } = cliMessages().sandbox;
+    const { undone, nothingToUndo } = simulatorMessages().sandbox;
     const { line, firstStep = 0 } = this.#typedLines.pop() ?? {};
     this.#yamlSteps.length = firstStep;
     this.#lastRun = null;
@@ -254,13 +254,13 @@ export class Sandbox {
     const outcome = await this.#currentRun();
     if (!outcome) return;
     const text = new RunReport(outcome.scenario, this.options, this.textOptions).verdicts(outcome.run);
-    this.output.write(text || `${cliMessages().sandbox.noInvariants}\n`);
+    this.output.write(text || `${simulatorMessages().sandbox.noInvariants}\n`);
     this.#print(this.#wrap(unfiredFaults(outcome.run.trace), 3));
   }
 
   async #save(name: string): Promise<void> {
     if (this.#yamlSteps.length === 0) {
-      this.#print([cliMessages().sandbox.nothingToSave]);
+      this.#print([simulatorMessages().sandbox.nothingToSave]);
       return;
     }
     const scenario = await scenarioToSave(

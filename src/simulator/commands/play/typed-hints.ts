@@ -1,10 +1,10 @@
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import type { Diagnostic } from '../../../common/model/diagnostic.js';
 import { FAULT_KINDS, takesValue } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { findSimilarNames } from '../../../common/yaml/nearest.js';
+import { explainStepFailure } from '../../../explore/error-texts.js';
 import type { ManualRunFailure } from '../../../explore/stepping/manual-run.js';
-import { explainStepFailure } from '../../run/error-texts.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import { maxSendsInUnit } from '../../scenario/max-sends.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { processVerbs, sqlKeywords, transactionalActors, transactionVerbs, type Verb, verbs } from './typed-step.js';
@@ -63,7 +63,7 @@ export function explainRejectedLine(
   scenario: Scenario,
   lang: Language,
 ): string[] {
-  const { notUnderstood, didYouMean, forExample, seeHelp } = cliMessages().sandbox;
+  const { notUnderstood, didYouMean, forExample, seeHelp } = simulatorMessages().sandbox;
   const looksLikeYamlStep = /^(?:- )?(?:\{|[\w.-]+:)/.test(line) && !/^fault\b/.test(line);
   const isUnknown = verb === null && !looksLikeYamlStep;
   const reasons = isUnknown ? [notUnderstood(line)] : explainStepFailure(failure, lang).split('\n');
@@ -90,7 +90,7 @@ function correctVerb(line: string, { processes, events }: Scenario): string | nu
   if (processes.some(({ name }) => name === line)) return `run ${line}`;
   if (events.some(({ name }) => name === line)) return `produce ${line}`;
   const [word = ''] = line.split(/\s/);
-  const knownWords = [...verbs.keys(), ...Object.keys(cliMessages().sandbox.commands), ...sqlKeywords];
+  const knownWords = [...verbs.keys(), ...Object.keys(simulatorMessages().sandbox.commands), ...sqlKeywords];
   // Any two short words are close to each other; a typo rarely hits the first letter.
   const [suggestion] = findSimilarNames(
     word,

@@ -1,7 +1,7 @@
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import type { Prompter } from '../../../cli/terminal/prompter.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 
 /** Prompts only if the scenario has several branches. @throws PromptCancelled */
@@ -12,5 +12,5 @@ export async function chooseBranch({ branches }: Scenario, lang: Language, promp
     value: branch,
     name: escapeControlChars(branch.title?.[lang] ?? branch.name ?? ''),
   }));
-  return prompter.choose(cliMessages().stepping.whichBranch, choices);
+  return prompter.choose(simulatorMessages().stepping.whichBranch, choices);
 }

@@ -1,7 +1,7 @@
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { writeStderr } from '../../../cli/stderr.js';
 import { assert, assertDefined } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
+import { courseCommandMessages } from '../../../course/messages/course-command-messages.js';
 import { extractPictures } from '../../json-trace/pictures.js';
 import { renderMarkdown } from '../../report/formats/markdown.js';
 import { renderMermaid } from '../../report/formats/mermaid.js';
@@ -33,6 +33,6 @@ export function renderFormat(
 function warnIfLarge(html: string): string {
   const size = Math.ceil(Buffer.byteLength(html) / 1000);
   const limit = limits.pageBytes / 1000;
-  if (size > limit) writeStderr(`${cliMessages().pages.largePage(size, limit)}\n`);
+  if (size > limit) writeStderr(`${courseCommandMessages().pages.largePage(size, limit)}\n`);
   return html;
 }

@@ -1,7 +1,6 @@
 import { exitCodes } from '../../../cli/exit-codes.js';
 import { openNamedOutput } from '../../../cli/files/named-output.js';
 import { onInterrupt, withoutSignalHandlers } from '../../../cli/interrupt.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import type { Output } from '../../../cli/output.js';
 import { writeStderr } from '../../../cli/stderr.js';
 import { Pager, pagerPrompt } from '../../../cli/terminal/pager.js';
@@ -20,6 +19,7 @@ import { findListings } from '../../engine/listings/find-listings.js';
 import { overallVerdict, type Run, runBranch } from '../../engine/run.js';
 import type { LoadedScenario } from '../../load/load.js';
 import { checkVariant } from '../../load/variants.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import { wordings } from '../../messages/wordings.js';
 import { unsupportedSentence } from '../../report/errors/failures.js';
 import type { TextOptions } from '../../report/formatter.js';
@@ -156,7 +156,7 @@ async function loadReplay(original: LoadedScenario, token: string, flags: RunFla
   const { file, scenario, lang } = original;
   const { applyReplayToken } = await import('../../../explore/replay.js');
   const applied = applyReplayToken(file.text, scenario, token, flags.program !== undefined);
-  if ('problem' in applied) throw new UsageError(cliMessages().replay[applied.problem](scenario.id));
+  if ('problem' in applied) throw new UsageError(simulatorMessages().replay[applied.problem](scenario.id));
   const replay = { ...file, name: `${file.name} --replay`, text: applied.text };
   // The user's file has had its warnings. These would repeat them, or point to generated text.
   const loaded = await loadQuietly(replay, lang, flags);

@@ -1,10 +1,10 @@
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { faultText } from '../../../common/model/fault-text.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import { countAtSite } from '../../../common/model/operation-site.js';
 import type { Language } from '../../../common/model/text.js';
 import type { ManualRun } from '../../../explore/stepping/manual-run.js';
 import type { Stop } from '../../../explore/stepping/stops.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import { wordings } from '../../messages/wordings.js';
 import type { OperationOccurrence } from '../../scenario/generate/schedule.js';
 import type { Step } from '../../scenario/scenario.js';
@@ -17,13 +17,13 @@ export function armedFaults({ faults }: Step, { sentOperations }: Stop): string[
   return faults
     .filter((planned) => planned.occurrence > countAtSite(planned, sentOperations))
     .map((planned) =>
-      cliMessages().stepping.armed(faultText(planned.fault).replace(': ', ' '), occurrenceText(planned)),
+      simulatorMessages().stepping.armed(faultText(planned.fault).replace(': ', ' '), occurrenceText(planned)),
     );
 }
 
 export function unfiredFaults(events: readonly TraceEvent[]): string[] {
   return eventsOf(events, 'fault-unfired').map((event) =>
-    cliMessages().stepping.faultNotTriggered(event.fault, occurrenceText(event), event.step),
+    simulatorMessages().stepping.faultNotTriggered(event.fault, occurrenceText(event), event.step),
   );
 }
 

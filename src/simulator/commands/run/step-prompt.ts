@@ -1,9 +1,9 @@
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { ManualRun } from '../../../explore/stepping/manual-run.js';
 import type { Stop } from '../../../explore/stepping/stops.js';
 import { findCodePosition } from '../../engine/listings/trace-code.js';
 import { isActorStep } from '../../engine/steps/actor-steps.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import { stepText } from '../../report/listing/step-text.js';
 import { operationName } from '../../report/narration/reply.js';
 import { sqlText } from '../../report/narration/sql.js';
@@ -12,7 +12,7 @@ import { eventsOf } from '../../trace/steps.js';
 
 /** Says what happens after `stop`. With `quotesCode`, it includes the line of a listing, and not only its number. */
 export function describeNext({ scenario, run }: ManualRun, stop: Stop, step: Step, quotesCode: boolean): string {
-  const texts = cliMessages().stepping;
+  const texts = simulatorMessages().stepping;
   if (stop.sentOperations.length > 0 && stop.next) return texts.next(stop.actor, stop.next.operation);
   if (step.action === 'say') return texts.nextStep(texts.authorComment);
   const written = stepText({ ...step, faults: [] }, scenario.events);
@@ -30,7 +30,7 @@ function describeWork(
   step: Step,
   quotesCode: boolean,
 ): string {
-  const { codeLine, skippedLine } = cliMessages().stepping;
+  const { codeLine, skippedLine } = simulatorMessages().stepping;
   const began = trace[at];
   const operation =
     next && eventsOf(trace.slice(at), 'operation').find((event) => event.actor === actor && !event.arrived);

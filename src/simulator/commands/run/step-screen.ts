@@ -1,4 +1,3 @@
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import type { Output } from '../../../cli/output.js';
 import type { Language } from '../../../common/model/text.js';
 import { wrapParagraph } from '../../../common/text/layout.js';
@@ -8,6 +7,7 @@ import { codePanelLines } from '../../../explore/stepping/panels/code-panel.js';
 import { dataPanelLines } from '../../../explore/stepping/panels/data-panel.js';
 import type { Stop } from '../../../explore/stepping/stops.js';
 import type { Run } from '../../engine/run.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import type { TextOptions } from '../../report/formatter.js';
 import { sqlText } from '../../report/narration/sql.js';
 import { buildLookahead } from '../../report/narration/violation.js';
@@ -141,7 +141,7 @@ export class StepScreen {
   /** Moves to an earlier position and prints the state there. */
   goBack(run: Run, traceIndex: number): void {
     this.seek(run, traceIndex);
-    this.#print(['', this.#format.paint.heading(cliMessages().stepping.restoredState)]);
+    this.#print(['', this.#format.paint.heading(simulatorMessages().stepping.restoredState)]);
     this.showState(run.trace);
   }
 
@@ -164,7 +164,7 @@ export class StepScreen {
     const stepStatements = statements.filter((statement) => statement.at >= stepStart && statement.at < traceIndex);
     this.#print(
       stepStatements.length === 0
-        ? [`   ${cliMessages().stepping.noSqlYet}`]
+        ? [`   ${simulatorMessages().stepping.noSqlYet}`]
         : stepStatements.flatMap(({ session, text, parameters }) =>
             wrapParagraph(`${session}: ${sqlText({ text, values: parameters })}`, 3, this.columns),
           ),

@@ -1,4 +1,3 @@
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { writeStderr } from '../../../cli/stderr.js';
 import { unlessDismissed } from '../../../cli/terminal/prompt-cancelled.js';
 import type { Choice, Prompter } from '../../../cli/terminal/prompter.js';
@@ -6,6 +5,7 @@ import { rowMenuLines } from '../../../cli/terminal/row-menu.js';
 import { assert, assertDefined } from '../../../common/base/assert.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { explainStepFailure } from '../../../explore/error-texts.js';
 import { selectedBranch } from '../../../explore/free-run/setup.js';
 import { createChosenFault } from '../../../explore/stepping/chosen-fault.js';
 import {
@@ -24,7 +24,7 @@ import { isStepOfDeadParticipant, withRestart } from '../../../explore/stepping/
 import { findStops, type Stop } from '../../../explore/stepping/stops.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { isActorStep } from '../../engine/steps/actor-steps.js';
-import { explainStepFailure } from '../../run/error-texts.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import { listExternalHandlers } from '../../scenario/external-handlers.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { ScheduledStep } from '../../scenario/generate/schedule.js';
@@ -124,7 +124,7 @@ export class Stepper {
   }
 
   #promptText(stop: Stop | undefined): string {
-    const { scenarioEnded, isDown, nextStep, actions } = cliMessages().stepping;
+    const { scenarioEnded, isDown, nextStep, actions } = simulatorMessages().stepping;
     if (!stop) return scenarioEnded;
     const deadName = this.#findDeadParticipant(stop);
     if (deadName !== null) return `${isDown(deadName)} ${nextStep(actions.restart(deadName))}`;
@@ -155,7 +155,7 @@ export class Stepper {
 
   /** A restart for each actor with code that is down after the last step. */
   #finalRestartChoices(): Choice<MenuAction>[] {
-    const { actions, labels } = cliMessages().stepping;
+    const { actions, labels } = simulatorMessages().stepping;
     const { trace, code } = this.manualRun.run;
     const step = this.#steps.length;
     const at = trace.findIndex((event) => event.kind === 'step-ended' && event.step === step) + 1;
@@ -181,7 +181,7 @@ export class Stepper {
       runsUntilIdle,
       isBeginning,
       nothingChanged,
-    } = cliMessages().stepping;
+    } = simulatorMessages().stepping;
     const textsOf = (key: keyof typeof choices) => ({ name: choices[key], label: labels[key] });
     const otherProcesses = this.base.scenario.processes.filter(({ name }) => this.#canGoFirst(name, stop));
     const isUnsplittable = stop && stepsUpTo(this.#steps, selectedBranch(this.base), stop) === null;
@@ -240,7 +240,7 @@ export class Stepper {
 
   /** Inspecting does not affect later steps: a query runs in a separate replay. */
   async #inspect(stop: Stop | undefined): Promise<undefined> {
-    const { lookAt, views, runsUntilIdle } = cliMessages().stepping;
+    const { lookAt, views, runsUntilIdle } = simulatorMessages().stepping;
     const stepsSoFar = stepsUpTo(this.#steps, selectedBranch(this.base), stop);
     const disabled = stepsSoFar === null && runsUntilIdle;
     const view = await this.prompter.choose(lookAt, [
@@ -262,7 +262,7 @@ export class Stepper {
   }
 
   async #runQuery(stepsSoFar: readonly ScheduledStep[]): Promise<void> {
-    const { whichDatabase, query } = cliMessages().stepping;
+    const { whichDatabase, query } = simulatorMessages().stepping;
     const [only, ...others] = this.base.scenario.databases.map(({ name }) => ({ value: name, name }));
     if (!only) return;
     const guest = others.length === 0 ? only.value : await this.prompter.choose(whichDatabase, [only, ...others]);
@@ -273,7 +273,7 @@ export class Stepper {
   }
 
   async #injectFault(stop: Stop): Promise<undefined> {
-    const { whichFault } = cliMessages().stepping;
+    const { whichFault } = simulatorMessages().stepping;
     const { operation } = assertDefined(stop.next, 'next operation');
     const faultKinds = possibleFaults(operation);
     const kind = await this.prompter.choose(
@@ -290,7 +290,7 @@ export class Stepper {
   }
 
   async #insertStep(stop: Stop): Promise<undefined> {
-    const { whichAction, actions, isDead } = cliMessages().stepping;
+    const { whichAction, actions, isDead } = simulatorMessages().stepping;
     const choices = this.base.scenario.processes.flatMap(({ name }): Choice<ScheduledStep>[] => {
       if (!this.#canGoFirst(name, stop)) return [];
       const disabled = !this.screen.isAlive(name) && isDead;
@@ -314,7 +314,7 @@ export class Stepper {
     const current = { steps: this.#steps, run: this.manualRun.run };
     const { steps, isCutShort } = await withRestart(this.base, current, name, place.step, this.server);
     if (!(await this.#applyChange(place, steps))) return;
-    if (isCutShort) this.screen.showNotes([cliMessages().stepping.scriptEnds(name)]);
+    if (isCutShort) this.screen.showNotes([simulatorMessages().stepping.scriptEnds(name)]);
     this.#stopIndex++;
   }
 
@@ -323,7 +323,7 @@ export class Stepper {
     const stepsWithoutNarration = withoutNarration(steps, selectedBranch(this.base), stop.step);
     const outcome = await runWithSessions(this.base, stepsWithoutNarration, this.server);
     if ('problems' in outcome) {
-      writeStderr(`${cliMessages().stepping.impossible}\n${explainStepFailure(outcome, this.screen.lang)}\n`);
+      writeStderr(`${simulatorMessages().stepping.impossible}\n${explainStepFailure(outcome, this.screen.lang)}\n`);
       return false;
     }
     this.#changes.push({ traceIndex: stop.at, stepsBefore: this.#steps });
@@ -342,7 +342,7 @@ export class Stepper {
   }
 
   async #goBack(): Promise<undefined> {
-    const { backTo, beginning } = cliMessages().stepping;
+    const { backTo, beginning } = simulatorMessages().stepping;
     const earlierStops = this.#stops.slice(0, this.#stopIndex).map((stop, index): Choice<Stop> => {
       const { step, actor, next } = stop;
       const name =
@@ -363,15 +363,15 @@ export class Stepper {
   }
 
   async #save(): Promise<undefined> {
-    const { fileName } = cliMessages().stepping;
+    const { fileName } = simulatorMessages().stepping;
     const name = await this.prompter.input(fileName, `${this.base.scenario.id}-by-hand.yaml`);
     const scenario = await scenarioToSave(this.base, this.#steps, this.server);
     writeStderr(`${await this.#saver.save(name, scenario)}\n`);
     if (scenario && listExternalHandlers(this.base.scenario).size > 0)
-      writeStderr(`${cliMessages().programFlag.notInFile}\n`);
+      writeStderr(`${simulatorMessages().programFlag.notInFile}\n`);
   }
 
   #withCancel<T>(choices: readonly Choice<T>[]): Choice<T | null>[] {
-    return [...choices, { value: null, name: cliMessages().stepping.cancel }];
+    return [...choices, { value: null, name: simulatorMessages().stepping.cancel }];
   }
 }

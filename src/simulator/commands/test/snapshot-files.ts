@@ -3,12 +3,13 @@ import { basename, dirname, join } from 'node:path';
 import type { ForceFlag } from '../../../cli/files/named-output.js';
 import { hasSnapshotText, isReadOnly, snapshotFolder } from '../../../cli/files/protection.js';
 import { isYaml } from '../../../cli/files/yaml-name.js';
-import { cliMessages, fileErrorText } from '../../../cli/messages/cli-messages.js';
 import { fileOutput } from '../../../cli/output.js';
+import { commonMessages, fileErrorText } from '../../../common/messages/common-messages.js';
 import { UsageError } from '../../../common/model/errors.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { parseFile } from '../../load/load.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import { detectFileKind } from '../../scenario/expand/definitions.js';
 import { listVariantNames } from '../../suite/cases.js';
 import type { SnapshotFile } from '../../suite/snapshot.js';
@@ -40,9 +41,9 @@ export function openSnapshotFile(
     },
     write: async (text) => {
       const duplicate = findDuplicate();
-      if (duplicate !== null) return cliMessages().duplicateSnapshotId(duplicate);
+      if (duplicate !== null) return simulatorMessages().duplicateSnapshotId(duplicate);
       try {
-        if (!force && isReadOnly(target)) return cliMessages().snapshotIsReadOnly;
+        if (!force && isReadOnly(target)) return simulatorMessages().snapshotIsReadOnly;
         mkdirSync(folder, { recursive: true });
         const output = fileOutput(target);
         try {
@@ -98,7 +99,7 @@ export function removeSnapshots(snapshots: readonly ObsoleteSnapshot[]): void {
     try {
       unlinkSync(path);
     } catch (error) {
-      throw new UsageError(cliMessages().cannotWrite(escapeControlChars(name), fileErrorText(error)));
+      throw new UsageError(commonMessages().cannotWrite(escapeControlChars(name), fileErrorText(error)));
     }
   }
 }

@@ -1,5 +1,4 @@
 import { isAbsolute, relative, resolve } from 'node:path';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { writeStderr } from '../../../cli/stderr.js';
 import { limits } from '../../../common/base/limits.js';
 import { type Diagnostic, isEffectWarning, isWarning } from '../../../common/model/diagnostic.js';
@@ -9,6 +8,7 @@ import { blankUnsafe, escapeControlChars } from '../../../common/text/visible.js
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { mutantTexts } from '../../../course/challenge/mutants/texts.js';
 import { checkFile } from '../../load/load.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import { wordings } from '../../messages/wordings.js';
 import { includedPrefix } from '../../report/errors/diagnostic-location.js';
 import { diagnosticSentence, diagnosticWordings, spanFrame } from '../../report/errors/diagnostics.js';
@@ -65,10 +65,10 @@ export function loadSuite(targets: readonly string[], selection: CaseSelection, 
   const files = targets.map((target) => loadSuiteFile(target, variant, ids, lang));
   const allEntries = files.flatMap(({ entries }) => entries);
   if (variant !== undefined && allEntries.length === 0)
-    throw new UsageError(cliMessages().noCaseOfVariant(escapeControlChars(variant)));
+    throw new UsageError(simulatorMessages().noCaseOfVariant(escapeControlChars(variant)));
   const selectedEntries = allEntries.filter(({ name, file }) => !filter || filter.test(name) || filter.test(file));
   if (selectedEntries.length === 0)
-    throw new UsageError(cliMessages().noCaseFor(escapeControlChars(filter?.source ?? '')));
+    throw new UsageError(simulatorMessages().noCaseFor(escapeControlChars(filter?.source ?? '')));
   const hasNoMutants = (entry: SuiteEntry) =>
     entry.kind === 'case' && entry.suiteCase.scenario.challenge?.kind !== 'fix';
   if (selection.mutants && selectedEntries.every(hasNoMutants)) throw new UsageError(mutantTexts.needsChallenge[lang]);
@@ -88,7 +88,7 @@ function externalHandlerEntries(allEntries: readonly SuiteEntry[], flags: Progra
     return scenario ? [{ ...entry, name: scenario.id, suiteCase: createCase(scenario, null) }] : [];
   });
   if (entries.length < firstEntryPerFile.length)
-    writeStderr(`${cliMessages().programFlag.skippedScenarios(firstEntryPerFile.length - entries.length)}\n`);
+    writeStderr(`${simulatorMessages().programFlag.skippedScenarios(firstEntryPerFile.length - entries.length)}\n`);
   return entries;
 }
 

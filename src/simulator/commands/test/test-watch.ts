@@ -6,13 +6,13 @@ import { platform } from '#platform';
 import { exitCodeByStatus } from '../../../cli/exit-codes.js';
 import { isYaml } from '../../../cli/files/yaml-name.js';
 import { interruptSignal, withoutSignalHandlers } from '../../../cli/interrupt.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { writeStderr } from '../../../cli/stderr.js';
 import { UsageError } from '../../../common/model/errors.js';
 import type { Language } from '../../../common/model/text.js';
 import type { PostgresEngine } from '../../../servers/engine.js';
 import { catalog } from '../../catalog/catalog.js';
 import { resolveLesson } from '../../catalog/current-course.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import { worstStatus } from '../../report/reporters/reporter.js';
 import { expandTargets, globBase } from '../scenario-paths.js';
 import { loadSuite, type Suite } from './suite-files.js';
@@ -69,7 +69,7 @@ export async function watchSuite(
         code = exitCodeByStatus[worstStatus(results)];
       }
       await triggers.ready();
-      writeStderr(`\n${cliMessages().watching}\n`);
+      writeStderr(`\n${simulatorMessages().watching}\n`);
     }
     return signal.aborted ? (signal.reason as number) : code;
   } finally {

@@ -1,7 +1,7 @@
 import { startEngines } from '../../../cli/engine.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
 import { resolveLanguage } from '../../../cli/terminal/terminal.js';
 import { UsageError } from '../../../common/model/errors.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
 import { expandTargets } from '../scenario-paths.js';
 import type { TestFlags } from './test-flags.js';
 
@@ -13,7 +13,7 @@ export async function test(givenFlags: TestFlags): Promise<number> {
   const { paths = [] } = flags;
   const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   if (flags.watch && !(process.stdout.isTTY && process.stdin.isTTY)) {
-    throw new UsageError(cliMessages().needsTerminal('--watch'));
+    throw new UsageError(simulatorMessages().needsTerminal('--watch'));
   }
   if (flags.list) {
     const { listCases } = await import('./test-list.js');

@@ -1,4 +1,3 @@
-import type { InputEffects } from '../../../verify/model/input-effects.js';
 import { CASE_STATUSES, type CaseStatus } from '../../suite/case-status.js';
 import type { CaseResult, Finding } from './result.js';
 
@@ -27,7 +26,7 @@ export interface SuiteSummary {
   /** Used only by `verify`. Skipped cases count as planned, but are not in `results`. */
   readonly skipped?: readonly SkippedCase[];
   /** Used only by `verify`: what each input did in the baseline. */
-  readonly inputs?: readonly (InputEffects & { readonly name: string })[];
+  readonly inputs?: readonly { readonly name: string }[];
   /** Snapshot files that belong to no scenario. */
   readonly obsolete: readonly string[];
   /** Whether the obsolete files were removed. */

@@ -1,11 +1,9 @@
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import type { OutcomeCode } from '../../../verify/verdict/severity.js';
 import { overallVerdict, type Run } from '../../engine/run.js';
 import { type Wording, wordings } from '../../messages/wordings.js';
 import { listExternalHandlers } from '../../scenario/external-handlers.js';
-import type { RunFinding } from '../../stored/problems/run-findings.js';
 import { scenarioLine } from '../../stored/snapshot/snapshot.js';
 import { storedWords } from '../../stored/words/en.js';
 import type { CaseStatus } from '../../suite/case-status.js';
@@ -52,40 +50,11 @@ export interface MutantTotals {
   readonly undecided: number;
 }
 
-export interface Finding extends LinkedFinding<FindingCode> {
+/** The codes are part of the JSON output. `mistake` is a bug in the user's handler, and `bug` is one in inbox-sim. */
+export interface Finding extends LinkedFinding<string> {
   /** The source line, optionally with a caret below it. */
   readonly frame: readonly string[];
 }
-
-/** The codes are part of the JSON output. `mistake` is a bug in the user's handler, and `bug` is one in inbox-sim. */
-export type FindingCode =
-  | RunFinding['code']
-  | 'postgres'
-  | 'snapshot'
-  | 'challenge'
-  | 'unlike-runs'
-  | 'diagnostic'
-  | 'unreadable'
-  | 'same-id'
-  | 'refused'
-  | 'program'
-  | 'no-start'
-  | 'mistake'
-  | 'note'
-  | 'warning'
-  | 'mutant'
-  | 'mutant-totals'
-  | Exclude<OutcomeCode, 'same'>
-  | 'without-fault'
-  | 'unsent-outbox'
-  | 'uncommitted'
-  | 'slot-lag'
-  | 'sent-again'
-  | 'partition-key'
-  | 'unused-entry'
-  | 'outside-calls'
-  | 'cannot-verify'
-  | 'bug';
 
 /** The files of a case, used to locate its findings. */
 export interface CaseSource {

@@ -6,8 +6,8 @@
  */
 import { limits } from '../../../common/base/limits.js';
 import { widthOf } from '../../../common/text/layout.js';
+import { shorten } from '../../../common/text/shorten.js';
 import { escapeControlChars, quoteBlank } from '../../../common/text/visible.js';
-import { shorten } from '../../../course/report/list-layout.js';
 import type { TraceEvent } from '../../trace/event.js';
 import {
   offsetOfEntry,

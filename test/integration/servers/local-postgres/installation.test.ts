@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from '
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { setLanguage } from '../../../../src/cli/messages/cli-messages.js';
+import { setLanguage } from '../../../../src/common/messages/language.js';
 import { findInstallation } from '../../../../src/servers/local-postgres/installation.js';
 import { canEnter, unprivilegedUserIn } from '../../../../src/servers/local-postgres/server-user.js';
 import { inFolder } from '../../../support/cli.js';

@@ -1,0 +1,14 @@
+import { en } from './general.en.js';
+import { ru } from './general.ru.js';
+import { currentLanguage } from './language.js';
+
+export function commonMessages(): typeof en {
+  return { en, ru }[currentLanguage()];
+}
+
+/** Describes a file system error without the paths in its original message. */
+export function fileErrorText(error: unknown): string {
+  const { code, message } = error as Error & { readonly code?: string };
+  const reasons: Readonly<Record<string, string>> = commonMessages().fileErrors;
+  return reasons[code ?? ''] ?? code ?? message;
+}

@@ -1,0 +1,19 @@
+import type { Command } from 'commander';
+import { languageOption } from '../../cli/shared-options.js';
+import { courseCommandMessages } from '../messages/course-command-messages.js';
+import type { MenuFlags } from './menu.js';
+
+/** The default command. Without a terminal it prints the help. */
+export function addMenu(program: Command, setExitCode: (code: number) => void): void {
+  const { help } = courseCommandMessages();
+  program
+    .command('menu')
+    .description(help.menu.about)
+    .option('--no-progress', help.menu.noProgress)
+    .option('--plain', help.menu.plain)
+    .addOption(languageOption())
+    .action(async (flags: MenuFlags) => {
+      if (process.stdin.isTTY && process.stdout.isTTY) setExitCode(await (await import('./menu.js')).menu(flags));
+      else program.outputHelp();
+    });
+}

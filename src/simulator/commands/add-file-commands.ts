@@ -1,0 +1,58 @@
+import { Argument, type Command, Option } from 'commander';
+import { exitCodesHelp } from '../../cli/help.js';
+import { cliMessages } from '../../cli/messages/cli-messages.js';
+import { languageOption } from '../../cli/shared-options.js';
+import {
+  entryOption,
+  type ModuleFlags,
+  moduleOption,
+  withModuleFlag,
+} from '../../javascript/commands/module-option.js';
+import { simulatorMessages } from '../messages/simulator-messages.js';
+import type { ShowFlags } from './show.js';
+import type { ValidateFlags } from './validate.js';
+
+export function addShow(program: Command, setExitCode: (code: number) => void): void {
+  const { help } = simulatorMessages();
+  program
+    .command('show')
+    .description(help.show.about)
+    .argument('<scenario>', cliMessages().help.shared.scenario)
+    .addOption(languageOption())
+    .action(async (scenario: string, flags: ShowFlags) =>
+      setExitCode(await (await import('./show.js')).show(scenario, flags)),
+    );
+}
+
+export function addValidate(program: Command, setExitCode: (code: number) => void): void {
+  const { help } = simulatorMessages();
+  program
+    .command('validate')
+    .description(help.validate.about)
+    .argument('[paths...]', help.validate.paths)
+    .addOption(
+      new Option('--format <format>', cliMessages().help.shared.format).choices(['text', 'json']).default('text'),
+    )
+    .addOption(languageOption())
+    .option('--strict', help.validate.strict)
+    .addOption(moduleOption())
+    .addOption(entryOption())
+    .addHelpText('after', exitCodesHelp(help.exitCodes.validate))
+    .action(async (paths: string[], flags: ValidateFlags & ModuleFlags) => {
+      const start = async () => (await import('./validate.js')).validate(paths, flags);
+      setExitCode(await withModuleFlag(flags, { target: null, showsConsole: false }, start));
+    });
+}
+
+export function addSchema(program: Command, setExitCode: (code: number) => void): void {
+  const { help } = simulatorMessages();
+  program
+    .command('schema')
+    .description(help.schema.about)
+    .addArgument(
+      new Argument('[kind]', help.schema.kind).choices(['scenario', 'service', 'course']).default('scenario'),
+    )
+    .action(async (kind: 'scenario' | 'service' | 'course') =>
+      setExitCode(await (await import('./schema.js')).schema(kind)),
+    );
+}

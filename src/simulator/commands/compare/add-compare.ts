@@ -1,0 +1,35 @@
+import { type Command, Option } from 'commander';
+import { exitCodesHelp } from '../../../cli/help.js';
+import { cliMessages } from '../../../cli/messages/cli-messages.js';
+import { addEngineOptions, forceOption, languageOption } from '../../../cli/shared-options.js';
+import { simulatorMessages } from '../../messages/simulator-messages.js';
+import { programOption, programTimeoutOption } from '../external-handler/program-options.js';
+import type { CompareFlags } from './compare-flags.js';
+
+export function addCompare(program: Command, setExitCode: (code: number) => void): void {
+  const { help } = simulatorMessages();
+  addEngineOptions(
+    program
+      .command('compare')
+      .description(help.compare.about)
+      .argument('<scenario>', cliMessages().help.shared.scenario)
+      .argument('<variant>', help.compare.variant)
+      .argument('[other]', help.compare.other)
+      .addOption(programOption())
+      .addOption(programTimeoutOption())
+      .addOption(
+        new Option('--format <format>', cliMessages().help.shared.format).choices(['text', 'json']).default('text'),
+      )
+      .addOption(languageOption())
+      .option('--no-pager', cliMessages().help.shared.noPager)
+      .option('--out <file>', cliMessages().help.shared.out)
+      .addOption(forceOption()),
+  )
+    .addHelpText('after', exitCodesHelp(help.exitCodes.compare))
+    .action(
+      async (scenario: string, left: string, right: string | undefined, flags: CompareFlags, command: Command) => {
+        if (right === undefined && !flags.program) command.error("error: missing required argument 'other'");
+        setExitCode(await (await import('./compare.js')).compare(scenario, left, right, flags));
+      },
+    );
+}
