@@ -28,9 +28,9 @@ jobs:
           - verify
           - package
           - browser
-          - slow-challenges
+          - slow-course
           - slow-explore
-          - slow-modules
+          - slow-javascript
           - slow-cli
           - slow-core
           - slow-verify

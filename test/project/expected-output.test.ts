@@ -9,7 +9,7 @@ test.each([
     ['test/integration/simulator/commands/run/step.test.ts'],
   ],
   [
-    'test/integration/output/report/compare/texts/any.txt',
+    'test/integration/simulator/report/compare/texts/any.txt',
     ['test/integration/simulator/report/compare/comparison.test.ts'],
   ],
   [

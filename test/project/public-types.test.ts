@@ -9,7 +9,7 @@ const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta
 const manifest: { exports: Record<string, { types?: string }> } = JSON.parse(read('package.json'));
 const entries = Object.values(manifest.exports).flatMap(({ types }) => (types ? posix.normalize(types) : []));
 
-/** Follows imports only within the library and the modules. The trace schema and `test/compat` hold the types of the trace. */
+/** Follows imports only to the API's own types. The trace schema and `test/compat` hold the types of the trace. */
 function collectDeclarations(entry: string): string {
   const files = new Set([entry]);
   const sections: string[] = [];
@@ -18,7 +18,7 @@ function collectDeclarations(entry: string): string {
     sections.push(`// ${file}\n${code}`);
     for (const [, name] of code.matchAll(/['"](\.[^'"]+)\.js['"]/g)) {
       const imported = posix.join(posix.dirname(file), `${name}.d.ts`);
-      if (/^dist\/types\/(?:library|modules)\//.test(imported)) files.add(imported);
+      if (/\/(?:api|serve|javascript)\//.test(imported)) files.add(imported);
     }
   }
   return sections.join('\n');

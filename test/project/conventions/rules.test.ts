@@ -24,7 +24,7 @@ const sources = readSources(fileURLToPath(new URL('../../../src', import.meta.ur
 
 const rules: readonly (readonly [name: string, rule: Rule])[] = [
   ['imports go to lower levels only', levelRule],
-  ['the two products import nothing of each other', productRule],
+  ['each product uses only those in its row of the table', productRule],
   ["Kafka's clients only send requests", kafkaClientRule],
   ['only the roles of verify read names', namesRule],
   ["no code tests a schedule's kind", scheduleKindRule],
@@ -74,48 +74,58 @@ describe('the sources', () => {
   });
 });
 
+const advice = 'move what both need to a folder that both may use, or hand it in as an argument';
+
 describe('the level rule', () => {
-  it('allows the same folder, lower levels and packages', () => {
+  it('allows the same folder, lower levels, other products and packages', () => {
     const files = {
       'servers/kafka/a.ts': "import { b } from './b.js'; import { c } from '../../common/model/c.js'; import 'yaml';",
-      'simulator/programs/history/a.ts':
-        "import { b } from '../ports.js'; import { c } from '../../../servers/kafka/c.js';",
-      'index.ts': "import { a } from './app/a.js';",
+      'simulator/engine/a.ts': "import { b } from '../trace/b.js'; import { c } from '../../servers/kafka/c.js';",
+      'simulator/report/a.ts': "import { a } from '../stored/a.js';",
     };
     expect(found(levelRule, files)).toEqual([]);
   });
 
-  it('rejects a higher level, another folder of the same level and an unknown folder, also for types', () => {
+  it('rejects a higher level, the same level and a folder without one, also for types', () => {
     const files = {
       'common/base/a.ts': "import type { B } from '../model/b.js';",
       'servers/kafka/a.ts': "\nexport { b } from '../postgres/b.js';",
-      'cli/a.ts': "import { b } from '../index.js';",
-      'index.ts': "import { a } from './cli/a.js';",
-      'app/a.ts': "import { a } from '../cli/a.js';",
-      'simulator/engine/a.ts': "const b = import('../../helpers/b.js');",
-      'helpers/b.ts': '',
+      'simulator/engine/a.ts': "const b = import('../report/b.js');",
     };
-    const instead = 'move what both need to a lower level, or hand it in as an argument';
     expect(found(levelRule, files)).toEqual([
-      `src/common/base/a.ts:1: common/base (level 0) imports src/common/model/b.ts; ${instead}`,
-      `src/servers/kafka/a.ts:2: servers/kafka (level 3) imports src/servers/postgres/b.ts; ${instead}`,
-      `src/cli/a.ts:1: cli (level 20) imports src/index.ts; ${instead}`,
-      `src/index.ts:1: index.ts (level 20) imports src/cli/a.ts; ${instead}`,
-      `src/app/a.ts:1: app (level 17) imports src/cli/a.ts; ${instead}`,
-      `src/simulator/engine/a.ts:1: simulator/engine (level 8) imports src/helpers/b.ts; ${instead}`,
-      'src/helpers/b.ts: its folder has no level; give it one in the table of docs/development/architecture.md and in test/project/conventions/rules.ts',
+      `src/common/base/a.ts:1: common/base (level 0) may not import src/common/model/b.ts; ${advice}`,
+      `src/servers/kafka/a.ts:2: servers/kafka (level 0) may not import src/servers/postgres/b.ts; ${advice}`,
+      `src/simulator/engine/a.ts:1: simulator/engine (level 3) may not import src/simulator/report/b.ts; ${advice}`,
     ]);
   });
 });
 
-it('the rule about products finds an import of the other one, also from a lower level', () => {
-  const files = {
-    'verify/a.ts': "import type { T } from '../simulator/trace/t.js';\nimport { b } from './compare/b.js';",
-    'output/report/a.ts': "import { a } from '../../verify/a.js';",
-  };
-  expect(found(productRule, files)).toEqual([
-    'src/verify/a.ts:1: src/simulator/trace/t.ts is the other product; move what both need to src/common or src/servers',
-  ]);
+describe('the product rule', () => {
+  it('allows the table, and any product for the commands and the API', () => {
+    const files = {
+      'explore/a.ts': "import '../simulator/engine/a.js'; import '../common/api/a.js';",
+      'verify/report/a.ts': "import '../../simulator/picture/a.js';",
+      'simulator/commands/a.ts':
+        "import '../../course/a.js'; import '../../cli/a.js'; import '../../explore/api/a.js';",
+      'index.ts': "import './verify/api/a.js';",
+    };
+    expect(found(productRule, files)).toEqual([]);
+  });
+
+  it('rejects another product, a folder outside the table, and an import of a higher layer', () => {
+    const files = {
+      'verify/a.ts': "import type { T } from '../simulator/trace/t.js';",
+      'helpers/a.ts': "import '../servers/a.js';",
+      'explore/a.ts': "import './api/a.js';",
+      'verify/api/a.ts': "import '../../cli/a.js';",
+    };
+    expect(found(productRule, files)).toEqual([
+      `src/verify/a.ts:1: verify may not import src/simulator/trace/t.ts; ${advice}`,
+      `src/helpers/a.ts:1: helpers may not import src/servers/a.ts; ${advice}`,
+      `src/explore/a.ts:1: the logic of explore may not import src/explore/api/a.ts; ${advice}`,
+      `src/verify/api/a.ts:1: the api of verify may not import src/cli/a.ts; ${advice}`,
+    ]);
+  });
 });
 
 describe('the Kafka client rule', () => {
@@ -145,16 +155,16 @@ it('the rule about names finds an import from outside the roles', () => {
 describe('the stored output rule', () => {
   it('finds the reports, their words and the texts of lower levels, and allows the other direction', () => {
     const files = {
-      'output/stored/a.ts': "import type { W } from '../wording/w.js';\nimport { r } from '../report/r.js';",
-      'output/stored/b.ts': 'use(limits.report, variant.summary, storedLimits);',
-      'output/report/r.ts': "import { a } from '../stored/a.js'; use(limits.report);",
+      'simulator/stored/a.ts': "import type { W } from '../messages/w.js';\nimport { r } from '../report/r.js';",
+      'simulator/stored/b.ts': 'use(limits.report, variant.summary, storedLimits);',
+      'simulator/report/r.ts': "import { a } from '../stored/a.js'; use(limits.report);",
     };
-    const instead = 'may change in any release; write what you need in src/output/stored';
+    const instead = 'may change in any release; write what you need in src/simulator/stored';
     expect(found(storedRule, files)).toEqual([
-      `src/output/stored/a.ts:1: src/output/wording/w.ts ${instead}`,
-      `src/output/stored/a.ts:2: src/output/report/r.ts ${instead}`,
-      `src/output/stored/b.ts:1: limits ${instead}`,
-      `src/output/stored/b.ts:1: .summary ${instead}`,
+      `src/simulator/stored/a.ts:1: src/simulator/messages/w.ts ${instead}`,
+      `src/simulator/stored/a.ts:2: src/simulator/report/r.ts ${instead}`,
+      `src/simulator/stored/b.ts:1: limits ${instead}`,
+      `src/simulator/stored/b.ts:1: .summary ${instead}`,
     ]);
   });
 });
@@ -195,7 +205,7 @@ describe('the plain code rule', () => {
     ['rows.map((each) => each.id);', 'use a specific noun instead of "each"'],
     ['for (const each of rows) use(each);', 'use a specific noun instead of "each"'],
   ])('finds %s', (text, instead) => {
-    expect(found(plainCodeRule, { 'app/a.ts': text })).toEqual([`src/app/a.ts:1: ${instead}`]);
+    expect(found(plainCodeRule, { 'course/a.ts': text })).toEqual([`src/course/a.ts:1: ${instead}`]);
   });
 
   it.each([
@@ -206,16 +216,18 @@ describe('the plain code rule', () => {
     'use(...[a, b].map(f));',
     'const { each } = step;',
   ])('allows %s', (text) => {
-    expect(found(plainCodeRule, { 'app/a.ts': text })).toEqual([]);
+    expect(found(plainCodeRule, { 'course/a.ts': text })).toEqual([]);
   });
 });
 
 it('the translation rule finds languages that are passed by position', () => {
   const files = {
-    'app/a.ts': 'function f(en: string, ru: string) {}',
-    'app/b.ts': 'function f({ en, ru }: LocalText) {}',
+    'course/a.ts': 'function f(en: string, ru: string) {}',
+    'course/b.ts': 'function f({ en, ru }: LocalText) {}',
   };
-  expect(found(translationRule, files)).toEqual(['src/app/a.ts:1: take a LocalText, so that callers write { en, ru }']);
+  expect(found(translationRule, files)).toEqual([
+    'src/course/a.ts:1: take a LocalText, so that callers write { en, ru }',
+  ]);
 });
 
 describe('the package rule', () => {
@@ -232,13 +244,13 @@ describe('the package rule', () => {
   it('finds a package or its subpath in another folder, and a package without a folder', () => {
     const files = {
       'simulator/engine/a.ts': "import { live } from '@electric-sql/pglite/live';",
-      'output/report/a.ts': "import type { Document } from 'yaml';",
+      'simulator/report/a.ts': "import type { Document } from 'yaml';",
       'simulator/scenario/a.ts': "import 'chalk';",
       'common/base/a.ts': "import 'fs';",
     };
     expect(found(packageRule, files)).toEqual([
       'src/simulator/engine/a.ts:1: @electric-sql/pglite belongs to src/servers/postgres; use what that folder offers',
-      'src/output/report/a.ts:1: yaml belongs to src/common/yaml and src/simulator/scenario and src/verify/service-file; use what that folder offers',
+      'src/simulator/report/a.ts:1: yaml belongs to src/common/yaml and src/simulator/scenario and src/verify/service-file; use what that folder offers',
       'src/simulator/scenario/a.ts:1: chalk belongs to src/cli and src/common/text; use what that folder offers',
       "src/common/base/a.ts:1: fs has no folder; write 'node:' before a module of Node, " +
         'or say in test/project/conventions/rules.ts which folder may use the package',
@@ -278,17 +290,17 @@ describe('the other rules', () => {
 
 describe('the vocabulary rule', () => {
   it.each([
-    ['a word within a name', 'app/a.ts', 'planTrials();', 'Trial; say subtest, test case or dry run'],
+    ['a word within a name', 'course/a.ts', 'planTrials();', 'Trial; say subtest, test case or dry run'],
     ['a variable', 'cli/a.ts', 'throw refusal;', 'refusal; say unsupported, rejection or permanent error'],
-    ['a word in its own layer', 'verify/a.ts', 'let goal;', 'goal; say expected state'],
+    ['a word in its own product', 'verify/a.ts', 'let goal;', 'goal; say expected state'],
   ])('finds %s', (_name, path, text, finding) => {
     expect(found(vocabularyRule, { [path]: text })).toEqual([`src/${path}:1: ${finding}`]);
   });
 
   it.each([
     ['a stored id', 'verify/a.ts', "const kinds = { refusal: 'refusal-1' };"],
-    ['another meaning in another layer', 'app/a.ts', 'let goal;'],
-    ['a longer word', 'app/a.ts', 'const isMendable = isPresent(feedback);'],
+    ['another meaning in another product', 'course/a.ts', 'let goal;'],
+    ['a longer word', 'course/a.ts', 'const isMendable = isPresent(feedback);'],
   ])('allows %s', (_name, path, text) => {
     expect(found(vocabularyRule, { [path]: text })).toEqual([]);
   });

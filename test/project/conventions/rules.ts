@@ -4,96 +4,111 @@ import { lineOf, type Source } from '../../support/sources/source.js';
 /** A project convention check. Each finding gives the location and says what to do instead. */
 export type Rule = (sources: readonly Source[]) => string[];
 
-/** The levels of docs/development/architecture.md, layer by layer. A file directly in `src` counts as a folder. */
-export const levels: Readonly<Record<string, number>> = {
+/** The table of docs/development/architecture.md: what the logic of each product may import, besides `common`. */
+export const usedProducts: Readonly<Record<string, readonly string[]>> = {
+  common: [],
+  servers: [],
+  simulator: ['servers'],
+  explore: ['servers', 'simulator'],
+  javascript: ['servers', 'simulator', 'explore'],
+  course: ['servers', 'simulator', 'explore'],
+  serve: ['servers', 'simulator'],
+  verify: ['servers', 'serve'],
+  explain: ['servers', 'simulator', 'course', 'verify'],
+  page: ['servers', 'simulator', 'explore', 'course', 'verify', 'explain'],
+};
+
+/** The report of `verify` is written in the simulator's formats: its reporters, its diagram and its JSON trace. */
+const extraUses: Readonly<Record<string, readonly string[]>> = { 'verify/report': ['simulator'] };
+
+/** Within its product, each of these folders imports only from a lower level. The other folders are above them all. */
+const levels: Readonly<Record<string, number>> = {
   'common/base': 0,
   'common/model': 1,
   'common/platform': 1,
   'common/processes': 2,
   'common/text': 2,
   'common/yaml': 2,
-  'servers/kafka': 3,
-  'servers/postgres': 3,
-  'servers/wire': 4,
-  'simulator/trace': 5,
-  'simulator/programs': 5,
-  'simulator/invariants': 6,
-  'simulator/scenario': 7,
-  'simulator/engine': 8,
-  'simulator/course': 8,
-  'simulator/explore': 9,
-  'simulator/grade': 9,
-  'simulator/suite': 9,
-  'simulator/stepping': 10,
-  'verify/service-file': 5,
-  verify: 6,
-  'output/picture': 11,
-  'output/json-trace': 12,
-  'output/stored': 13,
-  'output/wording': 14,
-  'output/report': 15,
-  'output/explain': 16,
-  app: 17,
-  build: 17,
-  modules: 18,
-  library: 19,
-  // The entry points have the same level, so none can import another.
-  cli: 20,
-  page: 20,
-  'build.ts': 20,
-  'index.ts': 20,
-  'servers.ts': 20,
+  'servers/kafka': 0,
+  'servers/postgres': 0,
+  'servers/wire': 1,
+  'simulator/trace': 0,
+  'simulator/programs': 0,
+  'simulator/invariants': 1,
+  'simulator/scenario': 2,
+  'simulator/engine': 3,
+  'simulator/suite': 4,
+  'simulator/picture': 5,
+  'simulator/json-trace': 6,
+  'simulator/stored': 7,
+  'verify/service-file': 0,
 };
 
-function layerOf(path: string): string {
+function productOf(path: string): string {
   return path.split('/')[0] ?? path;
 }
 
-/** The entry of `levels` that holds the file, or the folder that needs one. */
 function folderOf(path: string): string {
-  const inLayer = path.split('/', 2).join('/');
-  return inLayer in levels || !(layerOf(path) in levels) ? inLayer : layerOf(path);
+  return path.split('/', 2).join('/');
+}
+
+/** A `*` in `folder` stands for any product. */
+function isIn(path: string, folder: string): boolean {
+  return path.startsWith(`${folder.replace('*', productOf(path))}/`);
+}
+
+const layers = ['logic', 'api', 'commands'] as const;
+
+/** The API and the commands put products together, so they may use any of them. */
+function findLayer(path: string): (typeof layers)[number] {
+  if (isIn(path, 'cli') || isIn(path, '*/commands')) return 'commands';
+  const isEntryPoint = !path.includes('/') || isIn(path, 'build');
+  return isEntryPoint || (isIn(path, '*/api') && !isIn(path, 'common')) ? 'api' : 'logic';
+}
+
+function needsNode(path: string): boolean {
+  const folders = [
+    'javascript',
+    'serve',
+    'verify',
+    'common/api',
+    'common/processes',
+    'servers/wire',
+    'servers/local-postgres',
+  ];
+  return findLayer(path) !== 'logic' || folders.some((folder) => isIn(path, folder));
 }
 
 function place(source: Source, line: number): string {
   return `src/${source.path}:${line}`;
 }
 
-/** A file imports only from its own folder or from a lower level; `import type` is an import too. */
-export const levelRule: Rule = (sources) =>
-  sources.flatMap((source) => {
-    const own = folderOf(source.path);
-    const level = levels[own];
-    if (level === undefined) {
-      return [
-        `src/${source.path}: its folder has no level; give it one in the table of docs/development/architecture.md and in test/project/conventions/rules.ts`,
-      ];
-    }
-    return importsOf(source).flatMap(({ file, line }) => {
-      if (file === null || folderOf(file) === own || (levels[folderOf(file)] ?? Infinity) < level) return [];
-      return [
-        `${place(source, line)}: ${own} (level ${level}) imports src/${file}; ` +
-          'move what both need to a lower level, or hand it in as an argument',
-      ];
-    });
-  });
-
-const products = ['simulator', 'verify'];
-
-/** The two products import nothing of each other, whatever their levels. */
-export const productRule: Rule = (sources) =>
-  sources
-    .filter(({ path }) => products.includes(layerOf(path)))
-    .flatMap((source) =>
-      importsOf(source)
-        .filter(
-          ({ file }) => file !== null && products.includes(layerOf(file)) && layerOf(file) !== layerOf(source.path),
-        )
-        .map(
-          ({ file, line }) =>
-            `${place(source, line)}: src/${file} is the other product; move what both need to src/common or src/servers`,
-        ),
+/** Reports each import for which `findProblem` has a text. `import type` is an import too. */
+function createImportRule(findProblem: (path: string, imported: string) => string | null): Rule {
+  const advice = 'move what both need to a folder that both may use, or hand it in as an argument';
+  return (sources) =>
+    sources.flatMap((source) =>
+      importsOf(source).flatMap(({ file, line }) => {
+        const problem = file === null ? null : findProblem(source.path, file);
+        return problem === null ? [] : `${place(source, line)}: ${problem} may not import src/${file}; ${advice}`;
+      }),
     );
+}
+
+export const levelRule = createImportRule((path, imported) => {
+  const level = levels[folderOf(path)];
+  if (level === undefined || productOf(imported) !== productOf(path) || folderOf(imported) === folderOf(path))
+    return null;
+  return (levels[folderOf(imported)] ?? Infinity) < level ? null : `${folderOf(path)} (level ${level})`;
+});
+
+export const productRule = createImportRule((path, imported) => {
+  const product = productOf(path);
+  const layer = findLayer(path);
+  if (layers.indexOf(findLayer(imported)) > layers.indexOf(layer)) return `the ${layer} of ${product}`;
+  const allowed = ['common', product, ...(usedProducts[product] ?? []), ...(extraUses[folderOf(path)] ?? [])];
+  return layer !== 'logic' || allowed.includes(productOf(imported)) ? null : product;
+});
 
 const useClock = 'use the virtual clock, or the Host';
 const useChoices = 'draw from the choices, so that a run can be replayed';
@@ -110,8 +125,7 @@ export const determinismRule: Rule = (sources) =>
   sources
     .filter(
       ({ path }) =>
-        !['cli', 'library', 'modules', 'common/processes', 'servers/wire', 'verify'].includes(folderOf(path)) &&
-        path !== 'build.ts' &&
+        !needsNode(path) &&
         // A draft's date is only shown in a list, and never reaches a run.
         path !== 'page/playground/state/drafts.ts',
     )
@@ -130,11 +144,11 @@ const changingTexts =
 /** Stored output keeps its bytes, so it takes no words from the output for people, whatever the levels become. */
 export const storedRule: Rule = (sources) =>
   sources
-    .filter(({ path }) => folderOf(path) === 'output/stored')
+    .filter(({ path }) => isIn(path, 'simulator/stored'))
     .flatMap((source) =>
       [
         ...importsOf(source).flatMap(({ file, line }) =>
-          file !== null && ['output/report', 'output/wording'].includes(folderOf(file))
+          file !== null && (isIn(file, 'simulator/report') || isIn(file, '*/messages'))
             ? [{ line, what: `src/${file}` }]
             : [],
         ),
@@ -144,7 +158,7 @@ export const storedRule: Rule = (sources) =>
         })),
       ].map(
         ({ line, what }) =>
-          `${place(source, line)}: ${what} may change in any release; write what you need in src/output/stored`,
+          `${place(source, line)}: ${what} may change in any release; write what you need in src/simulator/stored`,
       ),
     );
 
@@ -225,9 +239,9 @@ export const translationRule: Rule = (sources) =>
 /** The folders that may import each package. No folder may import a package that is missing here. */
 const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['servers/postgres'],
-  pg: ['servers/postgres', 'servers/wire', 'modules', 'library'],
-  acorn: ['modules'],
-  ajv: ['output/json-trace'],
+  pg: ['servers/postgres', 'servers/wire', 'javascript', 'servers/local-postgres', 'serve'],
+  acorn: ['javascript'],
+  ajv: ['simulator/json-trace'],
   avsc: ['servers/wire'],
   protobufjs: ['servers/wire'],
   'node-forge': ['servers/wire'],
@@ -235,13 +249,13 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   lz4js: ['servers/wire'],
   zstddec: ['servers/wire'],
   yaml: ['common/yaml', 'simulator/scenario', 'verify/service-file'],
-  'fastest-levenshtein': ['common/yaml', 'cli'],
-  commander: ['cli'],
-  chokidar: ['cli'],
+  'fastest-levenshtein': ['common/yaml', 'cli', '*/commands'],
+  commander: ['cli', '*/commands'],
+  chokidar: ['cli', '*/commands'],
   'ci-info': ['cli'],
-  tinyglobby: ['cli'],
-  '@inquirer/core': ['cli'],
-  '@inquirer/prompts': ['cli'],
+  tinyglobby: ['cli', '*/commands'],
+  '@inquirer/core': ['cli', '*/commands'],
+  '@inquirer/prompts': ['cli', '*/commands'],
   chalk: ['cli', 'common/text'],
   'cli-table3': ['common/text'],
   'string-width': ['common/platform', 'page'],
@@ -256,7 +270,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   '@lezer/highlight': ['page'],
   '@noble/hashes': ['page'],
   fflate: ['page'],
-  esbuild: ['build', 'modules'],
+  esbuild: ['build', 'javascript'],
 };
 
 export const packageRule: Rule = (sources) =>
@@ -265,7 +279,7 @@ export const packageRule: Rule = (sources) =>
       if (!isPackage(found)) return [];
       const name = packageOf(found);
       const folders = packages[name];
-      if (folders?.includes(folderOf(source.path))) return [];
+      if (folders?.some((folder) => isIn(source.path, folder))) return [];
       return [
         folders
           ? `${place(source, found.line)}: ${name} belongs to src/${folders.join(' and src/')}; use what that folder offers`
@@ -289,7 +303,9 @@ export const barrelRule: Rule = (sources) =>
 /** Biome's useFilenamingConvention would miss the names of folders. */
 export const nameRule: Rule = (sources) =>
   sources
-    .filter(({ path }) => !/^(?:[a-z0-9]+(?:-[a-z0-9]+)*\/)*[a-z0-9]+(?:-[a-z0-9]+)*\.(?:d\.ts|tsx?)$/.test(path))
+    .filter(
+      ({ path }) => !/^(?:[a-z0-9]+(?:-[a-z0-9]+)*\/)*[a-z0-9]+(?:-[a-z0-9]+)*\.(?:(?:d|en|ru)\.ts|tsx?)$/.test(path),
+    )
     .map(
       ({ path }) => `src/${path}: name files and folders in kebab-case: small letters and digits, words joined by "-"`,
     );
@@ -299,7 +315,7 @@ interface RetiredWord {
   readonly pattern: RegExp;
   readonly instead: string;
   /** Left out if the word has no other meaning anywhere in `src`. */
-  readonly layer?: string;
+  readonly folder?: string;
 }
 
 const retiredWords: readonly RetiredWord[] = [
@@ -311,20 +327,20 @@ const retiredWords: readonly RetiredWord[] = [
   { pattern: /Excuse/g, instead: 'tolerated difference' },
   { pattern: /[aA]sAnnounced/g, instead: 'expected' },
   { pattern: /Mend(?![a-z])|\bmend(?=[A-Z])/g, instead: 'fix' },
-  { pattern: /Attack|\battack/g, instead: 'grading search', layer: 'app' },
-  { pattern: /\bPlace\b/g, instead: 'Sink', layer: 'verify' },
-  { pattern: /Goal|\bgoal/g, instead: 'expected state', layer: 'verify' },
-  { pattern: /Scene|\bscene/g, instead: 'cause context', layer: 'verify' },
-  { pattern: /\b[Ff]eed\b/g, instead: 'workload', layer: 'verify' },
-  { pattern: /Site|\bsite/g, instead: 'fault point', layer: 'verify' },
-  { pattern: /Doubled|\bdoubled/g, instead: 'duplicated', layer: 'verify' },
+  { pattern: /Attack|\battack/g, instead: 'grading search', folder: 'course/challenge' },
+  { pattern: /\bPlace\b/g, instead: 'Sink', folder: 'verify' },
+  { pattern: /Goal|\bgoal/g, instead: 'expected state', folder: 'verify' },
+  { pattern: /Scene|\bscene/g, instead: 'cause context', folder: 'verify/causes' },
+  { pattern: /\b[Ff]eed\b/g, instead: 'workload', folder: 'verify' },
+  { pattern: /Site|\bsite/g, instead: 'fault point', folder: 'verify' },
+  { pattern: /Doubled|\bdoubled/g, instead: 'duplicated', folder: 'verify' },
 ];
 
 /** Names use the standard terms. Strings are exempt, because stored ids and YAML keys keep the older words. */
 export const vocabularyRule: Rule = (sources) =>
   sources.flatMap((source) =>
     retiredWords
-      .filter(({ layer }) => layer === undefined || layer === layerOf(source.path))
+      .filter(({ folder }) => folder === undefined || isIn(source.path, folder))
       .flatMap(({ pattern, instead }) =>
         [...source.code.matchAll(pattern)].map(
           (match) => `${place(source, lineOf(source, match.index))}: ${match[0]}; say ${instead}`,

@@ -29,9 +29,9 @@ test('the README has a row for each folder', () => {
   expect(folders?.sort()).toEqual(listFolders('test'));
 });
 
-test.each(['unit', 'integration'])('test/%s has only the layers of src', (folder) => {
-  const layers = listFolders('src');
-  expect(listFolders(`test/${folder}`).filter((name) => !layers.includes(name))).toEqual([]);
+test.each(['unit', 'integration'])('test/%s has only the folders of src', (folder) => {
+  const products = listFolders('src');
+  expect(listFolders(`test/${folder}`).filter((name) => !products.includes(name))).toEqual([]);
 });
 
 test.each(['e2e', 'weekly', 'manual'])('each folder of test/%s has an npm script', (folder) => {

@@ -60,9 +60,9 @@ test.each(translations)('$ru links to Russian pages where they exist', ({ en, ru
 });
 
 test('Russian messages name Russian pages', () => {
-  const folder = 'src/simulator/messages/ru';
+  const folder = 'src';
   const files = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).filter((name) =>
-    name.endsWith('.ts'),
+    name.endsWith('.ru.ts'),
   );
   const pages = files.flatMap((name) => readText(`${folder}/${name}`).match(/docs\/[\w/-]+\.md/g) ?? []);
   expect(pages).not.toEqual([]);

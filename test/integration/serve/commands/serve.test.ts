@@ -202,7 +202,7 @@ test('serve does not load PostgreSQL for a lesson, and skips the engine too if t
   const [lesson, empty] = await Promise.all([load(['duplicate-900']), load([])]);
   expect(matching(lesson, /src\/\w+\/(?:wire\/kafka\/port|engine\/recorder)\.ts/)).toHaveLength(2);
   expect(
-    matching(lesson, /pglite|postgres-proxy|node_modules\/pg|postgres\/(?:server\/server|sessions)|app\/engine/),
+    matching(lesson, /pglite|postgres-proxy|node_modules\/pg|postgres\/(?:server\/server|sessions)|servers\/engine/),
   ).toEqual([]);
   expect(
     matching(
@@ -214,14 +214,14 @@ test('serve does not load PostgreSQL for a lesson, and skips the engine too if t
 
 test('run loads no Kafka server code, and only the option definitions from serve', async () => {
   const loaded = await loadedBy((nodeArg) => program(['run', 'duplicate-900'], { env: { NODE_OPTIONS: nodeArg } }));
-  expect(matching(loaded, /src\/output\/report\/run-report\/run-report\.ts/)).toHaveLength(1);
-  expect(matching(loaded, /src\/(?:servers\/wire\/kafka\/|.*\/serve[/.])/)).toEqual([
+  expect(matching(loaded, /src\/simulator\/report\/run-report\/run-report\.ts/)).toHaveLength(1);
+  expect(matching(loaded, /src\/(?:servers\/wire\/kafka\/|serve\/(?!messages\/))/)).toEqual([
     expect.stringMatching(/serve-flags\.ts$/),
   ]);
 });
 
 test('list loads no PGlite, no Kafka, no YAML parser and no Unicode tables', async () => {
   const loaded = await loadedBy((nodeArg) => program(['list'], { env: { NODE_OPTIONS: nodeArg } }));
-  expect(matching(loaded, /course\/list\.ts/)).toHaveLength(1);
+  expect(matching(loaded, /course\/commands\/list\.ts/)).toHaveLength(1);
   expect(matching(loaded, /pglite|servers\/kafka|node_modules\/(?:yaml|string-width)\//)).toEqual([]);
 });

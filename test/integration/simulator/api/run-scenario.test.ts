@@ -321,12 +321,12 @@ test('concurrent runs give the same results as sequential ones', async () => {
 test('every type of the trace can be imported by name', () => {
   const source = (path: string) => readFileSync(new URL(`../../../../src/${path}`, import.meta.url), 'utf8');
   const words = (text: string) => text.match(/\w+/g) ?? [];
-  const document = source('output/json-trace/document.ts');
+  const document = source('simulator/json-trace/document.ts');
   const declared = [...document.matchAll(/^export (?:interface|type) (\w+)/gm)].flatMap(([, name]) => name ?? []);
   const imported = [...document.matchAll(/^import type \{(.*?)\}/gm)].flatMap(([, names]) => words(names ?? ''));
-  const exported = [
-    ...source('index.ts').matchAll(/^export type \{([^}]*)\} from '(?!\.\/(?:library|modules))/gm),
-  ].flatMap(([, names]) => words(names ?? ''));
+  const exported = [...source('index.ts').matchAll(/^export type \{([^}]*)\} from '(?!\.\/javascript)/gm)].flatMap(
+    ([, names]) => words(names ?? ''),
+  );
   expect(exported.sort()).toEqual([...declared, ...imported].sort());
 });
 

@@ -56,9 +56,9 @@ const transcripts = ['outbox-by-hand', 'members-by-hand', 'processes-and-replica
 withSlowRows(test, { except: ['processes-and-replicas'] }).each(transcripts)(
   '%s produces the same trace on a server as on PGlite',
   async (name) => {
-    const scenario = loadValidScenario(stored(`../../output/report/scenarios/${name}.yaml`));
+    const scenario = loadValidScenario(stored(`../report/scenarios/${name}.yaml`));
     const runs = await runAllBranches(scenario, server);
     const trace = traceDocument({ scenario, runs, options: { target: name, variant: null, lang: 'en' } });
-    expect(`${compactJson(trace)}\n`).toBe(stored(`../../output/report/transcripts/${name}.json`));
+    expect(`${compactJson(trace)}\n`).toBe(stored(`../report/transcripts/${name}.json`));
   },
 );

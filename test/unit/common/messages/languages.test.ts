@@ -45,7 +45,7 @@ describe('messages', () => {
 
   test('are in English, except for the name of the other language', () => {
     const foreign = textsIn('en').filter(({ text }) => cyrillic.test(text));
-    expect(foreign.map(({ place }) => place)).toEqual(['output/wording/en/menu.ts:menu.language']);
+    expect(foreign.map(({ place }) => place)).toEqual(['course/messages/menu.en.ts:menu.language']);
   });
 
   test('are translated into Russian wherever the English is prose', () => {

@@ -10,7 +10,7 @@ import type { Language } from '../../../../src/common/model/text.js';
 /** A message, or one literal of a message function. `{}` replaces each variable. */
 export interface MessageText {
   readonly language: Language;
-  /** The file and the key path, such as `output/wording/en/menu.ts:menu.quit`. */
+  /** The file and the key path, such as `course/messages/menu.en.ts:menu.quit`. */
   readonly place: string;
   readonly text: string;
 }
@@ -25,7 +25,7 @@ const appendKey = (place: string, key: string) => (place.endsWith(':') ? place +
 
 /** Returns undefined for a file that is not a catalog. */
 export function findCatalogLanguage(file: string): Language | undefined {
-  return asLanguage(/^output\/wording\/(\w+)\//.exec(file)?.[1]);
+  return asLanguage(/\/messages\/[\w-]+\.(\w+)\.ts\b/.exec(file)?.[1]);
 }
 
 function readName(node: AnyNode | null | undefined): string | undefined {
