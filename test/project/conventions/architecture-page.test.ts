@@ -13,15 +13,12 @@ test.each(contributorPages)('the paths in %s exist', (page) => {
   expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });
 
-test.each(products.filter((name) => name !== 'page'))(
-  'the README of %s fits a screen, and its paths exist',
-  (product) => {
-    const text = readText(`src/${product}/README.md`);
-    const paths = text.match(/(?<=`)(?!src\/|inbox-sim\/)[\w-]+(?:\/[\w./-]+|\.ts)(?=`)/g) ?? [];
-    expect(paths.filter((path) => !existsSync(join(root, 'src', product, path)))).toEqual([]);
-    expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
-  },
-);
+test.each(products)('the README of %s fits a screen, and its paths exist', (product) => {
+  const text = readText(`src/${product}/README.md`);
+  const paths = text.match(/(?<=`)(?!src\/|inbox-sim\/)[\w-]+(?:\/[\w./-]+|\.ts)(?=`)/g) ?? [];
+  expect(paths.filter((path) => !existsSync(join(root, 'src', product, path)))).toEqual([]);
+  expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
+});
 
 test('the documented table of imports is the enforced one', () => {
   const rows = [
