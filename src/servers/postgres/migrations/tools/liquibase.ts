@@ -2,7 +2,7 @@
 
 import { blankOut } from '../../sql/blank-out.js';
 import { type Span, tokenize } from '../../sql/lexer.js';
-import { planByName } from '../plain.js';
+import { downName, planByName } from '../plain.js';
 import { migrationProblems } from '../texts.js';
 import { type Folder, InvalidMigration, isSql, type Line, listLines, type Tool } from '../tool.js';
 import { joinParts, joinWholeFile, type Part } from '../transactions.js';
@@ -18,7 +18,8 @@ const unsupportedAttribute =
 
 export const liquibase: Tool = {
   name,
-  recognizes: (folder) => folder.paths.some((path) => isSql(path) && header.test(folder.text(path))),
+  recognizes: (folder) =>
+    folder.paths.some((path) => isSql(path) && !downName.test(path) && header.test(folder.text(path))),
   select(folder) {
     const { applied } = planByName(folder.paths.filter(isSql), folder);
     // Only a root changelog defines an order, and `includeAll` compares paths as text.
