@@ -7,9 +7,14 @@ const needsName = (key: string, names: string) => ({
   ru: `в этой задаче в "${key}" можно менять несколько частей; запишите каждую под её именем: ${names}`,
 });
 
+const notEditable = (key: string) => ({
+  en: `"${key}" is not editable in this challenge; remove it`,
+  ru: `"${key}" в этой задаче менять нельзя; уберите этот ключ`,
+});
+
 /**
  * Rewrites `code: TEXT` in a solution file to `code: { NAME: TEXT }`, and likewise `schema`. The name gets the position
- * of the outer key. Reports an error if several editable parts fit.
+ * of the outer key. Reports an error unless exactly one editable part fits.
  */
 export function expandUnnamedParts(root: Node, parts: readonly ChallengePart[], reader: Reader): void {
   for (const pair of pairsOf(root)) {
@@ -17,6 +22,8 @@ export function expandUnnamedParts(root: Node, parts: readonly ChallengePart[], 
     const key = String(pair.key);
     const names = parts.filter(({ kind, solution }) => kind === key && solution !== null).map((part) => part.of);
     if (names.length > 1) reader.report('wrong-challenge', spanOf(pair.key), { why: needsName(key, names.join(', ')) });
+    if (names.length === 0 && (key === 'schema' || key === 'code'))
+      reader.report('wrong-challenge', spanOf(pair.key), { why: notEditable(key) });
     if (names.length !== 1) continue;
     const name = new Scalar(names[0]);
     name.range = pair.key.range ?? null;

@@ -107,6 +107,12 @@ test('the advice for joined lines quotes the key that the student wrote', () => 
   ]);
 });
 
+test('a schema is refused if only the code is editable', () => {
+  expect(parse('schema: CREATE TABLE t ()\ncode: BEGIN\n', loadFile(readScenario('mend-the-relay'), 'en'))).toBe(
+    'line 1: "schema" is not editable in this challenge; remove it',
+  );
+});
+
 test('text without a name is refused if several parts are editable', () => {
   expect(parse('code: |\n  BEGIN\n', loadFile(readScenario('build-it-all'), 'en'))).toBe(
     'line 1: "code" has several editable parts in this challenge; put each text under its name: shop, relay, billing',
