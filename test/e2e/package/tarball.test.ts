@@ -47,13 +47,17 @@ describe('the packed package', () => {
     const declared = files.filter((path) => path.endsWith('.d.ts')).map(dirname);
     expect([...new Set(declared)].sort()).toEqual([
       'dist/types',
+      'dist/types/common/api',
       'dist/types/common/base',
       'dist/types/common/model',
-      'dist/types/library/types',
-      'dist/types/modules',
-      'dist/types/output/json-trace',
-      'dist/types/output/picture',
+      'dist/types/explore/api',
+      'dist/types/javascript',
+      'dist/types/serve',
+      'dist/types/simulator/api',
+      'dist/types/simulator/json-trace',
+      'dist/types/simulator/picture',
       'dist/types/simulator/trace',
+      'dist/types/verify/api',
     ]);
     expect(files.filter((path) => /^(test|src|out)\//.test(path))).toEqual([]);
   });

@@ -21,9 +21,7 @@ test.each(products)('the README of %s fits a screen, and its paths exist', (prod
 });
 
 test('the documented table of imports is the enforced one', () => {
-  const rows = [
-    ...readText('docs/development/architecture.md').matchAll(/^\| \[`src\/(\w+)`\][^|]*\|[^|]*\|([^|]*)\|$/gm),
-  ];
+  const rows = [...readText('docs/development/architecture.md').matchAll(/^\| `src\/(\w+)` *\|[^|]*\|([^|]*)\|$/gm)];
   const documented = rows.map(([, product, used = '']) => [product, used.match(/(?<=`)\w+(?=`)/g) ?? []]);
   expect({ common: [], ...Object.fromEntries(documented) }).toEqual(usedProducts);
 });
