@@ -2,7 +2,7 @@
 
 import { isWord, splitStatements } from '../sql/split.js';
 import { withoutDownSections } from './down-sections.js';
-import { type Folder, hasComment } from './tool.js';
+import { downName, type Folder, hasComment } from './tool.js';
 import { joinWholeFile } from './transactions.js';
 
 /** The comments of SQLx, Graphile Migrate and Atlas. */
@@ -15,8 +15,6 @@ export function readPlainFile(text: string): string {
   return asksForNoTransaction(sql) ? joinWholeFile(sql, { commitsEach: true }) : sql;
 }
 
-/** Unambiguous down migration names, as used by golang-migrate, Prisma, Diesel, yoyo and Postgrator. */
-export const downName = /(?:^|[./])down\.sql$|\.rollback\.sql$|(?:^|\/)\d+\.undo\.[^/]*$/i;
 const endsWithDown = /(?:^|[\s._/-])(?:down|rollback)\.sql$|(?:^|\/)(?:down|rollback)\//i;
 const upWords = ['up', 'do', 'apply', 'deploy'];
 const downWords = ['down', 'undo', 'rollback', 'revert'];

@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../../common/base/groups.js';
 import type { SkipReason } from '../../../common/model/diagnostic.js';
-import { downName, planByName } from './plain.js';
-import { type Folder, InvalidMigration, isSql, padNumbers, sortBy, type Tool } from './tool.js';
+import { planByName } from './plain.js';
+import { downName, type Folder, InvalidMigration, isSql, padNumbers, sortBy, type Tool } from './tool.js';
 import { dbmate } from './tools/dbmate.js';
 import { flyway } from './tools/flyway.js';
 import { goose, sqlMigrate } from './tools/goose.js';

@@ -42,6 +42,9 @@ export class InvalidMigration extends Error {
 
 export const isSql = (path: string): boolean => /\.sql$/i.test(path);
 
+/** Unambiguous down migration names, as used by golang-migrate, Prisma, Diesel, yoyo and Postgrator. */
+export const downName = /(?:^|[./])down\.sql$|\.rollback\.sql$|(?:^|\/)\d+\.undo\.[^/]*$/i;
+
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 /** The `.sql` files that are not in a subfolder. */
@@ -54,8 +57,11 @@ export function hasComment(sql: string, pattern: RegExp): boolean {
   return tokenize(sql).some(({ kind, text }) => kind === 'comment' && text.startsWith('--') && pattern.test(text));
 }
 
+/** The files whose text may identify a tool. A page embeds every file that is read, so down migrations stay unread. */
+export const listOwnUpSql = (folder: Folder): string[] => listOwnSql(folder).filter((path) => !downName.test(path));
+
 export function anyOwnFileHas(folder: Folder, comment: RegExp): boolean {
-  return listOwnSql(folder).some((path) => hasComment(folder.text(path), comment));
+  return listOwnUpSql(folder).some((path) => hasComment(folder.text(path), comment));
 }
 
 export interface Line {

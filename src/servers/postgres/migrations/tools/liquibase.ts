@@ -2,9 +2,9 @@
 
 import { blankOut } from '../../sql/blank-out.js';
 import { type Span, tokenize } from '../../sql/lexer.js';
-import { downName, planByName } from '../plain.js';
+import { planByName } from '../plain.js';
 import { migrationProblems } from '../texts.js';
-import { type Folder, InvalidMigration, isSql, type Line, listLines, type Tool } from '../tool.js';
+import { downName, type Folder, InvalidMigration, isSql, type Line, listLines, type Tool } from '../tool.js';
 import { joinParts, joinWholeFile, type Part } from '../transactions.js';
 
 const name = 'Liquibase';

@@ -1,5 +1,5 @@
 import { migrationProblems } from '../texts.js';
-import { type Folder, InvalidMigration, listOwnSql, type Tool } from '../tool.js';
+import { type Folder, InvalidMigration, listOwnSql, listOwnUpSql, type Tool } from '../tool.js';
 import { joinWholeFile } from '../transactions.js';
 
 const rollbackSuffix = '.rollback.sql';
@@ -14,9 +14,10 @@ function readDirective(sql: string, name: 'depends' | 'transactional'): string[]
 export const yoyo: Tool = {
   name: 'yoyo',
   recognizes: (folder) =>
-    listOwnSql(folder).some((path) => {
+    listOwnSql(folder).some((path) => path.endsWith(rollbackSuffix)) ||
+    listOwnUpSql(folder).some((path) => {
       const text = folder.text(path);
-      return path.endsWith(rollbackSuffix) || readDirective(text, 'depends') || readDirective(text, 'transactional');
+      return readDirective(text, 'depends') || readDirective(text, 'transactional');
     }),
   select(folder) {
     const paths = listOwnSql(folder)
