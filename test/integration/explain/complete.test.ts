@@ -157,7 +157,7 @@ describe('completion', () => {
 
 /** Declarations of names, partition numbers, and data. */
 const chosenByAuthor =
-  /^(databases|topics|events|groups|processes|actors|branches|define|variants|branches\/\*\/actors|challenge\/(must-win|must-lose|backlog|replay))\/[^/]+$|\/\d+$|\/(value|body|rows|headers|memory|sessions|pending|tables\/[^/]+)\//;
+  /^(databases|topics|events|groups|processes|actors|branches|define|variants|branches\/\*\/actors|challenge\/(must-win|must-lose|backlog|replay|inputs|inputs\/[^/]+\/fields))\/[^/]+$|\/\d+$|\/(value|body|rows|headers|memory|sessions|pending|tables\/[^/]+)\//;
 
 function keysIn(text: string) {
   const keys: { path: string; key: string; start: number; end: number }[] = [];
