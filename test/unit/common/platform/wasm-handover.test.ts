@@ -16,9 +16,9 @@ test('a thread reuses the module of the previous one, and compiles it if that on
   tags: 'slow',
 }, async () => {
   const result = await script(`${importPlatform}
-    for (const code of ${JSON.stringify([thread, thread, thread, 'throw "failed"', thread, thread])}) {
+    for (const code of ${JSON.stringify([thread, thread, thread, 'throw new Error("failed")', thread, thread])}) {
       const file = new URL('data:text/javascript,' + encodeURIComponent(code));
-      await new Promise((onExit) => platform.startThread(file, null, { onMessage: console.log, onError: console.log, onExit }));
+      await new Promise((onExit) => platform.startThread(file, null, { onMessage: console.log, onError: ({ message }) => console.log(message), onExit }));
     }`);
   expect(result).toEqual({
     code: 0,
