@@ -1,7 +1,9 @@
 // A page has no file system, so the files that its scenario reads are embedded in it.
 
 import type { ReadFile } from '../../common/yaml/read-file.js';
+import { isSql } from '../../servers/postgres/migrations/tool.js';
 import { loadScenario } from '../scenario/load.js';
+import type { Scenario } from '../scenario/scenario.js';
 import { relativeFileReader, type ScenarioFile } from './scenario-files.js';
 
 type AttachedFiles = NonNullable<ScenarioFile['attached']>;
@@ -15,8 +17,21 @@ export function filesToAttach({ path, text }: ScenarioFile): AttachedFiles {
     if ('text' in file) textsByPath.set(splitPath(name).join('/'), file.text);
     return file;
   };
-  loadScenario(text, Object.assign(read, { list: fromDisk.list }));
-  return Object.fromEntries(textsByPath);
+  const loaded = loadScenario(text, Object.assign(read, { list: fromDisk.list }));
+  const readFiles = Object.fromEntries(textsByPath);
+  return loaded.kind === 'scenario' ? withoutSkippedSql(readFiles, text, loaded.scenario) : readFiles;
+}
+
+/** The search for a folder's tool also reads files that do not run. A page needs them only if they identify the tool. */
+function withoutSkippedSql(files: AttachedFiles, text: string, scenario: Scenario): AttachedFiles {
+  const databases = [scenario, ...scenario.branches].flatMap((owner) => owner.databases ?? []);
+  const schemaFiles = databases.flatMap(({ schema }) => (schema.kind === 'custom' ? schema.files : []));
+  const applied = new Set(schemaFiles.map(({ name }) => splitPath(name).join('/')));
+  const used = Object.fromEntries(Object.entries(files).filter(([path]) => !isSql(path) || applied.has(path)));
+  if (Object.keys(used).length === Object.keys(files).length) return files;
+  const reloaded = loadScenario(text, readAttached(used));
+  const isSame = reloaded.kind === 'scenario' && JSON.stringify(reloaded.scenario) === JSON.stringify(scenario);
+  return isSame ? used : files;
 }
 
 export function readAttached(attached: AttachedFiles): ReadFile {

@@ -15,6 +15,7 @@ const project = {
   'cases/shared/common.yaml': 'databases: { shop: { schema: ../../db/ } }',
   'db/2_a/up.sql': '\ufeffCREATE TABLE a (id int PRIMARY KEY);\r\n',
   'db/2_a/down.sql': 'DROP TABLE a;',
+  'db/2_a/rollback.sql': 'DROP TABLE a;',
   'db/10_b/up.sql': 'CREATE TABLE b (id int PRIMARY KEY);',
 };
 
