@@ -29,6 +29,11 @@ const texts = (page: Page, selector: string) =>
   expect.poll(() => page.locator(selector).allTextContents(), { timeout: 20_000 });
 const tool = (page: Page, name: string) => page.locator(`[data-write=${name}]`).click();
 
+/** Waits until the editor has reacted to a change. It measures and scrolls in the next frames. */
+async function settle(page: Page) {
+  for (let frame = 0; frame < 3; frame++) await page.evaluate('new Promise(requestAnimationFrame)');
+}
+
 function openFile(page: Page, content: string | Buffer) {
   return page
     .locator('.write input')
@@ -166,6 +171,26 @@ describe('Write it', () => {
       after.push((await download(page))[1]?.replace(original, ''));
     }
     expect(after).toEqual(['', 'oops: 1', '', 'oops: 1']);
+  });
+
+  it('shows the suggestions when the cursor is out of view, and when the editor shrinks', async () => {
+    const page = await openEditor({ viewport: phone, hasTouch: true, isMobile: true });
+    const scroller = page.locator('.cm-scroller');
+    // The first run scrolls to its step, unless the editor has the focus.
+    await expect.poll(() => scroller.evaluate(({ scrollTop }) => scrollTop), { timeout: 20_000 }).toBeGreaterThan(0);
+    await page.locator('.cm-content').press('Control+End');
+    await settle(page);
+    await scroller.evaluate((element) => element.scrollTo(0, 0));
+    await page.locator('[data-write=suggest]').tap();
+    // CodeMirror moves the list off the screen while the cursor is hidden.
+    const listTop = async () => (await page.getByRole('listbox').boundingBox())?.y;
+    await expect.poll(listTop, { timeout: 20_000 }).toBeGreaterThan(0);
+
+    await openFile(page, '\0');
+    await page.locator('.write [role=alert]').waitFor();
+    await settle(page);
+    await page.getByRole('option', { name: 'actors' }).tap();
+    await page.locator('.cm-line', { hasText: 'actors:' }).waitFor();
   });
 
   it('fits a phone, and rejects input that is too large or not text', { tags: 'slow' }, async () => {

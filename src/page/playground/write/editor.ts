@@ -20,6 +20,7 @@ import { tabKey } from './tab-key.js';
 import { changedPart } from './text-edits.js';
 import { theme } from './theme.js';
 import { findTranslations } from './translations.js';
+import { visibleCursor } from './visible-cursor.js';
 
 export interface EditorOptions {
   readonly complete: CompletionProvider;
@@ -103,11 +104,6 @@ export class Editor {
     view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'start', yMargin: 30 }) });
   }
 
-  /** Call this when the editor's height changes while the user is typing. */
-  keepCursorVisible(): void {
-    if (this.view.hasFocus) this.view.dispatch({ scrollIntoView: true });
-  }
-
   goTo(offset: number): void {
     const anchor = this.#clamp(offset);
     this.view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
@@ -135,7 +131,7 @@ export class Editor {
 
 function extensionsFor({ complete, onChange, onNotice, onFile }: EditorOptions): Extension {
   return [
-    [yamlLanguage, theme, hangingIndent, shownStep, language.of([])],
+    [yamlLanguage, theme, hangingIndent, shownStep, visibleCursor, language.of([])],
     [lineNumbers(), codeFolding(), history(), closeBrackets(), highlightSpecialChars({ addSpecialChars: /\u00a0/ })],
     suggestions(complete, () => onNotice('noSuggestions')),
     indentation,

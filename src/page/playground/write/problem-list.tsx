@@ -22,9 +22,6 @@ export function ProblemList({ editor, problems, lang }: Props) {
     const numbered = problems.map((problem) => ({ ...problem, line: editor.lineAt(problem.span?.start ?? 0) }));
     setRows(numbered.sort((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error')));
   }, [problems, lang]);
-  useLayoutEffect(() => {
-    if (rows.length > 0) editor.keepCursorVisible();
-  }, [rows]);
   if (rows.length === 0) return null;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the list scrolls, and may have no button

@@ -20,6 +20,8 @@ export function suggestions(complete: CompletionProvider, onNoSuggestions: () =>
     // The engine's status tells the user why a call failed.
     const completion = await complete(state.doc.toString(), pos).catch(() => null);
     if (!completion) return null;
+    // The list opens at the cursor, which may be out of view.
+    if (explicit) context.view?.dispatch({ scrollIntoView: true });
     if (explicit && completion.suggestions.length === 0) onNoSuggestions();
     const typed = state.sliceDoc(completion.from, completion.to);
     // Enter must still start a new line after a complete value, and after a key that opens a block.
