@@ -27,12 +27,8 @@ const tags = [
   { name: 'linux', description: 'Skipped on other systems.', ...(process.platform !== 'linux' && { skip: true }) },
 ];
 
-const v8Flags = [
-  // Every core has a worker, so helper threads of the garbage collector would only add work.
-  '--single-threaded-gc',
-  // A search makes much short-lived garbage, which a larger young generation collects less often.
-  '--max-semi-space-size=48',
-];
+/** A search makes much short-lived garbage, which a larger young generation collects less often. */
+const youngGenerationFlag = '--max-semi-space-size=48';
 
 export const rootOptions = { globalSetup: ['test/support/fresh-build.ts', 'test/support/state-root.ts'] };
 
@@ -41,7 +37,7 @@ export const projectConfig = defineConfig({
   test: {
     tags,
     server: { deps: { external: external ? [/\/out\/(?:[\w-]+\/)*[\w-]+\.js$/] : [] } },
-    execArgv: ['--enable-source-maps', ...v8Flags],
+    execArgv: ['--enable-source-maps', youngGenerationFlag],
     // Loading all modules for each file would take longer than most tests, so the files of a worker share its process.
     isolate: false,
     setupFiles: ['test/support/require-build.ts', 'test/support/own-memory.ts', 'test/support/unicode-prompts.ts'],
