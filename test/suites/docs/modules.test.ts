@@ -26,8 +26,7 @@ test("the guide's service fails as shown, and passes with the guide's fix", { ta
     const [command = '', faultTable = ''] = codeBlocks(guide, '');
     const args = command.trim().split(' ').slice(2);
     symlinkSync(join(root, 'node_modules'), join(cwd, 'node_modules'), 'junction');
-    // The fault table does not depend on the conditions, which take most of the time.
-    writeFiles(cwd, { 'index.mjs': service, 'payments.yaml': payments.replace('survives: all', '') });
+    writeFiles(cwd, { 'index.mjs': service, 'payments.yaml': payments });
     expect(await cli(args, { cwd })).toMatchObject({ code: 1, out: expect.stringContaining(faultTable) });
     writeFiles(cwd, { 'index.mjs': service.replace('console.error(error);', '$& throw error;') });
     expect(await cli(args, { cwd })).toMatchObject({ code: 0 });
