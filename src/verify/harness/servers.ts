@@ -280,10 +280,7 @@ export class Servers {
       onSubscribe: (topics) => this.#createTopics(topics).catch(() => {}),
       onSideEffect: (effect, clientPort) => journal.recordSideEffect(effect, [], clientPort),
       onProduceError: (topic, error) => journal.failures.record({ kind: 'produce', topic, error }),
-      onFetched(partitions) {
-        for (const { topic, partition, offset } of partitions)
-          journal.add({ kind: 'fetched', topic, partition, offset: offset ?? 0 });
-      },
+      onFetched: (range) => journal.add({ kind: 'fetched', ...range }),
     });
     const onEvent = (event: PortEvent) => this.#events.onKafkaEvent(event);
     const { credentials } = service.kafka;

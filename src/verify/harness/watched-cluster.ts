@@ -7,6 +7,7 @@ import type { RequestSummary } from '../../servers/wire/kafka/faults/fault-rule.
 import { summarizeFetch, summarizeRequest } from '../../servers/wire/kafka/faults/request-summary.js';
 import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
 import type { SideEffect } from '../model/schedule.js';
+import type { FetchedRange } from '../model/timeline.js';
 import { timing } from '../model/timing.js';
 import type { KafkaView } from './kafka-view.js';
 
@@ -22,7 +23,7 @@ export interface ClusterWatcher {
   onRequest(api: string, clientPort?: number): void;
   /** Called before a consumer joins its group. Some clients never retry a topic that is missing at that point. */
   onSubscribe(topics: readonly string[]): Promise<void>;
-  onFetched(partitions: RequestSummary['partitions']): void;
+  onFetched(range: FetchedRange): void;
   onSideEffect(effect: SideEffect, clientPort?: number): void;
   onProduceError(topic: string, error: string): void;
 }
@@ -67,9 +68,12 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     const maxBytes = Math.min(request.body.maxBytes, watcher.maxFetchBytes() ?? Number.POSITIVE_INFINITY);
     const reply = await connection.send({ ...request, body: { ...request.body, maxWaitMs, maxBytes } });
     const summary = summarizeFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
-    if (summary) watcher.onFetched(summary.partitions);
-    for (const { topic, partition, offset } of summary?.partitions ?? [])
-      watcher.view.positions.onDelivery(connection, { topic, partition, offset: offset ?? 0 });
+    for (const { topic, partition, offset } of summary?.partitions ?? []) {
+      const position = positions.find((other) => other.topic === topic && other.partition === partition);
+      const range = { topic, partition, start: position?.offset ?? 0, offset: offset ?? 0 };
+      watcher.onFetched(range);
+      watcher.view.positions.onDelivery(connection, range);
+    }
     if (request.body.isolationLevel === readUncommitted)
       for (const partition of summary?.partitions ?? []) watcher.view.recordDirtyRead(partition);
     return reply;

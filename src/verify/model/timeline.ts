@@ -4,6 +4,14 @@ import type { Reply } from '../harness/reply.js';
 import type { OddContent, ServerRestart, SideEffect } from './schedule.js';
 import type { Call } from './state.js';
 
+/** The service received the records from `start` up to and including `offset`. */
+export interface FetchedRange {
+  readonly topic: string;
+  readonly partition: number;
+  readonly start: number;
+  readonly offset: number;
+}
+
 /** An event during a schedule. `at` is the time since the first input, in milliseconds. */
 export type TimelineEvent = { readonly at: number } & (
   | {
@@ -24,8 +32,7 @@ export type TimelineEvent = { readonly at: number } & (
   | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free' }
   | ({ readonly kind: 'response'; readonly index: number } & Reply)
   | { readonly kind: 'broker'; readonly event: BrokerEvent }
-  /** The service received records up to `offset`. */
-  | { readonly kind: 'fetched'; readonly topic: string; readonly partition: number; readonly offset: number }
+  | ({ readonly kind: 'fetched' } & FetchedRange)
   /** With `backgroundCount`, the event stands for that many background commits, such as heartbeats. */
   | { readonly kind: 'commit'; readonly rows: readonly RowChange[]; readonly backgroundCount?: number }
   | { readonly kind: 'call'; readonly call: Call }

@@ -125,7 +125,7 @@ function appended(topic: string, clientId: string, baseOffset: number): Step {
 }
 
 export const does = {
-  fetch: (offset = 0): Step => ({ kind: 'fetched', topic: 'orders', partition: 0, offset }),
+  fetch: (offset = 0, start = offset): Step => ({ kind: 'fetched', topic: 'orders', partition: 0, start, offset }),
   record: (index = 0, isRepeat = false): Step[] => [
     { kind: 'input', index, isRepeat },
     appended('orders', internalClientId, index + Number(isRepeat)),

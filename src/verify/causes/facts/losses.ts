@@ -125,7 +125,8 @@ export const lossFacts = {
       event.kind === 'fetched' &&
       event.topic === record?.topic &&
       event.partition === record.partition &&
-      event.offset === record.offset;
+      event.start <= record.offset &&
+      record.offset <= event.offset;
     const sinceLastError = after.slice(after.findLastIndex(isError) + 1);
     const redelivery = sinceLastError.find((event) => isDelivery(event) && event !== timeline.find(isDelivery));
     return isSerial && redelivery && sinceLastError.slice(sinceLastError.indexOf(redelivery)).some(acknowledgesRecord);

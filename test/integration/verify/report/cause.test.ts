@@ -16,7 +16,7 @@ const { work, marker, marked, order, withOutbox, mark, produce, call, offset } =
 const kill = does.service('killed', 'restarted');
 const ownOffset = { ...offset, topic: 'order-events' };
 const commitsOwnOffset = JSON.parse(JSON.stringify(does.offset()).replace('"orders"', '"order-events"'));
-const readsOwnEvent = { kind: 'fetched', topic: 'order-events', partition: 0, offset: 0 } as const;
+const readsOwnEvent = { kind: 'fetched', topic: 'order-events', partition: 0, start: 0, offset: 0 } as const;
 const consumesOwnEvent = { groups: [{ group: 'stock', topics: ['order-events'] }] };
 const published = [does.request, does.commit(rows.withOutbox), does.produce(), does.commit(rows.mark)];
 
@@ -89,6 +89,19 @@ describe('a record that is lost after an error', () => {
       'starts-at-latest',
     ]);
   });
+});
+
+test('a record is delivered again by any fetch that includes it', () => {
+  const sketch = causeSketches['split-transaction'];
+  const steps = sketch.steps.flat();
+  const fetchIndex = steps.findLastIndex((step) => isDeepStrictEqual(step, does.fetch(0)));
+  const causeAfterFetch = (start: number, end: number) =>
+    causeOf({ ...sketch, steps: steps.with(fetchIndex, does.fetch(end, start)) });
+  expect([causeAfterFetch(0, 0), causeAfterFetch(0, 1), causeAfterFetch(1, 1)]).toEqual([
+    'split-transaction',
+    'split-transaction',
+    null,
+  ]);
 });
 
 test.each(['revoked', 'shutdown'] as const)('%s does not explain a loss if the record was delivered again', (cause) => {

@@ -16,7 +16,7 @@ import { createChecker, state, table } from '../compare/states.js';
 
 const fetch: ConsumerFault = { kind: 'fetch', input: 1, topic: 'in', code: null };
 const retention: ConsumerFault = { kind: 'retention', input: 1, topic: 'in' };
-const fetched: TimelineEvent = { at: 0, kind: 'fetched', topic: 'in', partition: 0, offset: 0 };
+const fetched: TimelineEvent = { at: 0, kind: 'fetched', topic: 'in', partition: 0, start: 0, offset: 0 };
 const failed: TimelineEvent = { at: 0, kind: 'fetch-fault', topic: 'in', code: null };
 const deleted: TimelineEvent = { at: 0, kind: 'retention', topic: 'in' };
 const exit: TimelineEvent = { at: 0, kind: 'exited', process: 'api', status: 'exit 1' };
