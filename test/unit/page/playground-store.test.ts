@@ -245,6 +245,13 @@ it('preserves a text that the user overwrites completely', () => {
   expect(drafts.list().map(({ text }) => text)).toEqual(['xy', 'a\nb\nc\nde']);
 });
 
+it('deletes no draft to make room for another', () => {
+  const drafts = new Drafts('key', memory());
+  const written = Array.from({ length: 100 }, (_, index) => `draft ${index}`);
+  for (const text of written) drafts.save(text, null);
+  expect(texts(drafts)).toEqual(written.toReversed());
+});
+
 it('keeps the drafts of two courses apart, and opens those of an earlier release in both', async () => {
   const { load, storage } = newTab();
   storage.setItem('inbox-sim:texts:demo', '[{"id":1,"text":"earlier"}]');

@@ -5,7 +5,6 @@ export interface Draft {
   readonly savedAt?: number;
 }
 
-const MAX_DRAFTS = 20;
 /** Removing up to this many lines never starts a new draft. */
 const minorEditLines = 3;
 
@@ -50,7 +49,7 @@ export class Drafts {
       isSameDraft ? candidate.id === previous.id && candidate.text === previous.text : candidate.text === text,
     );
     const draft = { id: replaced?.id ?? nextId(drafts), text, savedAt: Date.now() };
-    this.write([draft, ...drafts.filter((stored) => stored !== replaced)].slice(0, MAX_DRAFTS));
+    this.write([draft, ...drafts.filter((stored) => stored !== replaced)]);
     return draft;
   }
 
