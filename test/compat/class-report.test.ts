@@ -54,12 +54,22 @@ test.each(['en', 'ru'])('the summary for a roster keeps its CSV in %s', async (l
   expect(normalizeSource(out)).toBe(stored(`v0.9.0/class/summary.${lang}.csv`));
 });
 
-test('a report without a version and a results file give the gradebook of 0.13.0', async () => {
-  const { out } = await cli(['results', 'answers', 'grades.json', '--format', 'json'], {
-    cwd: pathOf('v0.13.0/class'),
-  });
+test.each([
+  { release: 'v0.13.0', what: 'a report without a version', reports: 'grades.json' },
+  { release: 'v0.14.0', what: 'a report and its regrade', reports: 'reports' },
+])('$what and a results file give the gradebook of $release', async ({ release, reports }) => {
+  const { out } = await cli(['results', 'answers', reports, '--format', 'json'], { cwd: pathOf(`${release}/class`) });
   // The course may gain lessons, questions and challenges.
   expect(parseWithoutWording(out.replaceAll('\\\\', '/'), courseTotals)).toMatchObject(
-    parseWithoutWording(stored('v0.13.0/class/gradebook.json'), courseTotals),
+    parseWithoutWording(stored(`${release}/class/gradebook.json`), courseTotals),
   );
+});
+
+test('a challenge with generated inputs keeps its version and its grades', { tags: 'slow' }, async () => {
+  const { code, report } = await gradeClass('v0.14.0', '--format', 'json');
+  const variable = [...sentences, 'gradedAt'];
+  expect({ code, report: parseWithoutWording(report, variable) }).toMatchObject({
+    code: 1,
+    report: parseWithoutWording(stored('v0.14.0/class/reports/regrade.json'), variable),
+  });
 });

@@ -23,6 +23,8 @@ describe.each([
   { release: 'v0.2.0', name: 'pay-once.no-claim', target: ['pay-once.yaml', '--variant', 'no-claim'] },
   { release: 'v0.13.0', name: 'rewind', target: ['rewind.yaml'] },
   { release: 'v0.13.0', name: 'client-retries', target: ['client-retries.yaml'] },
+  { release: 'v0.14.0', name: 'nonmember-two', target: ['nonmember-two.yaml'] },
+  { release: 'v0.14.0', name: 'client-timeouts', target: ['client-timeouts.yaml'] },
 ])('$name of release $release', ({ release, name, target }) => {
   const traceFile = `${release}/traces/${name}.en.json`;
 

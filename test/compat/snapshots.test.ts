@@ -33,6 +33,7 @@ const releases = [
   ['v0.11.0', '5163a6e96ecfb6b6052dc4e90152e48145efa5525426a80af28f1e3a8a2e84bd'],
   ['v0.12.0', 'c781299f5acf19225710f65a8be8ab8ec2fcc26f9f9c1dd83e72bffb1890581f'],
   ['v0.13.0', '8f589a623fa34c7590e634b5c1405bd56785665b3fcbe35e260d33c7f5c69518'],
+  ['v0.14.0', '21d154f4a79d9869c63b3150e26031382d18e9a1a9bead1efbb4ab8d7d01f10d'],
 ] as const;
 
 function digestOf(folder: string): string {

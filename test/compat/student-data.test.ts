@@ -100,3 +100,30 @@ test('the page restores all work of 0.13.0, also after a change', () => {
     drafts: [{ id: 1, text: 'id: mine\ntitle: Мой сценарий\nsteps:\n  - say: Hello\n' }],
   });
 });
+
+test('the page restores all work of 0.14.0', () => {
+  const items: Record<string, string> = JSON.parse(stored('v0.14.0/browser.json'));
+  const storage = () => new MemoryStorage(items);
+  const store = new WorkStore('inbox-sim', storage);
+  const { revealed, solutions } = store.readProgress();
+  const draftsKey = 'inbox-sim:texts:kafka-from-zero:inbox-sim';
+  const untouched = { texts: {}, hints: 0, moves: [], schedule: [] };
+  const crash = { at: { step: 4, actor: 'billing', operation: 'commit-offset', nth: 1 }, fault: 'crash-before' };
+  expect({
+    results: renderResultsFile({ ...store.readProgress(), course: 'inbox-sim' }),
+    revealed,
+    solutions,
+    challenges: ['save-boris', 'make-boris-pay-twice', 'be-the-scheduler'].map((id) => store.readChallenge(id)),
+    drafts: new Drafts(draftsKey, storage).list(),
+  }).toEqual({
+    results: stored('v0.14.0/class/answers/anna/results.json'),
+    revealed: ['kafka-from-zero/8b1cc893'],
+    solutions: ['save-boris'],
+    challenges: [
+      { ...untouched, texts: { 'code:billing': "SELECT 'черновик'" }, hints: 2 },
+      { ...untouched, moves: [crash] },
+      { ...untouched, schedule: ['billing-1', 'billing-2'] },
+    ],
+    drafts: JSON.parse(items[draftsKey] ?? ''),
+  });
+});
