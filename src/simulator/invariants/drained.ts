@@ -9,6 +9,7 @@ import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
 import { findBlockingRecord, newRecordErrors, type RecordErrors, trackRecordErrors } from './blocking-record.js';
 import type { CheckedEvent } from './checked-event.js';
+import { listSuccessors } from './data/replaced-groups.js';
 import { addEvidence, newFindings, toVerdict } from './findings.js';
 import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionary } from './invariant.js';
 import { groupLogs } from './read-offsets.js';
@@ -157,7 +158,7 @@ export const drained: BuiltInInvariant<State, Code> = {
     findings.exercised ||= hasRecords || world.tablesOf('source').some(({ table }) => table.size > 0);
     return toVerdict(findings);
   },
-  // The rest of the state affects only the evidence, not the verdict.
+  // The rest of the state affects the verdict only if a group is stopped, and a search stops none.
   fingerprint: ({ isDrained, unfinished }) => [isDrained, unfinished],
   interest: ({ kind }) => (kind === 'drain-began' || kind === 'run-ended' ? 'event' : 'nothing'),
 };
@@ -213,10 +214,23 @@ function* findRemainingWork(state: State, world: WorldState): Generator<Evidence
       }
       // Gaps, transaction markers and aborted records may lie between the last event and the end of the log.
       const isCaughtUp = position <= log.highWatermark && log.between(position, log.highWatermark).every(isAborted);
-      if (isCaughtUp) continue;
+      if (isCaughtUp || isTakenOver(state, world, group, log, position)) continue;
       yield explainLag(state, world, group, log, position);
     }
   }
+}
+
+/** Whether the group was replaced in everything that it wrote, and the new group has processed the records that it left. */
+function isTakenOver(state: State, world: WorldState, info: GroupInfo, log: PartitionState, position: number): boolean {
+  const targets = world.consumersOf(info.name).flatMap(({ name }) => world.writeTargets.list(name));
+  const hasProcessedRest = (successor: string) =>
+    log
+      .between(position, log.highWatermark)
+      .every((stored) => isAborted(stored) || state.resolved[recordKey(successor, stored.record)]);
+  return (
+    targets.length > 0 &&
+    targets.every((target) => listSuccessors(world, info.name, log.topic, target).some(hasProcessedRest))
+  );
 }
 
 function explainLag(

@@ -11,7 +11,8 @@ function targetKey(target: WriteTarget): string {
 
 /** The tables, external systems and topics that each participant has written to. */
 export class WriteTargets {
-  readonly #keysByActor = new Map<string, Set<string>>();
+  /** Each participant's targets, by {@link targetKey}. */
+  readonly #targetsByActor = new Map<string, Map<string, WriteTarget>>();
   /** A commit names no participant, but its operation follows it in the trace. */
   #committedTables: WriteTarget[] = [];
 
@@ -30,11 +31,16 @@ export class WriteTargets {
 
   /** Whether the participant has written to `target`, or to anything if that is omitted. */
   hasWritten(actor: string, target?: WriteTarget): boolean {
-    const keys = this.#keysByActor.get(actor);
-    return keys !== undefined && (!target || keys.has(targetKey(target)));
+    const targets = this.#targetsByActor.get(actor);
+    return targets !== undefined && (!target || targets.has(targetKey(target)));
+  }
+
+  list(actor: string): WriteTarget[] {
+    return [...(this.#targetsByActor.get(actor)?.values() ?? [])];
   }
 
   #add(actor: string, target: WriteTarget): void {
-    this.#keysByActor.set(actor, (this.#keysByActor.get(actor) ?? new Set<string>()).add(targetKey(target)));
+    const targets = this.#targetsByActor.get(actor) ?? new Map<string, WriteTarget>();
+    this.#targetsByActor.set(actor, targets.set(targetKey(target), target));
   }
 }

@@ -5,7 +5,7 @@ import { createSpellingLookup } from '../event-ids.js';
 import type { Evidence, EvidenceTexts } from '../invariant.js';
 import { groupLogs, nextReadOffset } from '../read-offsets.js';
 import { isAbortedOrAbandoned, openTransactions } from '../transactions.js';
-import { isReplacedGroup } from './replaced-groups.js';
+import { listSuccessors } from './replaced-groups.js';
 
 /** Why a difference is not a violation yet. */
 export const inTransitTexts = {
@@ -38,7 +38,7 @@ export function findUnreadEvents(world: WorldState, target?: WriteTarget): Map<s
   for (const group of world.groups.values()) {
     if (world.consumersOf(group.name).length === 0) continue;
     for (const log of groupLogs(world, group)) {
-      if (target && isReplacedGroup(world, group.name, log.topic, target)) continue;
+      if (target && listSuccessors(world, group.name, log.topic, target).length > 0) continue;
       const nextOffset = nextReadOffset(world, group, log);
       for (const { record, event, step } of log.records) {
         if (record.offset < nextOffset || isAbortedOrAbandoned(world, record)) continue;

@@ -8,7 +8,17 @@ const produce = (id: string) => `{ P: { produce: { topic: orders, value: { event
 const idle = '{ run: { until: idle } }';
 const handlesFirst = `{ start: v1 }, ${produce('e1')}, { run: v1 }`;
 
-async function listVerdicts(steps: string, { reset = 'latest', nextCode = work } = {}): Promise<string[]> {
+const dataInvariants = `
+  - once-per-fact: { name: row, table: shop.seen, fact: event_id, topic: orders }
+  - once-per-fact: { name: call, effect: email, fact: event_id, topic: orders }
+  - once-per-fact: { name: record, output: out, fact: event_id, topic: orders }
+  - copy-matches-source: { copy: shop.seen, topic: orders, key: event_id }
+  - counter-matches-events: { counter: shop.total.n, topic: orders }`;
+
+async function listVerdicts(
+  steps: string,
+  { reset = 'latest', nextCode = work, checks = dataInvariants } = {},
+): Promise<string[]> {
   const { runs } = await runStory(`id: story
 databases:
   shop:
@@ -20,16 +30,15 @@ databases:
 topics: { orders: { partitions: 1 }, out: { partitions: 1 } }
 groups: { old: { topic: orders, reset: earliest }, new: { topic: orders, reset: ${reset} } }
 processes: { v1: ${handler('old', work, 'running: false')}, v2: ${handler('new', nextCode, 'running: false')} }
-invariants:
-  - once-per-fact: { name: row, table: shop.seen, fact: event_id, topic: orders }
-  - once-per-fact: { name: call, effect: email, fact: event_id, topic: orders }
-  - once-per-fact: { name: record, output: out, fact: event_id, topic: orders }
-  - copy-matches-source: { copy: shop.seen, topic: orders, key: event_id }
-  - counter-matches-events: { counter: shop.total.n, topic: orders }
+invariants: ${checks}
 steps: [${steps}]`);
   return runs.flatMap(({ invariants }) =>
     invariants.map(({ verdict, evidence, reason }) =>
-      [verdict, ...evidence.map(({ args }) => args.fact ?? (args.key || args.expected)), reason?.args.group]
+      [
+        verdict,
+        ...evidence.map(({ args }) => args.fact ?? (args.key || args.expected || args.event)),
+        reason?.args.group,
+      ]
         .join(' ')
         .trim(),
     ),
@@ -70,4 +79,14 @@ test('a crashed group may still catch up', async () => {
 test('another service with the same topic and database is no successor', async () => {
   const nextCode = 'INSERT INTO other VALUES (:event_id)';
   expect(await listVerdicts(`${deploy}, ${produce('e3')}, ${idle}`, { nextCode })).toEqual(waitsFor('old'));
+});
+
+test.each([
+  ['has processed them', 'earliest', work, 'holds'],
+  ['has skipped one', 'latest', work, 'violated e2'],
+  ['is another service', 'earliest', 'INSERT INTO other VALUES (:event_id)', 'violated e2'],
+  ['does only a part of its work', 'earliest', 'INSERT INTO seen VALUES (:event_id)', 'violated e2'],
+])('drained, if a stopped group has unread records and the new group %s', async (_, reset, nextCode, verdict) => {
+  const steps = `${deploy}, ${produce('e3')}, ${idle}`;
+  expect(await listVerdicts(steps, { reset, nextCode, checks: '[drained]' })).toEqual([verdict]);
 });
