@@ -7,6 +7,7 @@ import { fetchedRecords } from '../trace/fetched-records.js';
 import { isAborted, type PartitionState } from '../trace/partition-state.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
+import type { WriteTarget } from '../trace/write-targets.js';
 import { findBlockingRecord, newRecordErrors, type RecordErrors, trackRecordErrors } from './blocking-record.js';
 import type { CheckedEvent } from './checked-event.js';
 import { listSuccessors } from './data/replaced-groups.js';
@@ -227,10 +228,13 @@ function isTakenOver(state: State, world: WorldState, info: GroupInfo, log: Part
     log
       .between(position, log.highWatermark)
       .every((stored) => isAborted(stored) || state.resolved[recordKey(successor, stored.record)]);
-  return (
-    targets.length > 0 &&
-    targets.every((target) => listSuccessors(world, info.name, log.topic, target).some(hasProcessedRest))
-  );
+  // A group that processed the records without writing anything may be another service.
+  const hasNewWriter = (target: WriteTarget) =>
+    listSuccessors(world, info.name, log.topic, target)
+      .filter(hasProcessedRest)
+      .flatMap((successor) => world.consumersOf(successor))
+      .some(({ name }) => world.writeTargets.hasWritten(name, target));
+  return targets.length > 0 && targets.every(hasNewWriter);
 }
 
 function explainLag(

@@ -85,6 +85,7 @@ test.each([
   ['has processed them', 'earliest', work, 'holds'],
   ['has skipped one', 'latest', work, 'violated e2'],
   ['is another service', 'earliest', 'INSERT INTO other VALUES (:event_id)', 'violated e2'],
+  ['only reads', 'earliest', 'SELECT 1', 'violated e2'],
   ['does only a part of its work', 'earliest', 'INSERT INTO seen VALUES (:event_id)', 'violated e2'],
 ])('drained, if a stopped group has unread records and the new group %s', async (_, reset, nextCode, verdict) => {
   const steps = `${deploy}, ${produce('e3')}, ${idle}`;
