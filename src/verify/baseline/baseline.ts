@@ -45,6 +45,16 @@ const maxTopicAttempts = 8;
 
 const union = <Value>(...lists: (readonly Value[])[]): Value[] => [...new Set(lists.flat())];
 
+/**
+ * Returns the pauses that may explain why two runs differ. On a busy machine, the first run may pause for much longer
+ * than the second. If it went on working after its last checkpoint, its pause was at least its quiet time.
+ */
+function findMissedPauses([first, second]: readonly [BaselineRun, BaselineRun], checker: StateChecker): number[] {
+  const pauses = second.checkpoints.map(({ longestPause }) => longestPause);
+  const lastState = assertDefined(first.checkpoints.at(-1), 'checkpoint').state;
+  return checker.compare(lastState, first.end).length > 0 ? [...pauses, first.quietTime] : pauses;
+}
+
 /** Makes attempts to record the baseline, and adjusts each attempt using what the previous ones revealed. */
 export class BaselineRecorder {
   #subscriptions: Subscriptions = { readers: [], topics: [], slots: [] };
@@ -176,7 +186,7 @@ export class BaselineRecorder {
       found: assertDefined(second.checkpoints[index], 'checkpoint').state,
     }));
     const differingPair = pairs.find(({ expected, found }) => checker.compare(expected, found).length > 0);
-    const pauses = differingPair ? second.checkpoints.map(({ longestPause }) => longestPause) : [];
+    const pauses = differingPair ? findMissedPauses(runs, checker) : [];
     const longestSeenPause = Math.max(first.longestPause, ...pauses);
     const neededQuietTime = Math.round(jitterFactor * longestSeenPause);
     const hasLateReader = runs.some((run) => run.hasLateReader);
@@ -214,7 +224,7 @@ export class BaselineRecorder {
         differences: checker.compare(differingPair.expected, differingPair.found),
       });
     }
-    const nextQuietTime = isWaitTooShort ? Math.max(quietTime, quietTimeFor(longestSeenPause)) : fullTailTime;
+    const nextQuietTime = Math.max(quietTime, isWaitTooShort ? quietTimeFor(longestSeenPause) : fullTailTime);
     this.#quietTimes = [nextQuietTime, nextQuietTime + secondRunMargin];
     // Skip the observation after the last input if it was already long enough to reveal the pauses. Work counts as
     // missing only after the recovery timeout.

@@ -22,8 +22,8 @@ function createRun(observed: Pick<BaselineRun, 'polled' | 'longestPause'>): Base
   return {
     ...observed,
     checkpoints: [
-      { state: state(jobs()), sideEffects: [], lagging: [], failures: [] },
-      { state: end, sideEffects, lagging: [], failures: [], milliseconds: 10 },
+      { state: state(jobs()), sideEffects: [], lagging: [], failures: [], longestPause: 0 },
+      { state: end, sideEffects, lagging: [], failures: [], longestPause: 0, milliseconds: 10 },
     ],
     end,
     tail: { failures: [], from: 0, to: 0 },
@@ -40,9 +40,13 @@ function createRun(observed: Pick<BaselineRun, 'polled' | 'longestPause'>): Base
   } as unknown as BaselineRun;
 }
 
-function evaluate(...attempts: BaselineRun[]) {
+function createRecorder(): BaselineRecorder {
   const resources = { service: shop('right', { input: [record('e1', 100)] }) } as SharedResources;
-  const recorder = new BaselineRecorder(resources, true, () => {});
+  return new BaselineRecorder(resources, true, () => {});
+}
+
+function evaluate(...attempts: BaselineRun[]) {
+  const recorder = createRecorder();
   return attempts.map((run) => recorder.evaluate([run, run], false));
 }
 
@@ -76,4 +80,17 @@ test('the stress plan of a slow poller is cut even if the baseline had to be rep
     once: countInputs({ ...tooHasty, quietTime: 10_000 }),
     repeated: countInputs(tooHasty, withoutTail),
   }).toEqual({ once: [10], repeated: [null, 10] });
+});
+
+test('work that the first run finishes just after its last checkpoint shows that the quiet time is too short', () => {
+  const prompt = { ...createRun({ polled: ['jobs'], longestPause: 0 }), quietTime: 1200 };
+  const [start, last] = prompt.checkpoints;
+  const late = { ...prompt, checkpoints: [start!, { ...last!, state: state(jobs(['e1', 'new'])) }] };
+  const recorder = createRecorder();
+  const baselines = [late, late, prompt].map((first) => recorder.evaluate([first, prompt], false));
+  expect(baselines.map((baseline) => baseline && { mayShift: baseline.mayShift })).toEqual([
+    null,
+    null,
+    { mayShift: true },
+  ]);
 });
