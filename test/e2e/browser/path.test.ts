@@ -17,6 +17,8 @@ import { servePlayground } from '../../support/browser/files.js';
 
 const open = useBrowser();
 const path = assertDefined(bundledCourse().path, 'path');
+/** Chromium counts two taps within 400 ms as a double tap. */
+const doubleTapMilliseconds = 500;
 
 it('completes the first two items of the learning path on a phone in ru', () => playPath('phone', 'ru', 2));
 
@@ -45,6 +47,8 @@ async function playPath(device: keyof typeof readers, lang: Language, stopCount:
       const presses = await read(student);
       console.log(`${device}-${lang} ${lesson.id}: ${presses} presses`);
       expect.soft(presses, lesson.id).toBeLessThanOrEqual(25);
+      // Next ignores a double tap at the summary.
+      if (device === 'phone') await page.waitForTimeout(doubleTapMilliseconds);
       await student.press(student.action('next'));
     }
     await playChallenges(student, challenges, lang);
