@@ -3,7 +3,7 @@
 import { setV8FlagsInThreads } from './platform.js';
 
 /**
- * How long a WebAssembly function runs as baseline code before V8 optimizes it (in V8's own unit; the default is 1.8
+ * How long a WebAssembly function runs as baseline code before V8 optimizes it (in V8's own unit; the default is 13
  * million). A short run ends before optimization pays off, and on two cores the compiler slows down the first
  * statements. A long run reaches the budget anyway.
  */
