@@ -1,4 +1,5 @@
-// Runs every command of the packed package with Node for Windows. Needs Wine: apt-get install wine wine64.
+// Runs every command of the packed package with Node for Windows.
+// Needs Wine 10, as in Debian 13: apt-get install wine wine64.
 
 import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -100,8 +101,8 @@ const jobs: Record<string, () => Promise<unknown>> = {
   new: async () => {
     const steps = await expectRun(`${sim} new --template typescript --dir "мой код"`);
     const [install = '', build = '', unitTest = '', check = ''] = steps.match(/(?<=^ {2})\S.*/gm) ?? [];
-    // npm under Wine is offline, and the native compiler of TypeScript 7 does not start under Wine 8.
-    await installPackages(inProject('мой код/history'), '--include=dev', '--save-dev', 'typescript@5');
+    // npm under Wine is offline.
+    await installPackages(inProject('мой код/history'), '--include=dev', '--os=win32');
     await expectRun('npm rebuild', '', { folder: 'мой код/history' });
     await expectRun(install, 'up to date');
     writeFiles(wine.project, { 'мой код/history/node_modules/.bin/tsc.cmd': simpleShim('..\\typescript\\bin\\tsc') });
