@@ -5,6 +5,10 @@ export const migrationProblems = {
     en: `inbox-sim does not support "${directive}" of ${tool}; run the migrations with ${tool}, and use the output of "pg_dump --schema-only"`,
     ru: `inbox-sim не поддерживает «${directive}» из ${tool}; накатите миграции через ${tool} и возьмите вывод "pg_dump --schema-only"`,
   }),
+  flywayPlaceholder: (placeholder: string, settingsFile: string): LocalText => ({
+    en: `inbox-sim has no value for the Flyway placeholder "${placeholder}"; run the migrations with Flyway, and use the output of "pg_dump --schema-only". If this is plain text, add the line "placeholderReplacement=false" to ${settingsFile}`,
+    ru: `у inbox-sim нет значения для плейсхолдера Flyway «${placeholder}»; накатите миграции через Flyway и возьмите вывод "pg_dump --schema-only". Если это обычный текст, добавьте строку «placeholderReplacement=false» в ${settingsFile}`,
+  }),
   sameVersion: (tool: string, other: string): LocalText => ({
     en: `${other} has the same version, which ${tool} does not allow`,
     ru: `у ${other} та же версия, а ${tool} этого не допускает`,

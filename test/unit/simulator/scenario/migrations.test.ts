@@ -156,6 +156,33 @@ describe("a tool's folder", () => {
     ],
   ])('with %j is invalid', (files, message) => expect(loadFiles(files)).toEqual([`db/${message}`]));
 
+  test.each([
+    ["SELECT '${env}'", '${env}'],
+    ['CREATE TABLE t_${env} ()', '${env}'],
+    ['SELECT $$${env}$$', '${env}'],
+    ['GRANT ALL ON t TO "${flyway:user}"', '${flyway:user}'],
+    ['COPY t FROM stdin; -- rows\n${env}\n\\.\n', '${env}'],
+  ])('refuses the Flyway placeholder in %j, unless replacement is off', (sql, placeholder) => {
+    const files = { 'V1__a.sql': `${create}\n${sql}` };
+    const line = files['V1__a.sql'].split(placeholder)[0]?.split('\n').length;
+    expect({
+      byDefault: loadFiles(files),
+      off: loadFiles({ ...files, 'V1__a.sql.conf': 'placeholderReplacement=false' }),
+    }).toEqual({
+      byDefault: [`db/V1__a.sql:${line}: inbox-sim has no value for the Flyway placeholder "${placeholder}"`],
+      off: ['db/V1__a.sql'],
+    });
+  });
+
+  test.each([
+    ['SELECT $${"a": 1}$$', 'SELECT $${"a": 1}$$'],
+    ["SELECT '$${flyway:defaultSchema}'", "SELECT '$${flyway:defaultSchema}'"],
+    ["SELECT '${FLYWAY:defaultschema}'", "SELECT 'public'"],
+    ['-- ${flyway:timestamp}\nSELECT 1', '-- ${flyway:timestamp}\nSELECT 1'],
+  ])('runs the Flyway migration %j', (text, sql) => {
+    expect(fileAt('V1__a.sql', readAttached({ 'V1__a.sql': text })).toSql(text)).toBe(sql);
+  });
+
   test('omits a Flyway migration that is turned off', () => {
     expect(loadFiles({ ...flywayWith('shouldExecute=false'), 'V2__b.sql': create })).toEqual(['db/V2__b.sql']);
   });

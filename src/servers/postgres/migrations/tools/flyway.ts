@@ -1,3 +1,5 @@
+import { blankOut } from '../../sql/blank-out.js';
+import { isCopyData, tokenize } from '../../sql/lexer.js';
 import { isWord, splitStatements } from '../../sql/split.js';
 import { migrationProblems } from '../texts.js';
 import { baseName, type Folder, InvalidMigration, listLines, padNumbers, sortBy, type Tool } from '../tool.js';
@@ -39,7 +41,7 @@ export const flyway: Tool = {
   read(text, path, folder) {
     const settings = readSettings(path, folder);
     const hasPlaceholders = settings.get('placeholderReplacement') !== 'false';
-    const filled = hasPlaceholders ? text.replaceAll('${flyway:defaultSchema}', 'public') : text;
+    const filled = hasPlaceholders ? fillPlaceholders(text, path) : text;
     const sql = joinWholeFile(filled, { commitsEach: settings.get('executeInTransaction') === 'false' });
     return parseName(path).prefix === 'beforeEachMigrate' ? sql : withResets(sql);
   },
@@ -73,6 +75,24 @@ function select(folder: Folder): string[] {
     ...withCallbacks(repeatable),
     ...['afterMigrateApplied', 'afterMigrate', 'afterMigrateOperationFinish'].flatMap(list),
   ];
+}
+
+/** Flyway skips each `$$`, so the dollar-quoted `$${"a": 1}$$` is no placeholder. The limit keeps an error short. */
+const placeholderOrDollars = /\$\$|\$\{[^}\r\n]{0,60}\}?/g;
+
+/** The values of the other placeholders are in the application's configuration. In a comment, they do not matter. */
+function fillPlaceholders(text: string, path: string): string {
+  if (!text.includes('${')) return text;
+  const sql = text.replace(placeholderOrDollars, (match) =>
+    match.toLowerCase() === '${flyway:defaultschema}' ? 'public' : match,
+  );
+  const comments = tokenize(sql).filter((token) => token.kind === 'comment' && !isCopyData(token));
+  for (const { 0: match, index } of blankOut(sql, comments).matchAll(placeholderOrDollars)) {
+    if (match === '$$') continue;
+    const line = sql.slice(0, index).split('\n').length;
+    throw new InvalidMigration(migrationProblems.flywayPlaceholder(match, `${baseName(path)}.conf`), { line });
+  }
+  return sql;
 }
 
 const supportedSettings: Readonly<Record<string, RegExp>> = {
