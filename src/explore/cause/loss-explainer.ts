@@ -83,9 +83,18 @@ export class LossExplainer {
     return fault ? failure.transient(lineNumber) : failure.error(lineNumber, error?.code ?? '');
   }
 
+  /** Consecutive equal faults share one clause, with their count. */
   describeFaults(): string[] {
     const lines = this.iterations.flatMap((iteration) => iteration.lines);
-    return lines.flatMap((line) => (line.operation.fault ? this.describeFailure(line) : []));
+    const repeats: { clause: string; count: number }[] = [];
+    for (const line of lines.filter(({ operation }) => operation.fault)) {
+      const clause = this.describeFailure(line);
+      const previous = repeats.at(-1);
+      if (previous?.clause === clause) previous.count++;
+      else repeats.push({ clause, count: 1 });
+    }
+    const { times } = feedbackWordings[this.language].what;
+    return repeats.map(({ clause, count }) => (count === 1 ? clause : `${clause} (${times(count)})`));
   }
 
   #handlesEvent(iteration: Iteration): boolean {
