@@ -34,6 +34,7 @@ challenge:
       ids: event_id
       fields: { customer: [Anna, Boris], amount: [null, "", 300 rub, 10.5, 2147483648, 99999999999, true] }
       optional: amount
+    similar-order: { of: invalid-order, ids: event_id }
   compare:
     - { table: billing.payments, columns: [event_id, customer, amount] }
     - { table: billing.bad_orders, columns: event_id }
@@ -125,6 +126,23 @@ challenge:
           commit offset
           on error 23502, 22P02
             INSERT INTO bad_orders VALUES (COALESCE(substring(:value::text, '"event_id" *: *"([^"]*)"'), md5(:value::text)), :value) ON CONFLICT DO NOTHING
+            commit offset
+    # Two invalid orders may differ only in their ids.
+    deduplicates-by-content:
+      code:
+        billing: |
+          BEGIN
+          INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+          if row
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          COMMIT
+          commit offset
+          on bad data
+            SELECT 1 FROM bad_orders WHERE value::jsonb - 'event_id' = :value::jsonb - 'event_id'
+            if no row
+              INSERT INTO bad_orders VALUES (:event_id, :value) ON CONFLICT DO NOTHING
+            end
             commit offset
     # The saved text is not the record that arrived.
     rebuilds-the-record:

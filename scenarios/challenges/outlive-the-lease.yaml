@@ -31,7 +31,7 @@ challenge:
     one-worker: { instances: { worker: 1 }, runs-last: [worker] }
     other-orders: { instances: { worker: 1 }, runs-last: [worker] }
     two-customers: { instances: { worker: 1 }, runs-last: [worker] }
-  scripted: [takeover, short-stall, second-takeover]
+  scripted: [takeover, short-stall, second-takeover, takeover-after-outage]
   inputs:
     order:
       ids: event_id
@@ -146,6 +146,22 @@ challenge:
             end
           end
           COMMIT
+    # The time for a takeover is the same after any number of attempts.
+    growing-lease:
+      code:
+        worker: |
+          UPDATE jobs SET token = token + 1, lease_until = now() + interval '30s' + interval '10s' * token
+            WHERE NOT done AND (lease_until IS NULL OR lease_until < now())
+            RETURNING event_id, customer, token
+          for each row
+            effect label key :event_id
+            BEGIN
+            UPDATE jobs SET done = true WHERE event_id = :event_id AND token = :token
+            if row
+              INSERT INTO shipments VALUES (:event_id, :customer)
+            end
+            COMMIT
+          end
     # Two ids may end with the same number.
     label-by-number:
       code:
@@ -223,6 +239,10 @@ invariants:
       columns: [customer]
   - once-per-fact: { name: every-order-has-one-label, effect: label, fact: event_id, topic: orders }
   - drained
+define:
+  failed-call:
+    - { run: worker-1, fault: { effect: lost-request } }
+    - advance: 3m
 
 branches:
   main:
@@ -320,5 +340,31 @@ branches:
       - { run: worker-2, times: 2 }
       - advance: 1h
       - shop: { produce: order-3 }
+      - run: intake
+      - run: worker-1
+  takeover-after-outage:
+    title: { en: A worker is stuck after an outage, ru: Воркер завис после серии сбоев }
+    invariants:
+      - name: expired-lease-is-taken-over
+        when: always
+        sql: |
+          SELECT event_id FROM jobs LEFT JOIN shipments USING (event_id)
+          WHERE event_id = 'order-2' AND coalesce(shipped_at, now()) > created_at + interval '25 hours 3 minutes'
+        message:
+          en: After many failed calls, worker-1 was stuck for an hour, and worker-2 did not take its order over in time.
+          ru: После серии неудачных вызовов worker-1 завис на час, а worker-2 не забрал его заказ вовремя.
+    steps:
+      - shop: { produce: order-2 }
+      - run: intake
+      - { do: failed-call, times: 20 }
+      # Code may back off after a failed call, so it gets the whole recovery time.
+      - advance: 1d
+      - run: { process: worker-1, until: effect }
+      - advance: 31s
+      - run: worker-2
+      - advance: 119s
+      - { run: worker-2, times: 2 }
+      - advance: 1h
+      - shop: { produce: order-7 }
       - run: intake
       - run: worker-1

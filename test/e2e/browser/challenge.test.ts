@@ -130,8 +130,8 @@ it('lists the generated inputs, and steps through the shortest sequence that fai
   await page.keyboard.insertText(`${start.replace(':amount', 'round(:amount::numeric)')}\n${section}`);
   expect(await student.attack()).toBe('lost');
   const verdict = await student.result.textContent();
-  expect(verdict).toContain('billing.payments has an unexpected row {event_id: order-2, customer: Boris, amount: 11}.');
-  expect(verdict).toContain('generated inputs: invalid-order {event_id: order-2, customer: Boris, amount: 10.5}.');
+  expect(verdict).toContain('billing.payments has an unexpected row {event_id: order-2, customer: Anna, amount: 11}.');
+  expect(verdict).toContain('generated inputs: invalid-order {event_id: order-2, customer: Anna, amount: 10.5}.');
   const rows = page.locator('.place tr', { hasText: '11' });
   await student.press(page.locator('[data-watch=start]'));
   await expect.poll(() => rows.count()).toBe(0);

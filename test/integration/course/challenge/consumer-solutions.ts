@@ -98,6 +98,7 @@ const worker = (...lines: string[]): PartTexts => ({ 'code:worker': lines.join('
 const isFree = 'NOT done AND (lease_until IS NULL OR lease_until < now())';
 const lease = (duration: string, jobs = isFree) =>
   `UPDATE jobs SET token = token + 1, lease_until = now() + interval '${duration}' WHERE ${jobs} RETURNING *`;
+const growingLease = (factor: string) => lease('30s').replace("'30s'", `'30s' * ${factor}`);
 const label = 'effect label key :event_id';
 const finish = 'UPDATE jobs SET done = true WHERE event_id = :event_id';
 const ship = 'INSERT INTO shipments VALUES (:event_id, :customer)';
@@ -131,6 +132,13 @@ const outliveTheLease = {
       'INSERT INTO shipments SELECT event_id, customer FROM mine',
       'end',
     ),
+    'a lease that grows to two minutes': worker(growingLease('least(token + 1, 4)'), ...forEachJob(label, ...fenced)),
+    'an exponential backoff after an error': worker(
+      lease('30s'),
+      ...forEachJob(label, ...fenced),
+      'on any error',
+      "UPDATE jobs SET lease_until = now() + interval '30s' * 2 ^ token WHERE event_id = :event_id AND token = :token",
+    ),
   },
   wrong: {
     "anyone's lease": worker(lease('30s'), ...forEachJob(label, ...shipIf('lease_until > now()'))),
@@ -140,6 +148,7 @@ const outliveTheLease = {
     ),
     'a shorter lease': worker(lease('10s'), ...forEachJob(label, ...fenced)),
     'a longer lease': worker(lease('10 minutes'), ...forEachJob(label, ...fenced)),
+    'a lease that grows with each attempt': worker(growingLease('(token + 1)'), ...forEachJob(label, ...fenced)),
     'no lease': worker('SELECT * FROM jobs WHERE NOT done', ...forEachJob(label, ...shipIf('NOT done'))),
     'a row lock in place of the lease': worker(
       'BEGIN',

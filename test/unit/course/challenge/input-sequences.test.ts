@@ -84,6 +84,24 @@ describe.each([...bundled, ['a declaration with every key', declare(orders)] as 
   });
 });
 
+test.each(bundled)('%s sends two inputs of each kind that differ only in their ids', (_, declaration) => {
+  const sequences = generateSequences(declaration).map(listInputs);
+  const independentKinds = declaration.kinds.filter(({ parent }) => !parent);
+  const kindsWithoutPair = independentKinds.filter((kind) =>
+    sequences.every((inputs) => {
+      const relatives = inputs.filter((input) => (input.parent ?? input).kind === kind).map(resolveFields);
+      const contents = new Map(
+        relatives.map((fields) => [
+          JSON.stringify(kind.ids.map((id) => fields.get(id))),
+          JSON.stringify(kind.fields.map(({ name }) => [fields.has(name), fields.get(name)])),
+        ]),
+      );
+      return new Set(contents.values()).size === contents.size;
+    }),
+  );
+  expect(kindsWithoutPair.map(({ name }) => name)).toEqual([]);
+});
+
 test('a release does not change the sequences of a declaration', () => {
   const sequences = generateSequences(declare(orders));
   const content = JSON.stringify(sequences.map((sequence) => [print(sequence), sequence.map(({ batch }) => batch)]));
