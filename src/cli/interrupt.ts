@@ -67,9 +67,23 @@ export function watchInterrupts(): void {
   for (const [signal, handler] of handlers) process.on(signal, handler);
 }
 
+/**
+ * Returns a function that adds the listeners again. Node catches a signal for as long as it has any listener, so this
+ * also removes those of libraries. Inquirer keeps one after its first prompt.
+ */
+function removeSignalListeners(): () => void {
+  const removed = handlers.map(([signal]) => ({ signal, listeners: process.rawListeners(signal) }));
+  for (const { signal } of removed) process.removeAllListeners(signal);
+  return () => {
+    for (const { signal, listeners } of removed) for (const listener of listeners) process.on(signal, listener);
+  };
+}
+
 /** Adds the handlers again after another thread has removed them. */
 export function restoreSignalHandlers(): void {
-  if (hasSignalHandlers) for (const [signal, handler] of handlers) process.off(signal, handler).on(signal, handler);
+  if (!hasSignalHandlers) return;
+  const addListeners = removeSignalListeners();
+  addListeners();
 }
 
 /**
@@ -86,11 +100,11 @@ export async function withoutSignalHandlers<T>(work: () => T | Promise<T>): Prom
   const { stdin } = process;
   const isRaw = stdin.isTTY && stdin.isRaw;
   if (isRaw) stdin.setRawMode(false);
-  for (const [signal, handler] of handlers) process.off(signal, handler);
+  const addListeners = removeSignalListeners();
   try {
     return await work();
   } finally {
-    for (const [signal, handler] of handlers) process.on(signal, handler);
+    addListeners();
     if (isRaw) stdin.setRawMode(true);
   }
 }

@@ -117,7 +117,7 @@ async function runUntilErased<T>(
     if (reason instanceof PromptDismissed) throw reason;
     // Only the message tells Ctrl-D from Ctrl-C.
     if (error instanceof Error && error.name === 'ExitPromptError')
-      throw new PromptCancelled(error.message.endsWith('EOF') ? exitCodes.success : exitCodes.interrupted);
+      throw new PromptCancelled(error.message.includes('EOF') ? exitCodes.success : exitCodes.interrupted);
     if (error instanceof Error && error.name === 'AbortPromptError') throw new PromptCancelled(exitCodes.success);
     throw error;
   } finally {

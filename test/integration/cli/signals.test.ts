@@ -63,6 +63,19 @@ test('the OS terminates synchronous work, and the program handles a signal that 
   expect(during).toEqual({ code: null, signal: 'SIGTERM', out: '', err: '' });
 });
 
+test('the OS terminates synchronous work even if a library listens for the signal, as Inquirer does', async () => {
+  const listening = (during: string, after: string) =>
+    withHandlers(`process.on('SIGTERM', () => {});
+      await withoutSignalHandlers(() => { ${during} }); ${after}`);
+  expect({
+    during: await listening(signalled, "console.log('not ended');"),
+    listenersAfter: await listening('', "console.log(process.listenerCount('SIGTERM'));"),
+  }).toEqual({
+    during: { code: null, signal: 'SIGTERM', out: '', err: '' },
+    listenersAfter: { code: 0, signal: null, out: '2\n', err: '' },
+  });
+});
+
 test('a repeated signal is the same request, and a later one exits at once', async () => {
   const wait = (milliseconds: number) => `await new Promise((resolve) => setTimeout(resolve, ${milliseconds}));`;
   const busy = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 700);';
