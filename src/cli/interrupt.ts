@@ -81,9 +81,7 @@ function removeSignalListeners(): () => void {
 
 /** Adds the handlers again after another thread has removed them. */
 export function restoreSignalHandlers(): void {
-  if (!hasSignalHandlers) return;
-  const addListeners = removeSignalListeners();
-  addListeners();
+  if (hasSignalHandlers) for (const [signal, handler] of handlers) process.off(signal, handler).on(signal, handler);
 }
 
 /**
