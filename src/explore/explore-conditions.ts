@@ -134,6 +134,8 @@ function previewSubtests(
 }
 
 class ChecklistRun {
+  readonly server: DatabaseServer;
+  readonly options: ConditionOptions;
   readonly #choice: ConditionChoice;
   readonly #testable: readonly Condition[];
   readonly #checker: ConditionChecker;
@@ -144,11 +146,9 @@ class ChecklistRun {
   #current: Condition | undefined;
   #hasReportedFailure = false;
 
-  constructor(
-    ordinary: Exploration,
-    readonly server: DatabaseServer,
-    readonly options: ConditionOptions,
-  ) {
+  constructor(ordinary: Exploration, server: DatabaseServer, options: ConditionOptions) {
+    this.server = server;
+    this.options = options;
     const { signal, programs, shouldStop, onSubtest, delegate } = options;
     const { processes } = ordinary.base.scenario;
     this.#choice = chooseConditions(ordinary.base.scenario, options);

@@ -34,6 +34,11 @@ export async function explore(
 
 /** One state graph, which grows with each call of `run`. */
 class Search {
+  readonly base: BaseScenario;
+  readonly server: DatabaseServer;
+  readonly cachingServer: CachingServer;
+  readonly explorer: Explorer;
+  readonly limiter: SearchLimiter;
   readonly #hasNewTraits: () => boolean;
   /** The greatest depth that is finished together with its late work. */
   #finishedDepth = 0;
@@ -45,13 +50,18 @@ class Search {
   readonly #shrunk = new Map<string, Counterexample | null>();
 
   private constructor(
-    readonly base: BaseScenario,
-    readonly server: DatabaseServer,
-    readonly cachingServer: CachingServer,
-    readonly explorer: Explorer,
-    readonly limiter: SearchLimiter,
+    base: BaseScenario,
+    server: DatabaseServer,
+    cachingServer: CachingServer,
+    explorer: Explorer,
+    limiter: SearchLimiter,
     hasNewTraits: () => boolean,
   ) {
+    this.base = base;
+    this.server = server;
+    this.cachingServer = cachingServer;
+    this.explorer = explorer;
+    this.limiter = limiter;
     this.#hasNewTraits = hasNewTraits;
   }
 

@@ -12,13 +12,13 @@ const maxListedPartitions = 8;
 
 /** Reads the broker's state for a test, and describes it when a wait times out. */
 export class BrokerReader {
+  private readonly broker: Broker;
+  private readonly history: ConsumerHistory;
   readonly #topics: Set<string>;
 
-  constructor(
-    private readonly broker: Broker,
-    private readonly history: ConsumerHistory,
-    topics: readonly string[],
-  ) {
+  constructor(broker: Broker, history: ConsumerHistory, topics: readonly string[]) {
+    this.broker = broker;
+    this.history = history;
     this.#topics = new Set(topics);
   }
 

@@ -8,10 +8,13 @@ import type { ServeWording } from './messages/serve.en.js';
 
 /** The certificate of the servers' authority in a temporary file, which is removed however this process ends. */
 export class CaFile {
+  private readonly words: Pick<ServeWording, 'noCaFile'>;
   #path: Promise<string> | null = null;
   #reaper: ProcessReaper | null = null;
 
-  constructor(private readonly words: Pick<ServeWording, 'noCaFile'>) {}
+  constructor(words: Pick<ServeWording, 'noCaFile'>) {
+    this.words = words;
+  }
 
   /**
    * Writes the file on first use, and returns its path.

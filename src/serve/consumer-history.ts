@@ -7,12 +7,15 @@ import { ruleText } from './report/rule-text.js';
 
 /** Remembers what consumers asked for, which the broker's state does not show, to explain why a group is behind. */
 export class ConsumerHistory {
+  private readonly topicName: TopicNames;
   /** The lowest offset that each client has fetched from each partition. A fetch does not name its group. */
   readonly #lowestFetchedOffsets = new Map<string, number>();
   /** The latest commit that a fault kept from the broker, for each group and partition. */
   readonly #faultedCommits = new Map<string, { readonly offset: number; readonly rule: string }>();
 
-  constructor(private readonly topicName: TopicNames) {}
+  constructor(topicName: TopicNames) {
+    this.topicName = topicName;
+  }
 
   recordRequest(request: WireRequest): void {
     if (request.api !== 'Fetch') return;

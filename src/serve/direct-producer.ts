@@ -30,12 +30,14 @@ interface NewRecord {
 
 /** Sends a test's records straight to the cluster, so that they bypass the port and its faults. */
 export class DirectProducer {
+  private readonly cluster: Cluster;
+  private readonly reader: BrokerReader;
   readonly #roundRobinCounters = new Map<string, number>();
 
-  constructor(
-    private readonly cluster: Cluster,
-    private readonly reader: BrokerReader,
-  ) {}
+  constructor(cluster: Cluster, reader: BrokerReader) {
+    this.cluster = cluster;
+    this.reader = reader;
+  }
 
   /** Takes one record or an array, and returns one position or an array. */
   async produce(topic: string, input: unknown): Promise<Position | Position[]> {

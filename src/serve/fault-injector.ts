@@ -23,14 +23,16 @@ interface Diagnostics<Rule, Request> {
 
 /** Arms rules on one server, and gives each a {@link Fault} handle. */
 export class FaultInjector<Rule extends ServeRule & WireRule<Request>, Request> {
+  private readonly faults: ArmedFaults<Rule, Request>;
+  private readonly monitor: Monitor;
+  private readonly diagnostics: Diagnostics<Rule, Request>;
   readonly #states = new WeakMap<Rule, FaultState>();
   readonly #armedStates = new Set<FaultState>();
 
-  constructor(
-    private readonly faults: ArmedFaults<Rule, Request>,
-    private readonly monitor: Monitor,
-    private readonly diagnostics: Diagnostics<Rule, Request>,
-  ) {
+  constructor(faults: ArmedFaults<Rule, Request>, monitor: Monitor, diagnostics: Diagnostics<Rule, Request>) {
+    this.faults = faults;
+    this.monitor = monitor;
+    this.diagnostics = diagnostics;
     faults.onRequest = (request) => this.#recordRequest(diagnostics.describeRequest(request));
   }
 

@@ -4,10 +4,13 @@ import type { ServeRule } from './report/rule-text.js';
 
 /** A single interface to the faults of the Kafka and PostgreSQL ports. */
 export class PortFaults {
-  constructor(
-    private readonly kafka: KafkaFaults,
-    private readonly postgres: CommitFaults | null,
-  ) {}
+  private readonly kafka: KafkaFaults;
+  private readonly postgres: CommitFaults | null;
+
+  constructor(kafka: KafkaFaults, postgres: CommitFaults | null) {
+    this.kafka = kafka;
+    this.postgres = postgres;
+  }
 
   get hasPostgres(): boolean {
     return this.postgres !== null;

@@ -3,6 +3,7 @@ import type { Terminal } from './terminal.js';
 
 /** What an 80 x 24 terminal shows of a program's output. */
 export class Emulator {
+  private readonly terminal: Terminal;
   readonly #xterm = new xterm.Terminal({
     cols: 80,
     rows: 24,
@@ -14,7 +15,9 @@ export class Emulator {
   /** The rows of the normal screen at the last {@link markRead}, and the number of rows above them. */
   #read = { top: 0, rows: [] as string[] };
 
-  constructor(private readonly terminal: Terminal) {}
+  constructor(terminal: Terminal) {
+    this.terminal = terminal;
+  }
 
   /** Takes in the new output, and returns the visible text. */
   async look(): Promise<string> {

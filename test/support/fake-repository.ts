@@ -22,9 +22,12 @@ export interface FakeScript {
 
 /** A repository that stores nothing, returns preset results, and records every call with its arguments. */
 export class FakeRepository implements HistoryRepository {
+  readonly script: FakeScript;
   readonly calls: Call[] = [];
 
-  constructor(readonly script: FakeScript = {}) {}
+  constructor(script: FakeScript = {}) {
+    this.script = script;
+  }
 
   get names(): CallName[] {
     return this.calls.map(([name]) => name);
@@ -70,16 +73,18 @@ export interface Store {
 
 /** A repository with a store and one transaction at a time; its commits can lose their reply. */
 export class StoringRepository implements HistoryRepository {
+  readonly store: Store;
+  /**
+   * The outcome of the commit: it succeeds, or the client gets an error and the commit may or may not take effect.
+   */
+  readonly commitFault: { readonly applied: boolean; readonly error: unknown } | null;
   readonly calls: CallName[] = [];
   #open: Store | null = null;
 
-  constructor(
-    readonly store: Store,
-    /**
-     * The outcome of the commit: it succeeds, or the client gets an error and the commit may or may not take effect.
-     */
-    readonly commitFault: { readonly applied: boolean; readonly error: unknown } | null = null,
-  ) {}
+  constructor(store: Store, commitFault: { readonly applied: boolean; readonly error: unknown } | null = null) {
+    this.store = store;
+    this.commitFault = commitFault;
+  }
 
   async begin(): Promise<void> {
     this.calls.push('begin');

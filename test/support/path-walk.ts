@@ -27,11 +27,13 @@ const promptStart = '\u001b[?2004h';
 const echo = /^(?:[✔›] |\$ inbox-sim )/;
 
 class Reader {
+  readonly terminal: OnTerminal;
   readonly unread: string[] = [];
   screen = '';
   readonly #emulator: Emulator;
 
-  constructor(readonly terminal: OnTerminal) {
+  constructor(terminal: OnTerminal) {
+    this.terminal = terminal;
     this.#emulator = new Emulator(terminal);
   }
 

@@ -137,16 +137,18 @@ class Keyboard extends PassThrough {
 }
 
 class Screen extends Writable {
+  readonly columns: number;
+  readonly rows: number;
+  readonly see: (text: string) => void;
   readonly isTTY = true;
   /** Node checks this property, so that a piped stream does not end the standard output. */
   readonly _isStdio = true;
 
-  constructor(
-    readonly columns: number,
-    readonly rows: number,
-    readonly see: (text: string) => void,
-  ) {
+  constructor(columns: number, rows: number, see: (text: string) => void) {
     super({ decodeStrings: false });
+    this.columns = columns;
+    this.rows = rows;
+    this.see = see;
   }
 
   getColorDepth(): number {

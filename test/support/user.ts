@@ -11,12 +11,13 @@ const mavenOptions = `-XX:TieredStopAtLevel=1 ${userEnv.MAVEN_OPTS ?? ''}`;
 
 /** A user's shell in `cwd`, where `inbox-sim` is the command that is installed in `project`. */
 export class User {
+  readonly project: string;
+  readonly cwd: string;
   readonly #env: NodeJS.ProcessEnv;
 
-  constructor(
-    readonly project: string,
-    readonly cwd = project,
-  ) {
+  constructor(project: string, cwd = project) {
+    this.project = project;
+    this.cwd = cwd;
     mkdirSync(cwd, { recursive: true });
     // npm has added the development tools of this checkout to PATH.
     const system = (userEnv.PATH ?? '').split(delimiter).filter((folder) => !folder.includes('node_modules'));

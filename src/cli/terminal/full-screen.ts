@@ -16,10 +16,13 @@ const moveCursor = (row: number, column: number) => `\u001b[${row + 1};${column 
 
 /** Draws on the terminal's alternate screen, which leaves the earlier output as it was. */
 export class FullScreen {
+  private readonly render: (columns: number, rows: number) => Frame;
   /** Null while it is closed. */
   #shownRows: readonly string[] | null = null;
 
-  constructor(private readonly render: (columns: number, rows: number) => Frame) {}
+  constructor(render: (columns: number, rows: number) => Frame) {
+    this.render = render;
+  }
 
   /** Redraws after each key, until Esc, Ctrl-S or Ctrl-D. @throws PromptCancelled on Ctrl-C, and at the end of the input. */
   async run({ takesText, onKey, onPaste }: KeyHandlers): Promise<void> {

@@ -59,13 +59,15 @@ function unmarkPastes(): void {
 
 /** Reads stdin until {@link stop}. The caller sets the terminal's mode, and resumes the stream. */
 export class KeyReader {
+  private readonly handlers: KeyHandlers;
   readonly #stdin = process.stdin;
   #pending: Keypress[] = [];
   #isMarked = false;
   #isStopped = false;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(private readonly handlers: KeyHandlers) {
+  constructor(handlers: KeyHandlers) {
+    this.handlers = handlers;
     const options = createInterface({ input: new PassThrough(), escapeCodeTimeout: escapeMilliseconds });
     emitKeypressEvents(this.#stdin, options);
     this.#stdin.on('keypress', this.#onKeypress);

@@ -7,6 +7,7 @@ const firstLineMilliseconds = 3000;
 
 /** Reads stdin line by line, from a file, a pipe or a terminal. */
 export class LineInput {
+  private readonly stdin: NodeJS.ReadStream;
   readonly #lines: AsyncIterator<string>;
   readonly #close: () => void;
   /** True on a terminal, and after the first line. */
@@ -17,7 +18,8 @@ export class LineInput {
   #chunkCount = 0;
   #endsInsideLine = false;
 
-  constructor(private readonly stdin: NodeJS.ReadStream) {
+  constructor(stdin: NodeJS.ReadStream) {
+    this.stdin = stdin;
     this.#waitsForever = stdin.isTTY === true;
     const lines = createInterface({ input: stdin });
     this.#lines = lines[Symbol.asyncIterator]();

@@ -52,19 +52,22 @@ export async function page(text: string, output: Output, prompt: string | null):
 
 /** Prints blocks of text until the screen is full, then one block per keypress. The text stays in the scrollback. */
 export class Pager {
+  readonly write: (text: string) => void;
+  /** The line of key hints; null turns paging off. */
+  readonly prompt: string | null;
+  /** Rows that stay free below the text. */
+  readonly freeRows: number;
   readonly #lines: string[] = [];
   /** The exclusive end index of each block in `#lines`. */
   readonly #blockEnds: number[] = [];
   #shownLineCount = 0;
   #waitsForKey = false;
 
-  constructor(
-    readonly write: (text: string) => void,
-    /** The line of key hints; null turns paging off. */
-    readonly prompt: string | null,
-    /** Rows that stay free below the text. */
-    readonly freeRows = 1,
-  ) {}
+  constructor(write: (text: string) => void, prompt: string | null, freeRows = 1) {
+    this.write = write;
+    this.prompt = prompt;
+    this.freeRows = freeRows;
+  }
 
   /** Text after a question waits for a keypress even if the screen has room, because it reveals the answer. */
   add(block: string, isQuestion = false): void {

@@ -2,10 +2,12 @@ import { exitCodes } from '../exit-codes.js';
 
 /** The user left a prompt or the pager. Ctrl-C gives exit code 130; Ctrl-D at a prompt is a normal exit, with 0. */
 export class PromptCancelled extends Error {
+  readonly exitCode: number;
   override readonly name = 'PromptCancelled';
 
-  constructor(readonly exitCode: number) {
+  constructor(exitCode: number) {
     super('prompt cancelled');
+    this.exitCode = exitCode;
   }
 }
 

@@ -149,11 +149,13 @@ function splitAnswer(text: string): string[] {
 }
 
 class LinePrompter implements TextPrompter {
+  private readonly pipedInput: LineInput | null;
   #lines: LineInput | null;
   /** The last line of the menu that waits for its answer. */
   #menuPrompt: string | null = null;
 
-  constructor(private readonly pipedInput: LineInput | null = null) {
+  constructor(pipedInput: LineInput | null = null) {
+    this.pipedInput = pipedInput;
     this.#lines = pipedInput;
   }
 

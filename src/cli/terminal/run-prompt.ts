@@ -29,10 +29,13 @@ export function printAboveMenu(text: string): boolean {
 
 /** A menu that was erased for a notice. Repeating its keys restores its cursor. */
 class Interruption {
-  constructor(
-    readonly notice: string,
-    readonly keys: readonly Keypress[],
-  ) {}
+  readonly notice: string;
+  readonly keys: readonly Keypress[];
+
+  constructor(notice: string, keys: readonly Keypress[]) {
+    this.notice = notice;
+    this.keys = keys;
+  }
 }
 
 /** Finds the choice that a key selects at once. */

@@ -7,6 +7,7 @@ const marginMilliseconds = 50;
  * Signals the end of a run when the time budget expires or the caller interrupts it. The budget starts at construction.
  */
 export class TimeLimit {
+  private readonly interruptSignal: AbortSignal;
   readonly #controller = new AbortController();
   readonly #deadline: number;
   readonly #timer: NodeJS.Timeout;
@@ -16,10 +17,8 @@ export class TimeLimit {
     this.#controller.abort();
   };
 
-  constructor(
-    budget: number,
-    private readonly interruptSignal: AbortSignal,
-  ) {
+  constructor(budget: number, interruptSignal: AbortSignal) {
+    this.interruptSignal = interruptSignal;
     this.#deadline = performance.now() + budget;
     this.#timer = setTimeout(this.#expire, budget + marginMilliseconds);
     if (interruptSignal.aborted) this.#expire();

@@ -2,7 +2,11 @@ import { escapeHtml } from './markup.js';
 
 /** Finished markup, which {@link html} does not escape again. */
 export class Markup {
-  constructor(readonly text: string) {}
+  readonly text: string;
+
+  constructor(text: string) {
+    this.text = text;
+  }
 }
 
 export type Content = Markup | string | number | false | null | undefined | readonly Content[];

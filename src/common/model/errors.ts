@@ -12,10 +12,10 @@ export class SetupAborted extends Error {
 
 /** A module ended the run. The CLI exits with code 1 for a bug in it, and with 3 for what cannot be simulated. */
 export class ModuleStopped extends SetupAborted {
-  constructor(
-    message: string,
-    readonly failure: ModuleFailed,
-  ) {
+  readonly failure: ModuleFailed;
+
+  constructor(message: string, failure: ModuleFailed) {
     super(message, { cause: failure });
+    this.failure = failure;
   }
 }

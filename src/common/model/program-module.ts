@@ -150,16 +150,16 @@ export function isReplayable(error: unknown): error is ReplayableError {
 
 /** A module did something that cannot be simulated, or that would end or hang a real process. */
 export class ModuleFailed extends Error implements ReplayableError {
+  readonly text: LocalText;
+  /** `defect`: the program has a bug. `unsupported`: the simulator cannot tell. */
+  readonly kind: 'defect' | 'unsupported';
   override readonly name = 'ModuleFailed';
   schedule: FailedSchedule | null = null;
 
-  constructor(
-    readonly text: LocalText,
-    /** `defect`: the program has a bug. `unsupported`: the simulator cannot tell. */
-    readonly kind: 'defect' | 'unsupported',
-    options?: ErrorOptions,
-  ) {
+  constructor(text: LocalText, kind: 'defect' | 'unsupported', options?: ErrorOptions) {
     super(text.en, options);
+    this.text = text;
+    this.kind = kind;
   }
 
   /** Returns the failure to report. Call it after the run has ended, because it may start further runs to add details. */

@@ -56,9 +56,12 @@ export function identifyGroup(pid: number, mark: string): TreeRoot {
  * `setsid` and daemons do.
  */
 export class ProcessTree {
+  readonly root: TreeRoot;
   #members: readonly ProcessEntry[] = [];
 
-  constructor(readonly root: TreeRoot) {}
+  constructor(root: TreeRoot) {
+    this.root = root;
+  }
 
   /** Sends the signal once to each process. On Windows, any signal kills. */
   signal(signal: NodeJS.Signals): void {

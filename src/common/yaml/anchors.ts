@@ -30,8 +30,11 @@ export function countAliasedCharacters(node: Node): number {
 }
 
 class ExpansionError extends Error {
-  constructor(readonly diagnostic: Diagnostic) {
+  readonly diagnostic: Diagnostic;
+
+  constructor(diagnostic: Diagnostic) {
     super(diagnostic.code);
+    this.diagnostic = diagnostic;
   }
 }
 

@@ -180,10 +180,12 @@ function joinWithKey(edit: Edit, { text }: Lines): Edit {
 }
 
 class Lines {
+  readonly text: string;
   readonly texts: readonly string[];
   readonly #counter = new LineCounter();
 
-  constructor(readonly text: string) {
+  constructor(text: string) {
+    this.text = text;
     this.texts = text.split('\n');
     let start = 0;
     for (const line of this.texts) {

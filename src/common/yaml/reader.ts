@@ -31,6 +31,9 @@ export interface IncludedFile {
  * undefined, so that a rule can fail with `return reader.report(...)`.
  */
 export class Reader {
+  /** The scenario, followed by the files that it includes. Spans refer to this text. */
+  text: string;
+  readonly scenarioLineAt: (offset: number) => number;
   readonly diagnostics: Diagnostic[] = [];
   readonly #counts = { errors: 0, warnings: 0 };
   /** Columns that hold transaction ids: the system columns, plus those of the schemas linked so far. */
@@ -44,11 +47,10 @@ export class Reader {
   stepOffset: number | null = null;
   readonly files: IncludedFile[] = [];
 
-  constructor(
-    /** The scenario, followed by the files that it includes. Spans refer to this text. */
-    public text: string,
-    readonly scenarioLineAt: (offset: number) => number,
-  ) {}
+  constructor(text: string, scenarioLineAt: (offset: number) => number) {
+    this.text = text;
+    this.scenarioLineAt = scenarioLineAt;
+  }
 
   /** Adds the text of an included file. */
   append(name: Located<string>, text: string): IncludedFile {

@@ -49,12 +49,15 @@ const texts = {
 
 /** Thrown if the student's code cannot run at all. `line` is 1-based within the part. */
 export class StudentCodeError extends Error {
-  constructor(
-    readonly part: string | null,
-    readonly line: number | null,
-    readonly why: LocalText,
-  ) {
+  readonly part: string | null;
+  readonly line: number | null;
+  readonly why: LocalText;
+
+  constructor(part: string | null, line: number | null, why: LocalText) {
     super(why.en);
+    this.part = part;
+    this.line = line;
+    this.why = why;
   }
 }
 

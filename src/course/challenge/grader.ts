@@ -75,16 +75,18 @@ interface LostSubtest {
 
 /** Performs one part of a grading search on one server. */
 export class Grader {
+  readonly record: GradingRecord;
+  readonly server: DatabaseServer;
+  readonly signal: AbortSignal;
   readonly #scenario: Scenario;
   readonly #searcher: Searcher;
   /** Of the latest run or search. It stands in for the line at which the grading search stopped, if that is unknown. */
   #busiestLine: Place | undefined;
 
-  constructor(
-    readonly record: GradingRecord,
-    readonly server: DatabaseServer,
-    readonly signal: AbortSignal,
-  ) {
+  constructor(record: GradingRecord, server: DatabaseServer, signal: AbortSignal) {
+    this.record = record;
+    this.server = server;
+    this.signal = signal;
     this.#scenario = record.edited.scenario;
     this.#searcher = new Searcher(record, server, signal);
   }

@@ -33,6 +33,8 @@ const progressMilliseconds = 80;
 
 /** What the parts of one grading search have tested. They may finish in any order. */
 export class GradingRecord {
+  readonly edited: EditedChallenge;
+  readonly options: GradingOptions;
   readonly challenge: FixChallenge;
   readonly plan: SubtestPlan;
   /** The conditions of which some subtest held. */
@@ -53,10 +55,9 @@ export class GradingRecord {
   readonly #faultFreeRuns = new Map<BranchSpec, Run>();
   #reportedAt = 0;
 
-  constructor(
-    readonly edited: EditedChallenge,
-    readonly options: GradingOptions,
-  ) {
+  constructor(edited: EditedChallenge, options: GradingOptions) {
+    this.edited = edited;
+    this.options = options;
     const { challenge } = edited.scenario;
     this.challenge = assertDefined(challenge?.kind === 'fix' ? challenge : null, 'fix challenge');
     this.plan = new SubtestPlan(edited, this.challenge);

@@ -17,14 +17,17 @@ interface SubtestResult {
 
 /** Runs the searches and subtests of a grading search on one server, within the limits of grading. */
 export class Searcher {
+  readonly record: GradingRecord;
+  readonly server: DatabaseServer;
+  readonly signal: AbortSignal;
   /** Of the latest search. */
   states: readonly State[] = [];
 
-  constructor(
-    readonly record: GradingRecord,
-    readonly server: DatabaseServer,
-    readonly signal: AbortSignal,
-  ) {}
+  constructor(record: GradingRecord, server: DatabaseServer, signal: AbortSignal) {
+    this.record = record;
+    this.server = server;
+    this.signal = signal;
+  }
 
   search(
     base: BaseScenario,

@@ -29,15 +29,14 @@ export const isLongBacklog = ({ condition, id }: PlannedSubtest) => condition ==
 
 /** The subtests of one solution, by condition and then by branch. The optional ones follow the others. */
 export class SubtestPlan {
+  readonly challenge: FixChallenge;
   readonly subtests: PlannedSubtest[] = [];
   /** The conditions for which no branch has a subtest. */
   readonly gaps: UntestedCondition[] = [];
   readonly #plansWithRecovery = new Map<BaseScenario, Promise<Map<Condition, ConditionPlan>>>();
 
-  constructor(
-    { source, scenario }: EditedChallenge,
-    readonly challenge: FixChallenge,
-  ) {
+  constructor({ source, scenario }: EditedChallenge, challenge: FixChallenge) {
+    this.challenge = challenge;
     const plans = listSubtestBases(source, scenario, challenge).flatMap((base) =>
       [...planChallengeBranch(base, challenge)].map(([condition, plan]) => ({ base, condition, plan })),
     );

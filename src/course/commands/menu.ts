@@ -71,15 +71,19 @@ type LessonMode = 'run' | 'predict' | 'step' | 'explore' | 'open';
 type Action = () => Promise<unknown> | false;
 
 class Menu {
+  readonly prompter: Prompter;
+  readonly progress: ProgressStore;
+  private lang: Language;
+  readonly flags: MenuFlags;
   readonly #course = currentCourse();
   readonly #lessons = courseLessons(this.#course);
 
-  constructor(
-    readonly prompter: Prompter,
-    readonly progress: ProgressStore,
-    private lang: Language,
-    readonly flags: MenuFlags,
-  ) {}
+  constructor(prompter: Prompter, progress: ProgressStore, lang: Language, flags: MenuFlags) {
+    this.prompter = prompter;
+    this.progress = progress;
+    this.lang = lang;
+    this.flags = flags;
+  }
 
   /** Shows the main menu and runs the chosen action. Returns false if the user quits. */
   async runNextAction(): Promise<boolean> {

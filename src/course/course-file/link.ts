@@ -35,16 +35,18 @@ export interface LessonSources {
 
 /** Resolves the lessons that a course refers to. The result is valid only if no errors were reported. */
 export class CourseLinker {
+  private readonly reader: Reader;
+  private readonly sources: LessonSources;
   readonly #lessonIds = new Set<string>();
   readonly #challengeIds = new Set<string>();
   readonly #onPath = new Set<string>();
   readonly #chapterIds = new Set<string>();
   #isLessonMissing = false;
 
-  constructor(
-    private readonly reader: Reader,
-    private readonly sources: LessonSources,
-  ) {}
+  constructor(reader: Reader, sources: LessonSources) {
+    this.reader = reader;
+    this.sources = sources;
+  }
 
   link(parsed: ParsedCourse): Course | undefined {
     const { id, title, about, path, final, recap, chapters, twins: lessonPairs = [], homework } = parsed;

@@ -12,6 +12,12 @@ import { listWrites, type Write } from './writes.js';
 
 /** Describes what one process did with the affected event, and collects the lines that it mentions. */
 export class LossExplainer {
+  readonly run: Run;
+  readonly harm: Harm;
+  readonly process: CodeProcess;
+  readonly allIterations: readonly Iteration[];
+  readonly language: Language;
+  readonly mentioned: Set<Instruction>;
   readonly texts: FeedbackWording['why'];
   /** The name of the affected event. */
   readonly event: string;
@@ -21,13 +27,19 @@ export class LossExplainer {
   readonly attempts: readonly Iteration[];
 
   constructor(
-    readonly run: Run,
-    readonly harm: Harm,
-    readonly process: CodeProcess,
-    readonly allIterations: readonly Iteration[],
-    readonly language: Language,
-    readonly mentioned: Set<Instruction>,
+    run: Run,
+    harm: Harm,
+    process: CodeProcess,
+    allIterations: readonly Iteration[],
+    language: Language,
+    mentioned: Set<Instruction>,
   ) {
+    this.run = run;
+    this.harm = harm;
+    this.process = process;
+    this.allIterations = allIterations;
+    this.language = language;
+    this.mentioned = mentioned;
     this.texts = feedbackWordings[language].why;
     this.event = nameAffectedEvent(harm) || this.texts.theEvent;
     this.iterations = allIterations.filter((iteration) => iteration.process === process);

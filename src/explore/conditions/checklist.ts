@@ -54,17 +54,17 @@ const fixOthersFirst: LocalText = {
 
 /** Tests the conditions of one scenario. Each call of `check` builds on the earlier ones. */
 export class ConditionChecker {
+  readonly survives: readonly SurvivesItem[];
+  readonly context: ChecklistContext;
   readonly #plans: ReadonlyMap<Condition, ConditionPlan>;
   readonly #log: SubtestLog;
   readonly #delegated: DelegatedPlan | undefined;
   readonly #untestable = new Set<Condition>();
 
   /** `base` is that of the ordinary search. */
-  constructor(
-    base: BaseScenario,
-    readonly survives: readonly SurvivesItem[],
-    readonly context: ChecklistContext,
-  ) {
+  constructor(base: BaseScenario, survives: readonly SurvivesItem[], context: ChecklistContext) {
+    this.survives = survives;
+    this.context = context;
     this.#plans = inSearchOrder(withinDepth(planConditions(base, listConditions(survives)), context.depthLimit));
     this.#delegated = context.delegate?.openPlan(base, listConditions(survives));
     this.#log = new SubtestLog(base, context);

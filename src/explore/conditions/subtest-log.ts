@@ -44,13 +44,15 @@ interface StoredSearch {
 const unlimited = Number.POSITIVE_INFINITY;
 
 export class SubtestLog {
+  readonly base: BaseScenario;
+  readonly context: DeepeningContext;
   readonly #entries = new Map<Subtest, Entry>();
   readonly #searches = new Map<string, StoredSearch>();
 
-  constructor(
-    readonly base: BaseScenario,
-    readonly context: DeepeningContext,
-  ) {}
+  constructor(base: BaseScenario, context: DeepeningContext) {
+    this.base = base;
+    this.context = context;
+  }
 
   /** Whether the subtest has to be performed, and has not shown a violation at a lower depth. */
   mayDelegate(subtest: Subtest, depths: SubtestDepths): boolean {

@@ -60,6 +60,7 @@ export async function recordSteps(
 
 /** Records the moves of a free run as equivalent scenario steps. */
 export class ScheduleRecorder {
+  readonly run: FreeRun;
   readonly #steps: (ScheduledStep | Turn)[] = [];
   /** Delayed operations, by sender. */
   readonly #inFlight = new Map<string, DelayedOperation[]>();
@@ -69,7 +70,9 @@ export class ScheduleRecorder {
   readonly #writeSteps = new Map<string, number>();
   readonly #startedUnits = new Set<string>();
 
-  constructor(readonly run: FreeRun) {}
+  constructor(run: FreeRun) {
+    this.run = run;
+  }
 
   /** Runs a move and records it. */
   async take(move: Move): Promise<void> {

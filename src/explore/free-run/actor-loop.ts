@@ -47,6 +47,10 @@ const actorUnitNumber = 0;
 
 /** Executes an actor's plan in a free run. Add any new field to `fingerprint`. */
 export class ActorLoop {
+  readonly actor: Actor;
+  readonly plan: ActorPlan;
+  readonly executor: StepExecutor;
+  readonly replies: RepliesSeen;
   /** Set when a relay finds no rows. It does not poll again until another participant wakes it. */
   isIdle = false;
   /** An autocommit write that was sent inside a transaction. Its COMMIT is the actor's next move. */
@@ -59,12 +63,11 @@ export class ActorLoop {
   /** The step that has not finished yet. */
   #sentStep: SentStep | null = null;
 
-  constructor(
-    readonly actor: Actor,
-    readonly plan: ActorPlan,
-    readonly executor: StepExecutor,
-    readonly replies: RepliesSeen,
-  ) {
+  constructor(actor: Actor, plan: ActorPlan, executor: StepExecutor, replies: RepliesSeen) {
+    this.actor = actor;
+    this.plan = plan;
+    this.executor = executor;
+    this.replies = replies;
     this.#round = newRound(this.#unit);
   }
 

@@ -16,6 +16,12 @@ import type { TimeDependence } from './time-use.js';
  * state that matters only as time passes, such as an offset's age.
  */
 export class ClockLoop {
+  readonly world: World;
+  readonly advances: readonly ClockAdvance[];
+  /** Replaces `time` after a late advance. Until then, a scenario does not pay for time that may never pass. */
+  readonly lateTime: TimeDependence;
+  /** Set if the `advance` step is a pause of modules. */
+  readonly pause: ModulePause | null;
   /** The moves of the clock, in milliseconds, that have last extended a slow statement. */
   extension: number[] = [];
   #advancesTaken = 0;
@@ -28,14 +34,16 @@ export class ClockLoop {
   readonly #frozenClients: (readonly string[])[] = [];
 
   constructor(
-    readonly world: World,
-    readonly advances: readonly ClockAdvance[],
+    world: World,
+    advances: readonly ClockAdvance[],
     time: TimeDependence,
-    /** Replaces `time` after a late advance. Until then, a scenario does not pay for time that may never pass. */
-    readonly lateTime: TimeDependence,
-    /** Set if the `advance` step is a pause of modules. */
-    readonly pause: ModulePause | null,
+    lateTime: TimeDependence,
+    pause: ModulePause | null,
   ) {
+    this.world = world;
+    this.advances = advances;
+    this.lateTime = lateTime;
+    this.pause = pause;
     this.#time = time;
   }
 

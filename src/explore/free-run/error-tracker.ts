@@ -23,10 +23,13 @@ const firstServerErrorStatus = 500;
 
 /** Collects each participant's deadlocks and failed requests in a free run. */
 export class ErrorTracker {
+  readonly world: World;
   readonly #errors = new Map<string, readonly UninjectedError[]>();
   readonly #requests = new Map<string, RequestProgress>();
 
-  constructor(readonly world: World) {}
+  constructor(world: World) {
+    this.world = world;
+  }
 
   errorsOf(name: string): readonly UninjectedError[] {
     return this.#errors.get(name) ?? [];

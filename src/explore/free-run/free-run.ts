@@ -67,6 +67,8 @@ export interface ProcessStatus {
  * actors before each step. `localStateOf` gives a participant's next action, and `take` runs it.
  */
 export class FreeRun {
+  readonly world: World;
+  readonly losses: KafkaLosses;
   readonly clock: ClockLoop;
   readonly errors: ErrorTracker | null;
   readonly ignoredInvariants: readonly string[];
@@ -89,11 +91,13 @@ export class FreeRun {
   #settledEventCount = 0;
 
   constructor(
-    readonly world: World,
+    world: World,
     expectations: ExpectationChecker,
-    readonly losses: KafkaLosses,
+    losses: KafkaLosses,
     { script, plans, time, lateTime, redeliverableProcesses, tracksErrors, ignoredInvariants, hasPause }: RunPlan,
   ) {
+    this.world = world;
+    this.losses = losses;
     this.ignoredInvariants = ignoredInvariants ?? [];
     this.errors = tracksErrors ? new ErrorTracker(world) : null;
     const pause = hasPause && world.modules ? new ModulePause(this.moduleLoops) : null;

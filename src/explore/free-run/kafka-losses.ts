@@ -36,6 +36,7 @@ export function chooseLossRule(base: BaseScenario, offsetsExpire = false): LossR
  * deleting an unread record. But `reset: earliest` prevents the loss of a record that is still in the log.
  */
 export class KafkaLosses {
+  readonly rule: LossRule;
   /** The expired offset of each group and partition, kept until the next commit. */
   readonly #expired = new Map<string, number>();
   /** The groups and partitions where the passage of time may have changed a consumer's starting offset. */
@@ -47,7 +48,9 @@ export class KafkaLosses {
   /** Whether a reset passed an uncommitted record that was still in the log. */
   #hasAvoidableSkip = false;
 
-  constructor(readonly rule: LossRule) {}
+  constructor(rule: LossRule) {
+    this.rule = rule;
+  }
 
   /** If retention may delete a record, the effect of an `advance` also depends on who is running. */
   fingerprintIn(world: WorldState, mayDelete: boolean): unknown {

@@ -8,12 +8,15 @@
 import type { ModuleLoop } from './module-loop.js';
 
 export class ModulePause {
+  readonly loops: ReadonlyMap<string, ModuleLoop>;
   #hasBegun = false;
   /** The modules that have had an operation to send ever since the pause, and have sent none. */
   readonly #unmoved = new Set<string>();
   #straggler: ModuleLoop | null = null;
 
-  constructor(readonly loops: ReadonlyMap<string, ModuleLoop>) {}
+  constructor(loops: ReadonlyMap<string, ModuleLoop>) {
+    this.loops = loops;
+  }
 
   get straggler(): string | null {
     return this.#straggler?.process.name ?? null;

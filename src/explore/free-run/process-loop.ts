@@ -16,6 +16,9 @@ import { readsChanges } from './run-state.js';
 
 /** Runs a process's units of work in a free run. Add any new field to `fingerprint`. */
 export class ProcessLoop {
+  readonly process: Process;
+  readonly replies: RepliesSeen;
+  readonly sharesDatabase: boolean;
   /** The process found no work and sleeps until another participant wakes it. */
   isIdle = false;
   /** Whether its code has a `wait`. Otherwise, a notification does not affect it. */
@@ -37,12 +40,15 @@ export class ProcessLoop {
   #failedRecords: readonly RecordRef[] | null;
 
   constructor(
-    readonly process: Process,
+    process: Process,
     requests: readonly Request[],
     getsRedelivery: boolean,
-    readonly replies: RepliesSeen,
-    readonly sharesDatabase: boolean,
+    replies: RepliesSeen,
+    sharesDatabase: boolean,
   ) {
+    this.process = process;
+    this.replies = replies;
+    this.sharesDatabase = sharesDatabase;
     this.#requests = requests;
     this.awaitsNotifications = listProcessInstructions(process.spec).some(({ kind }) => kind === 'wait');
     this.#failedRecords = getsRedelivery ? [] : null;

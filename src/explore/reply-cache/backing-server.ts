@@ -48,6 +48,9 @@ function isInterruption({ kind }: Query): boolean {
  * queries since. Cache hits do not reach it, so it lags behind the run and catches up on the next miss.
  */
 export class BackingServer {
+  readonly server: DatabaseServer;
+  /** If not empty, these columns hold all of the server's counter values, and replies hide them. */
+  private hiddenKeys: readonly SurrogateKey[];
   readonly #definedDatabases: DefinedDatabase[] = [];
   readonly #sessions = new Map<string, Session>();
   /** By session key. The LISTEN of a baseline has no scope, but must reopen the same kind of session. */
@@ -60,11 +63,10 @@ export class BackingServer {
   #current: ServerState | null = null;
   #setup: { readonly hasCounters: boolean; readonly text: string } | null = null;
 
-  constructor(
-    readonly server: DatabaseServer,
-    /** If not empty, these columns hold all of the server's counter values, and replies hide them. */
-    private hiddenKeys: readonly SurrogateKey[],
-  ) {}
+  constructor(server: DatabaseServer, hiddenKeys: readonly SurrogateKey[]) {
+    this.server = server;
+    this.hiddenKeys = hiddenKeys;
+  }
 
   get databases(): readonly { readonly name: string; readonly initial: readonly TableRows[] }[] {
     return this.#definedDatabases.map(({ database }) => database);

@@ -9,10 +9,13 @@ import { findSqlTraits } from './sql-traits.js';
  * the candidates for a counterexample, then share their cached replies.
  */
 export class CachingServerPool {
+  readonly server: DatabaseServer;
   readonly #byDefinitions = new Map<string, CachingServer>();
   #active: CachingServer | null = null;
 
-  constructor(readonly server: DatabaseServer) {}
+  constructor(server: DatabaseServer) {
+    this.server = server;
+  }
 
   /** The server to run `scenario` on. It is valid until the next call. */
   serverFor(scenario: Scenario, variant?: string): DatabaseServer {

@@ -17,6 +17,10 @@ export interface SessionHost {
 const andChainPattern = /\band\s+chain\b/i;
 
 export class CachingSession implements Session {
+  readonly name: string;
+  readonly database: string;
+  readonly server: SessionHost;
+  readonly scope: Query['scope'] | undefined;
   readonly key: string;
   readonly notifications: ChannelNotification[] = [];
   /** A BEGIN that is held back while the transaction holds no snapshot, locks or writes; otherwise null. */
@@ -25,12 +29,11 @@ export class CachingSession implements Session {
   hasQueried = false;
   times: SessionTimes = { beganAt: null, activeAt: null, usesTimeouts: false };
 
-  constructor(
-    readonly name: string,
-    readonly database: string,
-    readonly server: SessionHost,
-    readonly scope?: Query['scope'],
-  ) {
+  constructor(name: string, database: string, server: SessionHost, scope?: Query['scope']) {
+    this.name = name;
+    this.database = database;
+    this.server = server;
+    this.scope = scope;
     this.key = server.open(this);
   }
 

@@ -21,13 +21,15 @@ export function hasIndependentDatabases(scenario: Scenario): boolean {
 }
 
 export class DatabaseParts {
+  readonly initial: ServerState;
+  readonly intern: (state: NewState, key: string) => ServerState;
   /** The parts of each state, by database. A database without a part is in its initial state. */
   readonly #parts = new Map<ServerState, ReadonlyMap<string, ServerState>>();
 
-  constructor(
-    readonly initial: ServerState,
-    readonly intern: (state: NewState, key: string) => ServerState,
-  ) {}
+  constructor(initial: ServerState, intern: (state: NewState, key: string) => ServerState) {
+    this.initial = initial;
+    this.intern = intern;
+  }
 
   /** The state in which `database` is as in `state`, and all other databases are untouched. */
   get(state: ServerState, database: string): ServerState {

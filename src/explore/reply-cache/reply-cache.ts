@@ -24,6 +24,8 @@ export const initialStateId = 1;
 
 /** PostgreSQL's replies as a graph: each server state maps a query to its reply and the next state. */
 export class ReplyCache {
+  readonly backing: BackingServer;
+  readonly shared: SharedReplies | undefined;
   misses = 0;
   readonly #equivalent = new EquivalentReplies();
   readonly #states = new Map<string, ServerState>();
@@ -34,10 +36,10 @@ export class ReplyCache {
   readonly #rowChecks = new Map<string, RecordedReply>();
   #parts: DatabaseParts | null = null;
 
-  constructor(
-    readonly backing: BackingServer,
-    readonly shared?: SharedReplies,
-  ) {}
+  constructor(backing: BackingServer, shared?: SharedReplies) {
+    this.backing = backing;
+    this.shared = shared;
+  }
 
   /** Caches each database's replies separately from now on. Call this before the first query. */
   separateDatabases(initial: ServerState): void {

@@ -100,6 +100,8 @@ const noSessionState: SessionState = { hidden: null, lockCalls: [], settings: []
 
 /** Applies the statements that one query ran or resumed, in the order in which they finished. */
 class StateChange {
+  readonly before: ServerState;
+  readonly result: QueryResult;
   rows: CommittedRows;
   open: readonly OpenTransaction[];
   waiting: readonly string[];
@@ -107,10 +109,9 @@ class StateChange {
   /** The transactions that have just ended, by session key. */
   readonly #ended = new Map<string, string>();
 
-  constructor(
-    readonly before: ServerState,
-    readonly result: QueryResult,
-  ) {
+  constructor(before: ServerState, result: QueryResult) {
+    this.before = before;
+    this.result = result;
     this.rows = before.rows;
     this.open = before.open;
     this.waiting = before.waiting;

@@ -113,9 +113,12 @@ function selectOpening(
 }
 
 export class EnabledMoves {
+  readonly bound: FaultBound;
   readonly #moveLists = new Map<string, readonly Move[]>();
 
-  constructor(readonly bound: FaultBound) {}
+  constructor(bound: FaultBound) {
+    this.bound = bound;
+  }
 
   /**
    * The enabled moves in the current state of `run`. An instance stands by only at the start, because a search with

@@ -36,6 +36,8 @@ import { type MoveFailure, TransitionCache } from './transition-cache.js';
  * program cannot be copied, so every schedule is run from the start.
  */
 export class Explorer {
+  readonly setup: RunSetup;
+  readonly server: DatabaseServer & StateTracker;
   /** Counts only schedules and moves that were actually run. */
   readonly executedCounts = { schedules: 0, moves: 0 };
   readonly space: StateSpace;
@@ -54,12 +56,9 @@ export class Explorer {
   /** Whether the current state was read from the run, and not predicted by a cache. */
   #isStateObserved = false;
 
-  private constructor(
-    readonly setup: RunSetup,
-    readonly server: DatabaseServer & StateTracker,
-    bound: FaultBound,
-    run: FreeRun,
-  ) {
+  private constructor(setup: RunSetup, server: DatabaseServer & StateTracker, bound: FaultBound, run: FreeRun) {
+    this.setup = setup;
+    this.server = server;
     this.innerRaces = new InnerRaceDetector(setup.scenario);
     this.work = new WorkLog(setup.scenario);
     this.#oneInstance = createOneInstanceScope(setup.scenario);

@@ -78,15 +78,18 @@ export function createOneInstanceScope({ processes }: Scenario): Scope | null {
 
 /** The continuations that add at most `cost` to the depth of a schedule, with the surcharge for faults. */
 export class WithinCost implements Focus {
+  readonly entrance: Entrance;
+  readonly cost: number;
+  readonly scope: Scope;
   /** The edges for which `#usual` was found. The list is replaced if a move turns out to be impossible. */
   #edges: readonly SearchEdge[] | null = null;
   #usual: Move | undefined;
 
-  constructor(
-    readonly entrance: Entrance,
-    readonly cost: number,
-    readonly scope: Scope,
-  ) {}
+  constructor(entrance: Entrance, cost: number, scope: Scope) {
+    this.entrance = entrance;
+    this.cost = cost;
+    this.scope = scope;
+  }
 
   skips(state: SearchState, edge: SearchEdge): boolean {
     if (isExplored(edge) || this.scope.excludes(edge.move)) return true;

@@ -34,13 +34,16 @@ export function equalsIgnoringServer(one: GlobalState, other: GlobalState): bool
 
 /** Captures the global state of a run and interns its parts. */
 export class StateInterner {
+  readonly server: StateTracker;
   readonly #shared = new PartInterner<SharedState>();
   readonly #locals = new PartInterner<LocalState>();
   readonly #invariants = new PartInterner<null>();
   readonly #symmetryClasses = new PartInterner<null>();
   readonly #symmetryClassIds = new Map<string, number>();
 
-  constructor(readonly server: StateTracker) {}
+  constructor(server: StateTracker) {
+    this.server = server;
+  }
 
   capture(run: FreeRun): GlobalState {
     const { participants, shared } = run;

@@ -9,14 +9,16 @@ import type { RecoveryRound, WorkLog } from '../free-run/work-log.js';
 import { listFaultFreeStates, postOrder, type State } from './state-graph.js';
 
 export class LateWorkPlanner {
+  readonly setup: RunSetup;
+  readonly work: WorkLog;
   /** The work that the clock was already moved for. The schedules may still miss it, if it needs the final restart. */
   readonly #attempted = new Set<string>();
   #roundCount = 0;
 
-  constructor(
-    readonly setup: RunSetup,
-    readonly work: WorkLog,
-  ) {}
+  constructor(setup: RunSetup, work: WorkLog) {
+    this.setup = setup;
+    this.work = work;
+  }
 
   /** Returns the next move for each end state that continues. Call it when the search has no schedule left. */
   plan<S extends State>(root: S): Map<S, Move> {

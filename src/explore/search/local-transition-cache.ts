@@ -74,10 +74,13 @@ interface TreeNode {
  * spec share the trees.
  */
 export class LocalTransitionCache {
+  readonly replies: ReplySource;
   readonly #roots = new Map<string, TreeNode>();
   #lastId = 0;
 
-  constructor(readonly replies: ReplySource) {}
+  constructor(replies: ReplySource) {
+    this.replies = replies;
+  }
 
   /** Walks the move's tree with cached replies, from server state `start`. */
   lookUp(moveKey: string, participants: MoveParticipants, start: number): LookupResult {

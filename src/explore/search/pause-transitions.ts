@@ -5,11 +5,14 @@ import type { StateTracker } from '../reply-cache/server-state.js';
 import type { GlobalState, StatePart } from './global-state.js';
 
 export class PauseTransitions {
+  readonly server: Pick<StateTracker, 'rowsIdOf'>;
   readonly #shared = new Map<string, GlobalState['shared']>();
   readonly #locals = new Map<string, GlobalState['locals'][number]>();
   readonly #invariants = new Map<string, StatePart>();
 
-  constructor(readonly server: Pick<StateTracker, 'rowsIdOf'>) {}
+  constructor(server: Pick<StateTracker, 'rowsIdOf'>) {
+    this.server = server;
+  }
 
   /** Returns null unless every part of the state has been paused before. */
   lookUp(from: GlobalState): GlobalState | null {

@@ -26,16 +26,18 @@ export function createTimeCheck(isOverdue: LimitOptions['isOverdue']): () => voi
 
 /** Ends a search in the middle of a schedule, and keeps what it has found. */
 export class SearchLimiter {
+  readonly server: DatabaseServer;
+  readonly options: LimitOptions;
   /** Whether a schedule was abandoned. */
   isInterrupted = false;
   /** Not the error, whose stack would keep the states in memory. */
   exceededLimit: Pick<RunStopped, 'why' | 'limit'> | undefined;
   #isSearching = false;
 
-  constructor(
-    readonly server: DatabaseServer,
-    readonly options: LimitOptions,
-  ) {}
+  constructor(server: DatabaseServer, options: LimitOptions) {
+    this.server = server;
+    this.options = options;
+  }
 
   readonly checkTime = createTimeCheck(() => this.#isSearching && this.options.isOverdue?.() === true);
 

@@ -18,6 +18,7 @@ export type EndVerdict = Omit<FinalCheckResult, 'verdicts'> | UnsupportedKey;
 
 /** The state graph found so far. It runs nothing itself: it grows from cached transitions and reported moves. */
 export class StateSpace {
+  readonly transitions: TransitionCache;
   readonly #states = new Map<string, SearchState>();
   readonly #endVerdicts = new Map<string, EndVerdict>();
   readonly #enabled: EnabledMoves;
@@ -31,10 +32,8 @@ export class StateSpace {
   /** The number of unsupported statements, by reason. Everything after such a statement stays unexplored. */
   readonly refused = new Map<UnsupportedKey, number>();
 
-  constructor(
-    readonly transitions: TransitionCache,
-    bound: FaultBound,
-  ) {
+  constructor(transitions: TransitionCache, bound: FaultBound) {
+    this.transitions = transitions;
     this.#enabled = new EnabledMoves(bound);
   }
 

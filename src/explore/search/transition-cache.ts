@@ -43,6 +43,9 @@ interface JointTransition extends Pick<GlobalState, 'serverStateId' | 'shared'> 
  * only if every part of the state that it may depend on is equal.
  */
 export class TransitionCache {
+  /** The participants, in the order of {@link GlobalState.locals}. */
+  readonly participants: readonly ParticipantSessions[];
+  readonly server: StateTracker;
   readonly #local: LocalTransitionCache;
   readonly #pauses: PauseTransitions;
   readonly #joint = new Map<string, JointTransition | MoveFailure>();
@@ -51,11 +54,9 @@ export class TransitionCache {
   /** An invariant's next state, keyed by the transition, the invariant's index and its previous state. */
   readonly #invariantStates = new Map<string, StatePart>();
 
-  constructor(
-    /** The participants, in the order of {@link GlobalState.locals}. */
-    readonly participants: readonly ParticipantSessions[],
-    readonly server: StateTracker,
-  ) {
+  constructor(participants: readonly ParticipantSessions[], server: StateTracker) {
+    this.participants = participants;
+    this.server = server;
     this.#local = new LocalTransitionCache(server);
     this.#pauses = new PauseTransitions(server);
   }

@@ -47,13 +47,15 @@ export async function violatedByReference(
 }
 
 class ReferenceRun {
+  readonly run: FreeRun;
+  readonly enabled: EnabledMoves;
   /** The processes whose external handler has an open transaction. */
   readonly #inTransaction = new Set<string>();
 
-  constructor(
-    readonly run: FreeRun,
-    readonly enabled: EnabledMoves,
-  ) {}
+  constructor(run: FreeRun, enabled: EnabledMoves) {
+    this.run = run;
+    this.enabled = enabled;
+  }
 
   /** Makes the built-in variant mirror an external handler's move. `next` is the same process's following move. */
   async follow(move: Move, next: Move | undefined): Promise<void> {

@@ -39,13 +39,16 @@ export interface Plan {
 const faultDistance = 2;
 
 export class ScheduleTree {
+  readonly cellOf: (move: Move) => string;
   readonly root = newNode(null);
   size = 1;
   readonly #queue = new Map<TreeNode, Plan>([[this.root, { node: this.root, guide: [], distance: 0 }]]);
   /** The cells of the fault table for which a schedule was started. */
   readonly #startedCells = new Set<string>();
 
-  constructor(readonly cellOf: (move: Move) => string) {}
+  constructor(cellOf: (move: Move) => string) {
+    this.cellOf = cellOf;
+  }
 
   get queued(): number {
     return this.#queue.size;

@@ -44,18 +44,28 @@ export async function shorten(
 }
 
 class Shortener {
+  readonly setup: RunSetup;
+  best: Counterexample;
+  readonly invariant: string;
+  readonly server: DatabaseServer;
+  readonly signal: AbortSignal | undefined;
   readonly #tried = new Set<string>();
   readonly #programs: ExternalHandlers;
   /** Whether correct programs exist that can run a schedule for comparison. */
   readonly #hasControlRun: boolean;
 
   constructor(
-    readonly setup: RunSetup,
-    public best: Counterexample,
-    readonly invariant: string,
-    readonly server: DatabaseServer,
-    readonly signal: AbortSignal | undefined,
+    setup: RunSetup,
+    best: Counterexample,
+    invariant: string,
+    server: DatabaseServer,
+    signal: AbortSignal | undefined,
   ) {
+    this.setup = setup;
+    this.best = best;
+    this.invariant = invariant;
+    this.server = server;
+    this.signal = signal;
     this.#programs = listExternalHandlers(setup.scenario);
     this.#hasControlRun = this.#programs.size > 0 ? !isSolvedByHandler(setup.base.scenario) : runsBuggyVariant(setup);
   }

@@ -54,6 +54,9 @@ interface Attempt {
  * Runs each schedule from the start, with a fresh database and fresh processes. It never compares or restores states.
  */
 export class StatelessSearch {
+  readonly setup: RunSetup;
+  readonly server: DatabaseServer;
+  readonly options: SearchOptions;
   readonly tree: ScheduleTree;
   executedSchedules = 0;
   endlessPaths = 0;
@@ -76,11 +79,10 @@ export class StatelessSearch {
   readonly #lateWork: LateWorkPlanner;
   readonly #enabled: EnabledMoves;
 
-  constructor(
-    readonly setup: RunSetup,
-    readonly server: DatabaseServer,
-    readonly options: SearchOptions,
-  ) {
+  constructor(setup: RunSetup, server: DatabaseServer, options: SearchOptions) {
+    this.setup = setup;
+    this.server = server;
+    this.options = options;
     const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));
     this.tree = new ScheduleTree(({ actor, action, fault, site, occurrence }) =>
       [programs.get(actor), action, fault, site?.step, occurrence].join(),

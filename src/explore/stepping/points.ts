@@ -79,6 +79,7 @@ export function findEditPoints(executed: ScheduledRun): RunPoint[] {
 
 /** Tracks a trace to determine what each participant can do. */
 class Participants {
+  readonly executed: ScheduledRun;
   readonly #dead: Set<string>;
   readonly #frozen = new Set<string>();
   readonly #waiting = new Set<string>();
@@ -86,7 +87,8 @@ class Participants {
   /** The index of each actor's last step. */
   readonly #lastSteps: ReadonlyMap<string, number>;
 
-  constructor(readonly executed: ScheduledRun) {
+  constructor(executed: ScheduledRun) {
+    this.executed = executed;
     this.#dead = new Set(executed.scenario.processes.flatMap(({ name, isAbsent }) => (isAbsent ? name : [])));
     this.#lastSteps = new Map(
       executed.run.branch.steps.flatMap((step, index) => (isActorStep(step) ? [[step.actor, index]] : [])),

@@ -61,9 +61,12 @@ function keepNamespacesCallable(file: string, code: string, warnings: readonly e
 }
 
 export class Compiler {
+  readonly mainFile: string;
   #esbuild: typeof esbuild | null = null;
 
-  constructor(readonly mainFile: string) {}
+  constructor(mainFile: string) {
+    this.mainFile = mainFile;
+  }
 
   /** @throws EntryLoadError */
   run(file: string, source: string, options: esbuild.TransformOptions): Transformed {

@@ -65,12 +65,14 @@ function replaceStreamListeners(globals: StartGlobals): void {
 }
 
 class Entry implements LoadedEntry {
+  readonly file: string;
   readonly #files: ServiceFiles;
   readonly #shared = new SharedObjects();
   readonly #variables = { ...process.env };
   #turns = 0;
 
-  constructor(readonly file: string) {
+  constructor(file: string) {
+    this.file = file;
     this.#files = new ServiceFiles(file);
     this.#files.compile(this.#files.main);
   }

@@ -7,21 +7,26 @@ import { escapeMultiline } from '../../common/text/visible.js';
 
 /** A file of the service cannot be found or compiled. `loadEntry` throws it, and so may a later run. */
 export class EntryLoadError extends UsageError implements ReplayableError {
+  readonly text: LocalText;
   schedule: FailedSchedule | null = null;
 
-  constructor(readonly text: LocalText) {
+  constructor(text: LocalText) {
     super(escapeMultiline(text[currentLanguage()]));
+    this.text = text;
   }
 }
 
 /** A service may catch this error, as it does for an optional dependency, so it has Node's message and code. */
 export class MissingModule extends Error {
-  constructor(
-    readonly specifier: string,
-    readonly parent: string,
-    readonly code: string,
-  ) {
+  readonly specifier: string;
+  readonly parent: string;
+  readonly code: string;
+
+  constructor(specifier: string, parent: string, code: string) {
     super(`Cannot find module '${specifier}'`);
+    this.specifier = specifier;
+    this.parent = parent;
+    this.code = code;
   }
 }
 

@@ -10,6 +10,8 @@ interface Walk {
 }
 
 export class ModuleEvaluation {
+  readonly run: () => unknown;
+  readonly hasAwait: boolean;
   readonly dependencies: ModuleEvaluation[] = [];
   #isVisited = false;
   #failure: { readonly error: unknown } | null = null;
@@ -24,10 +26,10 @@ export class ModuleEvaluation {
   readonly #onSettled: (() => void)[] = [];
 
   /** `run` returns a promise if the module has a top-level `await`. */
-  constructor(
-    readonly run: () => unknown,
-    readonly hasAwait: boolean,
-  ) {}
+  constructor(run: () => unknown, hasAwait: boolean) {
+    this.run = run;
+    this.hasAwait = hasAwait;
+  }
 
   /** Whether the module, or a dependency that has not finished, has a top-level `await`. */
   mayWait(): boolean {

@@ -50,6 +50,9 @@ function addReexports({ namespace, reexported }: LinkedModule): void {
 }
 
 export class ModuleRegistry {
+  readonly files: ServiceFiles;
+  readonly globals: StartGlobals;
+  readonly onLoadError: (error: EntryLoadError) => void;
   /** `require.cache` */
   readonly #cache: Record<string, CommonModule> = Object.create(null);
   readonly #linked = new Map<ServiceFile, LinkedModule>();
@@ -57,11 +60,11 @@ export class ModuleRegistry {
   readonly #linkedBuilds = new Map<ServiceFile, LinkedModule>();
   #main: CommonModule | undefined;
 
-  constructor(
-    readonly files: ServiceFiles,
-    readonly globals: StartGlobals,
-    readonly onLoadError: (error: EntryLoadError) => void,
-  ) {}
+  constructor(files: ServiceFiles, globals: StartGlobals, onLoadError: (error: EntryLoadError) => void) {
+    this.files = files;
+    this.globals = globals;
+    this.onLoadError = onLoadError;
+  }
 
   async evaluateMain(): Promise<void> {
     const { main } = this.files;

@@ -11,12 +11,15 @@ function restore(target: object, key: PropertyKey, descriptor: PropertyDescripto
 }
 
 export class StartGlobals {
+  readonly shared: SharedObjects;
   /** By position in `SharedObjects.changed`. Undefined stands for a deleted property. */
   readonly #own = new Map<number, PropertyDescriptor | undefined>();
   /** The same properties outside the turn. */
   #outer: (PropertyDescriptor | undefined)[] = [];
 
-  constructor(readonly shared: SharedObjects) {}
+  constructor(shared: SharedObjects) {
+    this.shared = shared;
+  }
 
   /** Call it within a turn. */
   set(target: object, key: string, value: unknown): void {

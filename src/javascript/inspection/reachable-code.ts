@@ -68,16 +68,15 @@ function selectVariables(scopes: readonly object[], names: ReadonlySet<string>):
 }
 
 export class ReachableCode {
+  readonly inspector: Inspector;
   readonly functions: ReachedFunction[] = [];
   readonly references: Reference[] = [];
   readonly #seen = new Set<unknown>();
   readonly #packageCounts = new Map<string, number>();
   #locatedCount = 0;
 
-  constructor(
-    readonly inspector: Inspector,
-    program: AnyFunction,
-  ) {
+  constructor(inspector: Inspector, program: AnyFunction) {
+    this.inspector = inspector;
     this.#addFunction(program, true);
     // The list grows during the loop.
     for (const reached of this.functions) {

@@ -20,6 +20,7 @@ const maxCallerChecks = 200;
 
 /** The clock and the random numbers of one start of a program. Each becomes an input when the program reads it. */
 export class AmbientValues {
+  readonly owner: AmbientOwner;
   #isClockInput = false;
   #callerChecks = 0;
   #random: ((count: number) => number) | null = null;
@@ -27,7 +28,9 @@ export class AmbientValues {
   readonly #spareRandom = seededRandom(0);
   readonly #readByUser = new Set<AmbientSource>();
 
-  constructor(readonly owner: AmbientOwner) {}
+  constructor(owner: AmbientOwner) {
+    this.owner = owner;
+  }
 
   beginTurn(): void {
     this.#isClockInput = false;

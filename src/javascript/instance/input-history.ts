@@ -56,6 +56,10 @@ function digestText(text: string): string {
  * example to print a warning once, and that matters only if the reaction differs.
  */
 export class InputHistory {
+  readonly log: ReactionLog;
+  /** Returns the value of a source that has become an input. */
+  readonly takeValue: (source: AmbientSource) => number;
+  readonly onDivergence: (first: string, second: string) => void;
   #id = '';
   /** The inputs that the program may have noticed, except for the latest one. */
   #noticed = createHash('sha256');
@@ -65,11 +69,14 @@ export class InputHistory {
   #summaries: string[] = [];
 
   constructor(
-    readonly log: ReactionLog,
-    /** Returns the value of a source that has become an input. */
-    readonly takeValue: (source: AmbientSource) => number,
-    readonly onDivergence: (first: string, second: string) => void,
-  ) {}
+    log: ReactionLog,
+    takeValue: (source: AmbientSource) => number,
+    onDivergence: (first: string, second: string) => void,
+  ) {
+    this.log = log;
+    this.takeValue = takeValue;
+    this.onDivergence = onDivergence;
+  }
 
   /** Identifies the program's memory. It does not depend on when an unread input arrived. */
   get memoryId(): string {

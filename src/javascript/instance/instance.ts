@@ -52,6 +52,9 @@ interface Input {
 
 /** One start of a program. It runs the program's code, one input at a time, and collects what the program asks for. */
 export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
+  readonly process: ProgramProcess;
+  readonly module: ObservedModule;
+  readonly onTimer: (timer: VirtualTimer) => void;
   readonly timers = new TimerQueue(
     () => this.now(),
     () => this.turns,
@@ -93,11 +96,10 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   #callCount = 0;
   #clockReadsInTurn = 0;
 
-  constructor(
-    readonly process: ProgramProcess,
-    readonly module: ObservedModule,
-    readonly onTimer: (timer: VirtualTimer) => void,
-  ) {
+  constructor(process: ProgramProcess, module: ObservedModule, onTimer: (timer: VirtualTimer) => void) {
+    this.process = process;
+    this.module = module;
+    this.onTimer = onTimer;
     this.log = new ProgramLog(process);
     const addresses = {
       DATABASE_URL: buildConnectionString(process.database.name),

@@ -18,9 +18,12 @@ const errorWord = /\b(?:error|fatal|exception)\b|[a-z]Error\b/i;
 const numericErrorLevel = 50;
 
 export class ProgramLog {
+  readonly process: ProgramProcess;
   readonly lastLines: string[] = [];
 
-  constructor(readonly process: ProgramProcess) {}
+  constructor(process: ProgramProcess) {
+    this.process = process;
+  }
 
   /** Call it inside the sandbox, with the arguments of a `console` method, or with the text of a write. */
   add(values: readonly unknown[], isErrorLevel: boolean): void {

@@ -15,15 +15,21 @@ import type { Members } from './members.js';
 
 /** Commits the offsets of one request together. The operation's result names the last one. */
 class CommitCall extends KafkaCall {
+  readonly consumer: ConsumerSession;
+  readonly offsets: readonly (PartitionOffset & { readonly metadata: string })[];
+  readonly isMember: () => boolean;
   readonly name = 'commit-offset';
   override readonly client = { ...kafkaClient, noReply: loseRequest };
 
   constructor(
-    readonly consumer: ConsumerSession,
-    readonly offsets: readonly (PartitionOffset & { readonly metadata: string })[],
-    readonly isMember: () => boolean,
+    consumer: ConsumerSession,
+    offsets: readonly (PartitionOffset & { readonly metadata: string })[],
+    isMember: () => boolean,
   ) {
     super(consumer.world);
+    this.consumer = consumer;
+    this.offsets = offsets;
+    this.isMember = isMember;
   }
 
   execute(): ServerResult {

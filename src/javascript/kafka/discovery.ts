@@ -34,16 +34,20 @@ export function readWorldOptions({ world }: ProgramProcess): WorldOptions {
 }
 
 export class MissingSetup extends ModuleFailed {
-  constructor(
-    readonly process: ProgramProcess,
-    readonly location: string | null,
-    readonly problem: LocalText,
-    readonly additions: Additions,
-  ) {
+  readonly process: ProgramProcess;
+  readonly location: string | null;
+  readonly problem: LocalText;
+  readonly additions: Additions;
+
+  constructor(process: ProgramProcess, location: string | null, problem: LocalText, additions: Additions) {
     const { scenario, branch } = readWorldOptions(process);
     const advice = describeAdditions(additions, { groups: branch.groups, processes: scenario.processes });
     const text = { en: `${problem.en}\n${advice.en}`, ru: `${problem.ru}\n${advice.ru}` };
     super(fail('unsupported', { name: process.name, location }, text).text, 'unsupported');
+    this.process = process;
+    this.location = location;
+    this.problem = problem;
+    this.additions = additions;
   }
 
   override async complete(): Promise<ModuleFailed> {

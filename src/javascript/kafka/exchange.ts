@@ -29,11 +29,14 @@ export function toFailure(result: ClientResult): RequestFailure | null {
 
 /** One connection of a client. */
 export class Channel {
+  readonly peer: KafkaPeer;
   /** A broker still executes the requests that a client has sent before it closed the connection. */
   state: 'open' | 'closed' | 'broken' = 'open';
   #work: Promise<void> = Promise.resolve();
 
-  constructor(readonly peer: KafkaPeer) {}
+  constructor(peer: KafkaPeer) {
+    this.peer = peer;
+  }
 
   /** A broker handles the requests of a connection one at a time. */
   inOrder(serve: () => Promise<void>): Promise<void> {
@@ -44,10 +47,13 @@ export class Channel {
 
 /** A request, and the ways to end it. Use them inside the sandbox. */
 export class Exchange<A extends ApiName> {
-  constructor(
-    readonly channel: Channel,
-    readonly request: WireRequest<A>,
-  ) {}
+  readonly channel: Channel;
+  readonly request: WireRequest<A>;
+
+  constructor(channel: Channel, request: WireRequest<A>) {
+    this.channel = channel;
+    this.request = request;
+  }
 
   get body(): RequestBody<A> {
     return this.request.body;

@@ -30,11 +30,14 @@ interface FailingCall {
 
 /** Its state follows from the inputs of the service, so it needs no fingerprint. */
 export class LastingFaults {
+  readonly instance: ProgramInstance;
   /** Whether the operation whose result is being delivered had such a fault. */
   isCurrent = false;
   #calls: FailingCall[] = [];
 
-  constructor(readonly instance: ProgramInstance) {}
+  constructor(instance: ProgramInstance) {
+    this.instance = instance;
+  }
 
   get expectsRetry(): boolean {
     return this.#calls.some(({ lastTimerId }) => lastTimerId === null);

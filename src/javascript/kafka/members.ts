@@ -25,6 +25,7 @@ export interface Member {
 }
 
 export class Members {
+  readonly instance: ProgramInstance;
   /** The member in the group of the process. Only it gets records. */
   tested: Member | null = null;
   /** Whether there has ever been such a member. */
@@ -35,7 +36,9 @@ export class Members {
   readonly #unchecked = new Map<string, readonly string[]>();
   #generation = 0;
 
-  constructor(readonly instance: ProgramInstance) {}
+  constructor(instance: ProgramInstance) {
+    this.instance = instance;
+  }
 
   /** Whether the scenario has changed the partitions of the process since the member joined. */
   get hasOutdatedAssignment(): boolean {

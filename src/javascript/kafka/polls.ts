@@ -49,6 +49,9 @@ class PollCall extends FetchCall {
 
 /** The long polls of one start of a service. */
 export class Polls {
+  readonly instance: ProgramInstance;
+  readonly members: Members;
+  readonly lastingFaults: LastingFaults;
   /** Whether the operation `fetch` has begun, and has no result yet. */
   isFetching = false;
   #polls: Poll[] = [];
@@ -57,11 +60,11 @@ export class Polls {
   /** The seeks that have skipped records which the group had not committed. */
   readonly #forwardSeeks: Seek[] = [];
 
-  constructor(
-    readonly instance: ProgramInstance,
-    readonly members: Members,
-    readonly lastingFaults: LastingFaults,
-  ) {}
+  constructor(instance: ProgramInstance, members: Members, lastingFaults: LastingFaults) {
+    this.instance = instance;
+    this.members = members;
+    this.lastingFaults = lastingFaults;
+  }
 
   /** Where the tested consumer wants to continue; empty unless it waits in a poll. */
   get positions(): readonly PartitionOffset[] {

@@ -25,18 +25,18 @@ const simulatedRetries = 0;
 
 /** Appends one batch to one partition, which is what Kafka does atomically. The trace names its first record. */
 class BatchCall extends KafkaCall {
+  readonly records: readonly LogRecord[];
+  readonly append: () => ProducedPartition;
   readonly name = 'produce';
   override readonly subject: string | null;
   override readonly client = { ...kafkaClient, noReply: loseRequest };
   readonly values: readonly string[];
   readonly retriedTopic: string;
 
-  constructor(
-    world: KafkaWorld,
-    readonly records: readonly LogRecord[],
-    readonly append: () => ProducedPartition,
-  ) {
+  constructor(world: KafkaWorld, records: readonly LogRecord[], append: () => ProducedPartition) {
     super(world);
+    this.records = records;
+    this.append = append;
     this.values = records.flatMap((record) => world.recorder.eventIdOf(record) ?? []);
     this.subject = this.values[0] ?? null;
     this.retriedTopic = assertDefined(records[0], 'record of a batch').topic;
@@ -75,17 +75,20 @@ function listContents(topic: string, batch: RecordBatch): string[] {
 
 /** Serves the producers of one start of a service. */
 export class Producers {
+  readonly instance: ProgramInstance;
+  readonly held: HeldRecords;
+  readonly lastingFaults: LastingFaults;
   /** The batches that the broker would recognize as retries. Its own fingerprint omits them. */
   readonly appended = new Set<string>();
   /** The broker's producer ids depend on the schedule, so the clients get their own numbers. */
   readonly #brokerIds = new Map<number, number>();
   #count = 0;
 
-  constructor(
-    readonly instance: ProgramInstance,
-    readonly held: HeldRecords,
-    readonly lastingFaults: LastingFaults,
-  ) {}
+  constructor(instance: ProgramInstance, held: HeldRecords, lastingFaults: LastingFaults) {
+    this.instance = instance;
+    this.held = held;
+    this.lastingFaults = lastingFaults;
+  }
 
   createId(): number {
     return ++this.#count;

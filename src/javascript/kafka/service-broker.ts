@@ -46,6 +46,8 @@ function locateService(): string | null {
 
 /** Kafka for one start of a service. Fetch, produce and offset commit are operations; the rest is answered at once. */
 export class ServiceBroker {
+  readonly instance: ProgramInstance;
+  readonly held: HeldRecords;
   readonly lastingFaults: LastingFaults;
   readonly members: Members;
   readonly polls: Polls;
@@ -56,10 +58,9 @@ export class ServiceBroker {
   readonly #channels: Channel[] = [];
   #requests = { turn: 0, count: 0 };
 
-  constructor(
-    readonly instance: ProgramInstance,
-    readonly held: HeldRecords,
-  ) {
+  constructor(instance: ProgramInstance, held: HeldRecords) {
+    this.instance = instance;
+    this.held = held;
     this.members = new Members(instance);
     this.lastingFaults = new LastingFaults(instance);
     this.polls = new Polls(instance, this.members, this.lastingFaults);

@@ -11,16 +11,18 @@ import type { OperationDone } from '../../simulator/trace/event.js';
 
 /** Counts the statements that one process repeats with the same parameters and result, while nothing new happens. */
 export class BusyLoopDetector {
+  readonly world: ProcessWorld;
+  /** See `ExplorableModule.busySites`. */
+  readonly busySites: Set<number>;
   readonly #statements = new Map<string, { readonly result: string; repeats: number }>();
   #clock = 0;
   /** The sum of all `repeats`. */
   #totalRepeats = 0;
 
-  constructor(
-    readonly world: ProcessWorld,
-    /** See `ExplorableModule.busySites`. */
-    readonly busySites: Set<number>,
-  ) {}
+  constructor(world: ProcessWorld, busySites: Set<number>) {
+    this.world = world;
+    this.busySites = busySites;
+  }
 
   get fingerprint(): unknown {
     return this.busySites.size > 0 && this.#clock === this.world.now() ? [...this.#statements] : [];

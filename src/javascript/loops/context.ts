@@ -43,13 +43,14 @@ export function rejectArgument(instance: ProgramInstance, expected: LocalText): 
 
 /** Create it inside the sandbox. */
 export class InstanceContext {
+  readonly instance: ProgramInstance;
+  readonly onDeadLetter: (copy: NewRecord) => void;
   readonly shutdownHooks: (() => unknown)[] = [];
   readonly pool: SimulatedPool;
 
-  constructor(
-    readonly instance: ProgramInstance,
-    readonly onDeadLetter: (copy: NewRecord) => void,
-  ) {
+  constructor(instance: ProgramInstance, onDeadLetter: (copy: NewRecord) => void) {
+    this.instance = instance;
+    this.onDeadLetter = onDeadLetter;
     this.pool = createPool(instance);
   }
 

@@ -24,9 +24,12 @@ function parseValue(text: string | null): unknown {
  * as applied once the handler commits an offset that covers it.
  */
 export class HeldRecords {
+  readonly instance: ProgramInstance;
   #held: { readonly record: HeldRecord; outcome: Outcome; hasFailed?: true }[] = [];
 
-  constructor(readonly instance: ProgramInstance) {}
+  constructor(instance: ProgramInstance) {
+    this.instance = instance;
+  }
 
   get #consumer() {
     return assertDefined(this.instance.process.consumer, 'consumer');

@@ -53,14 +53,15 @@ function watchPromise<T extends object>(promise: T, query: WatchedQuery): T {
  * once the program could tell the clients apart: it uses anything but `pool.query()`, or SQL that involves session state.
  */
 export class UnreadReplies {
+  readonly instance: ProgramInstance;
+  readonly pool: Pool;
   /** The pool for the program. */
   readonly watchedPool: Pool;
   #isWatching = true;
 
-  constructor(
-    readonly instance: ProgramInstance,
-    readonly pool: Pool,
-  ) {
+  constructor(instance: ProgramInstance, pool: Pool) {
+    this.instance = instance;
+    this.pool = pool;
     const { query } = pool;
     const watchedQuery = (...parameters: unknown[]) =>
       this.#query(parameters, () => Reflect.apply(query, pool, parameters));

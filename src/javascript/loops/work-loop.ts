@@ -38,6 +38,7 @@ export type RunUntil = (isDone: () => boolean) => Promise<void>;
 
 /** Starts a program, and keeps track of its units of work. */
 export abstract class WorkLoop {
+  readonly instance: ProgramInstance;
   /** Null until a function starts, and for an entry. */
   context: InstanceContext | null = null;
   /** Whether the program is starting, or is in a unit of work. */
@@ -55,7 +56,8 @@ export abstract class WorkLoop {
   protected readonly records: HeldRecords;
   protected facts = newFacts();
 
-  constructor(readonly instance: ProgramInstance) {
+  constructor(instance: ProgramInstance) {
+    this.instance = instance;
     this.records = new HeldRecords(instance);
     this.busyLoop = new BusyLoopDetector(instance.process.world, instance.module.busySites);
     instance.noteRestart = () => {

@@ -33,6 +33,7 @@ export function readAddress([first, second]: readonly unknown[]): Address {
 
 /** A connection of a service to any address. Its first bytes decide whether PostgreSQL or Kafka is behind it. */
 export class EntrySocket extends MemorySocket {
+  override readonly owner: EntrySandbox;
   connecting = false;
   readonly #sasl = new SaslServer();
   #address = '';
@@ -41,8 +42,9 @@ export class EntrySocket extends MemorySocket {
   #isPostgres = false;
   #kafka: KafkaConnection | null = null;
 
-  constructor(override readonly owner: EntrySandbox) {
+  constructor(owner: EntrySandbox) {
     super(owner);
+    this.owner = owner;
   }
 
   get readyState(): string {

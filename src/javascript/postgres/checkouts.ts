@@ -61,6 +61,7 @@ function describeOpenTransaction(program: string, location: string | null): Loca
 
 /** The checkouts of one start of a program. They follow from its inputs, so they need no fingerprint. */
 export class Checkouts {
+  readonly instance: OperationSource & { readonly timers: TimerQueue };
   readonly #held = new Set<Checkout>();
   /** The most clients that each line has held at once. */
   readonly #peaks = new Map<string | null, number>();
@@ -71,7 +72,9 @@ export class Checkouts {
   /** The turn of the first statement that did more than open a session. */
   #firstWorkTurn = Number.POSITIVE_INFINITY;
 
-  constructor(readonly instance: OperationSource & { readonly timers: TimerQueue }) {}
+  constructor(instance: OperationSource & { readonly timers: TimerQueue }) {
+    this.instance = instance;
+  }
 
   /** Call it before the pool handles a request for a client. */
   noteRequest(pool: pg.Pool): void {

@@ -27,12 +27,15 @@ interface GateOwner extends Pick<OperationSource, 'process' | 'post'> {
 
 /** Refuses the connections of one start of a program. Use it inside the sandbox. */
 export class ConnectionGate {
+  readonly owner: GateOwner;
   /** The rejections since the clock last moved. */
   #recent = { clock: 0, count: 0 };
   /** When the server ended the program's sessions; null once it has refused a connection. */
   #shutdownAt: Instant | null = null;
 
-  constructor(readonly owner: GateOwner) {}
+  constructor(owner: GateOwner) {
+    this.owner = owner;
+  }
 
   /** The server still listens when the first immediate reconnect arrives. */
   get state(): PostgresState | 'stopping' {

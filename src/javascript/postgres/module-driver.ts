@@ -7,14 +7,13 @@ const toPath = (file: string) => (file.startsWith('file:') ? fileURLToPath(file)
 
 /** The copy of node-postgres that a module's pool comes from. Create it outside the sandbox. */
 export class ModuleDriver {
+  readonly name: string;
   readonly pg: Driver;
   readonly #candidates: Set<string>;
   readonly #checkedLocations = new Set<string | null>();
 
-  constructor(
-    readonly name: string,
-    file: string | null,
-  ) {
+  constructor(name: string, file: string | null) {
+    this.name = name;
     const copies = chooseCopies(file);
     this.pg = loadDriver(copies[0]);
     this.#candidates = new Set(copies);

@@ -43,16 +43,15 @@ function parseCached(query: string): Command[] {
 
 /** One connection. Its caller passes one message at a time. */
 export class ProtocolSession {
+  readonly peer: ProtocolPeer;
+  readonly names: ConnectionIdentity;
   readonly #session: WireSession;
   readonly #portals = new Map<string, Portal>();
   #isSkippingUntilSync = false;
 
-  constructor(
-    readonly peer: ProtocolPeer,
-    host: HostSession,
-    readonly names: ConnectionIdentity,
-    settings: ReadonlyMap<string, string>,
-  ) {
+  constructor(peer: ProtocolPeer, host: HostSession, names: ConnectionIdentity, settings: ReadonlyMap<string, string>) {
+    this.peer = peer;
+    this.names = names;
     const calls = new HostCalls(host, neverAborted, names);
     const hints = wireHints.en;
     this.#session = new WireSession(calls, hints, new SessionSettings(calls, settings, names.user, hints));

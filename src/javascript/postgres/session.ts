@@ -67,6 +67,10 @@ function toRepeatable({ code, constraint, message, position, fields }: SqlFailur
 
 /** A database session of a program. The socket calls it inside the sandbox, and each statement becomes an operation. */
 export class ProgramSession implements SocketHost {
+  readonly instance: OperationSource;
+  readonly socket: MemorySocket;
+  readonly number: number;
+  readonly onClosed: () => void;
   applicationName = '';
   transaction: HostSession['transaction'] = 'none';
   /** Null until the first statement. */
@@ -88,12 +92,12 @@ export class ProgramSession implements SocketHost {
   #mayHaveNewHoldings = false;
   #isClosed = false;
 
-  constructor(
-    readonly instance: OperationSource,
-    readonly socket: MemorySocket,
-    readonly number: number,
-    readonly onClosed: () => void,
-  ) {}
+  constructor(instance: OperationSource, socket: MemorySocket, number: number, onClosed: () => void) {
+    this.instance = instance;
+    this.socket = socket;
+    this.number = number;
+    this.onClosed = onClosed;
+  }
 
   get database(): string {
     return this.instance.process.database.name;

@@ -49,6 +49,7 @@ export interface SocketOwner {
 
 /** The socket of a node-postgres client, with the server behind it. */
 export class MemorySocket extends Duplex implements ProtocolPeer {
+  readonly owner: SocketOwner;
   /** Where the program issued the query that is running. */
   origin: QueryOrigin = { location: null };
   /** The queries that the client has not written yet, if it reports them. */
@@ -65,8 +66,9 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
   #isBetweenQueries = true;
   #isClosed = false;
 
-  constructor(readonly owner: SocketOwner) {
+  constructor(owner: SocketOwner) {
     super();
+    this.owner = owner;
   }
 
   get isOpen(): boolean {

@@ -8,13 +8,16 @@ import { movesClock, type TimerActivity } from './timer-activity.js';
 
 /** The statements of one process that were pending when a timer fired early, and what has happened since; see `slow-statement.ts`. */
 export class SlowStatements {
+  readonly calls: readonly PendingCall[];
   /** The origins of the timers that have fired. */
   readonly origins = new Set<string | null>();
   /** The sites that timers have made send an operation. */
   readonly sites = new Set<number | undefined>();
   extensions = 0;
 
-  constructor(readonly calls: readonly PendingCall[]) {}
+  constructor(calls: readonly PendingCall[]) {
+    this.calls = calls;
+  }
 
   includes(call: PendingCall): boolean {
     return this.extensions < limits.modules.slowStatement.extensions && this.calls.includes(call);

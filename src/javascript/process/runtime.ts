@@ -23,13 +23,16 @@ type RunStep = Step & { action: 'run' };
 
 /** Runs the module processes of one world, and moves the clock for their timers. */
 export class WorldModules implements ModuleRuntime {
+  readonly world: World;
   isSearching = false;
   skipsSilentTimers = false;
   brokerReads = 0;
   readonly #processes: ModuleProcess[] = [];
   #isDraining = false;
 
-  constructor(readonly world: World) {}
+  constructor(world: World) {
+    this.world = world;
+  }
 
   createProcess(...parameters: ConstructorParameters<typeof Process>): Process {
     const process = new ModuleProcess(...parameters);

@@ -12,15 +12,18 @@ export type FilePatch = (module: { exports: unknown }) => void;
 
 /** Replaces a property with a stand-in that behaves like the original outside a program. */
 export class Patch {
+  readonly target: object;
+  readonly key: string;
+  readonly createStandIn: (original: AnyFunction) => unknown;
   #original: unknown;
   #standIn: unknown;
   #isOwn = false;
 
-  constructor(
-    readonly target: object,
-    readonly key: string,
-    readonly createStandIn: (original: AnyFunction) => unknown,
-  ) {}
+  constructor(target: object, key: string, createStandIn: (original: AnyFunction) => unknown) {
+    this.target = target;
+    this.key = key;
+    this.createStandIn = createStandIn;
+  }
 
   /** The original and its stand-in, once the patch was applied. */
   get replacement(): readonly [unknown, unknown] {

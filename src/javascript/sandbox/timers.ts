@@ -6,6 +6,12 @@ const maxDelayMilliseconds = 2 ** 31 - 1;
 
 /** A timer on the virtual clock, with the methods of Node's `Timeout`. */
 export class VirtualTimer {
+  readonly queue: TimerQueue;
+  readonly id: number;
+  readonly delay: number;
+  readonly repeats: boolean;
+  /** Identifies the code that set the timer; null for the housekeeping of a connection pool. */
+  readonly origin: string | null;
   dueAt: Instant = 0;
   #isReferenced = true;
 
@@ -13,14 +19,18 @@ export class VirtualTimer {
   readonly setInTurn: number;
 
   constructor(
-    readonly queue: TimerQueue,
-    readonly id: number,
+    queue: TimerQueue,
+    id: number,
     callback: () => void,
-    readonly delay: number,
-    readonly repeats: boolean,
-    /** Identifies the code that set the timer; null for the housekeeping of a connection pool. */
-    readonly origin: string | null,
+    delay: number,
+    repeats: boolean,
+    origin: string | null,
   ) {
+    this.queue = queue;
+    this.id = id;
+    this.delay = delay;
+    this.repeats = repeats;
+    this.origin = origin;
     this.setInTurn = queue.turn();
     // As in Node, the callback keeps the stores of `AsyncLocalStorage`.
     this.callback = AsyncResource.bind(() => callback.call(this), 'VirtualTimer');
@@ -61,6 +71,8 @@ export class VirtualTimer {
 
 /** The timers of one start of a process. */
 export class TimerQueue {
+  readonly now: () => Instant;
+  readonly turn: () => number;
   /** The callbacks of `setImmediate`, which run before anything else happens. */
   readonly immediates = new Set<VirtualTimer>();
   /** Sorted by due time, and then by the order of scheduling. */
@@ -68,10 +80,10 @@ export class TimerQueue {
   readonly #cleared = new WeakSet<VirtualTimer>();
   #lastId = 0;
 
-  constructor(
-    readonly now: () => Instant,
-    readonly turn: () => number,
-  ) {}
+  constructor(now: () => Instant, turn: () => number) {
+    this.now = now;
+    this.turn = turn;
+  }
 
   get lastId(): number {
     return this.#lastId;

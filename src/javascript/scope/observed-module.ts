@@ -17,6 +17,9 @@ import type { ProgramContext } from '../program-types.js';
 
 /** A user's function, and what its runs within one command or library call have shown. */
 export class ObservedModule implements ProgramModule {
+  readonly name: string;
+  readonly program: ((context: ProgramContext) => unknown) | LoadedEntry;
+  readonly isQuiet: boolean;
   /** The file that defines the function, if it has one. */
   readonly file: string | null;
   readonly driver: ModuleDriver;
@@ -41,11 +44,10 @@ export class ObservedModule implements ProgramModule {
   readonly #writesUsedElsewhere = new Set<string>();
   #inspection: ProgramInspection | null = null;
 
-  constructor(
-    readonly name: string,
-    readonly program: ((context: ProgramContext) => unknown) | LoadedEntry,
-    readonly isQuiet: boolean,
-  ) {
+  constructor(name: string, program: ((context: ProgramContext) => unknown) | LoadedEntry, isQuiet: boolean) {
+    this.name = name;
+    this.program = program;
+    this.isQuiet = isQuiet;
     this.file = typeof program === 'function' ? locateFunction(program) : program.file;
     this.driver = new ModuleDriver(name, this.file);
   }

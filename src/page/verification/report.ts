@@ -2,11 +2,13 @@ import type { Language } from '../../common/model/text.js';
 
 /** Controls the report that is embedded in the HTML file, once per language. */
 export class Report {
+  readonly root: HTMLElement;
   readonly #versions: readonly HTMLElement[];
   /** The position from which the user opened a timeline. */
   #returnPosition: { readonly top: number; readonly control: HTMLElement } | null = null;
 
-  constructor(readonly root: HTMLElement) {
+  constructor(root: HTMLElement) {
+    this.root = root;
     const containers = [root, ...[...document.querySelectorAll('template')].map(({ content }) => content)];
     this.#versions = containers.flatMap((container) => container.querySelector('main') ?? []);
     root.dataset.scripted = '';

@@ -7,10 +7,13 @@ const probeChars = 200;
 
 /** Reads and writes JSON values. A value that the browser rejects stays in memory, and the next write retries it. */
 export class FieldStorage {
+  private readonly storage: () => BrowserStorage;
   private readonly unsaved = new Map<string, string>();
 
   /** `storage` is a function because accessing `localStorage` throws if the browser blocks storage. */
-  constructor(private readonly storage: () => BrowserStorage) {}
+  constructor(storage: () => BrowserStorage) {
+    this.storage = storage;
+  }
 
   get isSaved(): boolean {
     return this.unsaved.size === 0;

@@ -27,14 +27,13 @@ export interface ChallengeWork {
 type List = 'done' | 'wins' | 'solutions' | 'revealed';
 
 export class WorkStore {
+  private readonly course: string;
   private readonly storage: FieldStorage;
   private readonly prefix: string;
   private readonly listeners = new Set<() => void>();
 
-  constructor(
-    private readonly course: string,
-    storage: () => BrowserStorage = () => localStorage,
-  ) {
+  constructor(course: string, storage: () => BrowserStorage = () => localStorage) {
+    this.course = course;
     this.storage = new FieldStorage(storage);
     this.prefix = `inbox-sim:work:${course}:`;
   }

@@ -56,6 +56,8 @@ class NameRegistry {
  * The server must be temporary, and must accept every login without a password.
  */
 export class RealNames {
+  private readonly databases: Databases;
+  private readonly sessions: IdleSessions;
   readonly #names: Readonly<Record<NameKind, NameRegistry>> = {
     database: new NameRegistry(),
     role: new NameRegistry(),
@@ -73,10 +75,10 @@ export class RealNames {
     login: () => null,
   };
 
-  constructor(
-    private readonly databases: Databases,
-    private readonly sessions: IdleSessions,
-  ) {}
+  constructor(databases: Databases, sessions: IdleSessions) {
+    this.databases = databases;
+    this.sessions = sessions;
+  }
 
   async createDefaults(): Promise<Database> {
     await this.databases.adminQuery(

@@ -24,17 +24,26 @@ export interface NamedMember extends GroupMember {
 
 /** The actions that a keypress or a stdin command can perform on the port. Each prints a confirmation line. */
 export class Controls {
+  readonly faults: PortFaults;
+  private readonly cluster: Pick<Cluster, 'members' | 'expire' | 'transactions' | 'timeOut' | 'nodes'>;
+  private readonly narrator: PortNarrator;
+  private readonly feed: Pick<LineFeed, 'add'>;
   /** `faults.armedRules()` returns the same object until a rule fires for the first time. */
   readonly #unfiredRules = new WeakSet<ServeRule>();
   /** The stdin command that is running and has no confirmation yet. In JSON, each gets exactly one. */
   #unconfirmedCommand: string | null = null;
 
   constructor(
-    readonly faults: PortFaults,
-    private readonly cluster: Pick<Cluster, 'members' | 'expire' | 'transactions' | 'timeOut' | 'nodes'>,
-    private readonly narrator: PortNarrator,
-    private readonly feed: Pick<LineFeed, 'add'>,
-  ) {}
+    faults: PortFaults,
+    cluster: Pick<Cluster, 'members' | 'expire' | 'transactions' | 'timeOut' | 'nodes'>,
+    narrator: PortNarrator,
+    feed: Pick<LineFeed, 'add'>,
+  ) {
+    this.faults = faults;
+    this.cluster = cluster;
+    this.narrator = narrator;
+    this.feed = feed;
+  }
 
   /** Executes one command line from stdin. */
   execute(line: string): void {

@@ -10,15 +10,24 @@ const latinKeys = 'asdfgzxcvberuq';
 
 /** Maps keypresses to actions, and shows the legend while attached. */
 export class Keyboard {
+  private readonly controls: Controls;
+  private readonly screen: Screen;
+  private readonly legend: Legend;
+  private readonly commands: { stop(exitCode: number): void; suspend(): void };
   /** Null unless the user is choosing a member to expire. */
   #choices: readonly NamedMember[] | null = null;
 
   constructor(
-    private readonly controls: Controls,
-    private readonly screen: Screen,
-    private readonly legend: Legend,
-    private readonly commands: { stop(exitCode: number): void; suspend(): void },
-  ) {}
+    controls: Controls,
+    screen: Screen,
+    legend: Legend,
+    commands: { stop(exitCode: number): void; suspend(): void },
+  ) {
+    this.controls = controls;
+    this.screen = screen;
+    this.legend = legend;
+    this.commands = commands;
+  }
 
   /** Takes over the terminal, and returns a function that restores it. */
   attach(): () => void {

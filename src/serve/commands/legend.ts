@@ -57,11 +57,15 @@ interface LegendItem {
 
 /** Draws the key legend below the event log. */
 export class Legend {
-  constructor(
-    private readonly words: ServeWording['legend'],
-    private readonly paint: Palette,
-    private readonly hasPostgres = false,
-  ) {}
+  private readonly words: ServeWording['legend'];
+  private readonly paint: Palette;
+  private readonly hasPostgres: boolean;
+
+  constructor(words: ServeWording['legend'], paint: Palette, hasPostgres = false) {
+    this.words = words;
+    this.paint = paint;
+    this.hasPostgres = hasPostgres;
+  }
 
   rows({ armed, held, members }: LegendState, columns: number, height: number): LegendRow[] {
     const { words, paint } = this;

@@ -42,16 +42,18 @@ export const backlogBytes = 1024 * 1024;
  * second. Records and commits have a separate limit, so that a flood of them cannot hide a fault.
  */
 export class LineFeed {
+  private readonly sink: LineSink;
+  private readonly describeOmitted: (counts: OmittedCounts) => ServeLine;
   readonly #timer = setInterval(() => this.#nextSecond(), 1000).unref();
   #linesThisSecond = { flood: 0, other: 0 };
   #dropped = { records: 0, commits: 0, transactions: 0, other: 0 };
   #queue: ServeLine[] = [];
   #isStarted = false;
 
-  constructor(
-    private readonly sink: LineSink,
-    private readonly describeOmitted: (counts: OmittedCounts) => ServeLine,
-  ) {}
+  constructor(sink: LineSink, describeOmitted: (counts: OmittedCounts) => ServeLine) {
+    this.sink = sink;
+    this.describeOmitted = describeOmitted;
+  }
 
   /** Queues lines for output. `renderLines` is not called if they would be dropped. */
   add(renderLines: () => readonly ServeLine[], { kind, count }: LineCategory = otherCategory): void {

@@ -12,15 +12,17 @@ export interface LegendRow {
 
 /** Wraps the lines to the terminal's width, and keeps a legend below them. The lines stay in the scrollback. */
 export class Screen implements LineSink {
+  private readonly stream: NodeJS.WriteStream;
+  private readonly paint: Palette;
   /** Terminal writes block Node, and nobody can read faster than this anyway. */
   readonly linesPerSecond = 50;
   #legend: ((columns: number, rows: number) => readonly LegendRow[]) | null = null;
   #drawnLegend: readonly LegendRow[] = [];
 
-  constructor(
-    private readonly stream: NodeJS.WriteStream,
-    private readonly paint: Palette,
-  ) {}
+  constructor(stream: NodeJS.WriteStream, paint: Palette) {
+    this.stream = stream;
+    this.paint = paint;
+  }
 
   get backlog(): number {
     return this.stream.writableLength;

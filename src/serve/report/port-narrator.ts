@@ -26,12 +26,14 @@ export interface NarratorOptions {
 
 /** Converts Kafka port events to `serve` log lines. */
 export class PortNarrator {
+  private readonly options: NarratorOptions;
   readonly words: ServeWording;
   readonly names = new MemberNames();
   /** When each warning was last logged, oldest first. */
   readonly #lastWarnedAt = new Map<string, Instant>();
 
-  constructor(private readonly options: NarratorOptions) {
+  constructor(options: NarratorOptions) {
+    this.options = options;
     this.words = serveWordings[options.lang];
   }
 

@@ -84,14 +84,14 @@ export type KafkaErrorName = NonNullable<ErrorCode> | ClientExceptionName | Bloc
  * error. `exception` is the exception that the Java client throws for it.
  */
 export class KafkaRejection extends Error {
+  readonly code: KafkaErrorName;
+  readonly exception: string;
   override readonly name = 'KafkaRejection';
 
-  constructor(
-    readonly code: KafkaErrorName,
-    message: string,
-    readonly exception: string = exceptionOf(code),
-  ) {
+  constructor(code: KafkaErrorName, message: string, exception: string = exceptionOf(code)) {
     super(message);
+    this.code = code;
+    this.exception = exception;
   }
 }
 

@@ -5,13 +5,12 @@ import type { Api, Request, Respond } from './protocol/api.js';
 
 /** Connects the simulated clients to the broker, and fires the timers of both sides on the virtual clock. */
 export class Network implements ClientNetwork {
+  readonly broker: Broker;
   readonly #clients = new Set<BackgroundClient>();
   #now: Instant;
 
-  constructor(
-    readonly broker: Broker,
-    now: Instant = 0,
-  ) {
+  constructor(broker: Broker, now: Instant = 0) {
+    this.broker = broker;
     this.#now = now;
   }
 

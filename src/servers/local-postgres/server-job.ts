@@ -29,10 +29,12 @@ export function createJob(plan: ServerPlan): ReaperJob {
 }
 
 class ServerJob implements ReaperJob {
+  private readonly plan: ServerPlan;
   readonly #logPath: string;
   #bin: string;
 
-  constructor(private readonly plan: ServerPlan) {
+  constructor(plan: ServerPlan) {
+    this.plan = plan;
     this.#logPath = join(plan.folder, 'log');
     this.#bin = plan.installation.bin;
   }

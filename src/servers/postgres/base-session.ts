@@ -9,15 +9,18 @@ import type { SessionCall } from './session-call.js';
 
 /** Implements the session methods in terms of `SessionCall` requests. Shared by both engines. */
 export abstract class BaseSession {
+  readonly name: string;
+  /** Whether the session's database is a replica. */
+  readonly isStandby: boolean;
+  /** Null unless this is a driver session. */
+  readonly driver: DriverSql | null;
   readonly notifications: ChannelNotification[] = [];
 
-  constructor(
-    readonly name: string,
-    /** Whether the session's database is a replica. */
-    readonly isStandby: boolean,
-    /** Null unless this is a driver session. */
-    readonly driver: DriverSql | null,
-  ) {}
+  constructor(name: string, isStandby: boolean, driver: DriverSql | null) {
+    this.name = name;
+    this.isStandby = isStandby;
+    this.driver = driver;
+  }
 
   protected abstract call(call: SessionCall): Promise<SessionResult>;
   protected abstract convert(conversion: Conversion): Promise<ConversionResult<string>>;

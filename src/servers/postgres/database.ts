@@ -49,10 +49,31 @@ export interface SessionResult {
  * Thrown when the engine cannot reproduce PostgreSQL's behavior for a request, rather than returning a wrong result.
  */
 export class UnsupportedError extends Error {
+  readonly reason:
+    | 'setting'
+    /** Every backend of the embedded PostgreSQL belongs to a session that needs it. */
+    | 'too-many'
+    /** Dynamic SQL names a schema that has another name here. */
+    | 'renamed-schema'
+    /** A driver or a function ran SQL that neither engine runs. Details: the SQL words and an `UnsupportedSqlCode`. */
+    | 'refused-sql'
+    /** A table cannot be read because a session holds an ACCESS EXCLUSIVE lock on it. */
+    | 'locked-table'
+    /** The engine cannot determine which of a waiting statement's timers expires first. */
+    | 'timeout-order'
+    /** Only the embedded engine can reproduce this timeout. */
+    | 'server-timeout'
+    /** A real server does not support `save`, `restore` and `inspect`. */
+    | 'saved-state';
+  /**
+   * The rejected session, followed by a detail that depends on the reason: the changed setting,
+   * the offending SQL words or the schema. For `locked-table`, the lock holders.
+   */
+  readonly sessions: readonly string[];
   override readonly name = 'UnsupportedError';
 
   constructor(
-    readonly reason: /** A session changed a protected setting, such as the search path or the clock. */
+    reason: /** A session changed a protected setting, such as the search path or the clock. */
       | 'setting'
       /** Every backend of the embedded PostgreSQL belongs to a session that needs it. */
       | 'too-many'
@@ -68,13 +89,11 @@ export class UnsupportedError extends Error {
       | 'server-timeout'
       /** A real server does not support `save`, `restore` and `inspect`. */
       | 'saved-state',
-    /**
-     * The rejected session, followed by a detail that depends on the reason: the changed setting,
-     * the offending SQL words or the schema. For `locked-table`, the lock holders.
-     */
-    readonly sessions: readonly string[],
+    sessions: readonly string[],
   ) {
     super(`${reason}: ${sessions.join(', ')}`);
+    this.reason = reason;
+    this.sessions = sessions;
   }
 
   get key(): UnsupportedKey {
@@ -95,14 +114,20 @@ export type UnsupportedKey = `[${string}]`;
  * an `answer-` limit only that call fails, although its statement has run. `loop-lines` comes from a program's code.
  */
 export class LimitExceeded extends Error {
+  readonly limit: 'statement-time' | 'scenario-time' | 'memory' | 'answer-rows' | 'answer-bytes' | 'loop-lines';
+  readonly value: number;
+  readonly unit: 'ms' | 'bytes' | 'rows' | 'lines';
   override readonly name = 'LimitExceeded';
 
   constructor(
-    readonly limit: 'statement-time' | 'scenario-time' | 'memory' | 'answer-rows' | 'answer-bytes' | 'loop-lines',
-    readonly value: number,
-    readonly unit: 'ms' | 'bytes' | 'rows' | 'lines',
+    limit: 'statement-time' | 'scenario-time' | 'memory' | 'answer-rows' | 'answer-bytes' | 'loop-lines',
+    value: number,
+    unit: 'ms' | 'bytes' | 'rows' | 'lines',
   ) {
     super(`${limit}: more than ${value} ${unit}`);
+    this.limit = limit;
+    this.value = value;
+    this.unit = unit;
   }
 }
 

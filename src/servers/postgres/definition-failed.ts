@@ -16,15 +16,17 @@ export type DefinitionProblem =
 
 /** The scenario's database definition is invalid. This is a user error. */
 export class DefinitionFailed extends Error {
+  readonly database: string;
+  readonly problem: DefinitionProblem;
+  /** The failing statement's location in the definition; null if unknown. */
+  readonly statement: Span | null;
   override readonly name = 'DefinitionFailed';
 
-  constructor(
-    readonly database: string,
-    readonly problem: DefinitionProblem,
-    /** The failing statement's location in the definition; null if unknown. */
-    readonly statement: Span | null,
-  ) {
+  constructor(database: string, problem: DefinitionProblem, statement: Span | null) {
     super(`the definition of ${database}: ${describeProblem(problem)}`);
+    this.database = database;
+    this.problem = problem;
+    this.statement = statement;
   }
 }
 

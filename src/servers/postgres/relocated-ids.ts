@@ -15,9 +15,11 @@ const idPattern = /\b\d{9}\b/g;
  * constant, so their order and their gaps are those of the real ids.
  */
 export class RelocatedIds {
+  private readonly readNextRealId: () => number;
   #offset = 0;
 
-  constructor(private readonly readNextRealId: () => number) {
+  constructor(readNextRealId: () => number) {
+    this.readNextRealId = readNextRealId;
     this.continueAt(firstStableId);
   }
 

@@ -13,6 +13,8 @@ const dataRow = 'D'.charCodeAt(0);
  * the limits without parsing them, so a huge result cannot exhaust memory; `overflow` then names the limit.
  */
 export class ReplyReader {
+  /** Must not keep the bytes: they may be overwritten after the call. */
+  readonly onMessages: (messages: Uint8Array) => void;
   overflow: keyof ReplyLimits | null = null;
   #limits: ReplyLimits | null;
   #rowCount = 0;
@@ -24,11 +26,8 @@ export class ReplyReader {
   /** The remaining bytes of a dropped row. */
   #bytesToSkip = 0;
 
-  constructor(
-    limits: ReplyLimits | null,
-    /** Must not keep the bytes: they may be overwritten after the call. */
-    readonly onMessages: (messages: Uint8Array) => void,
-  ) {
+  constructor(limits: ReplyLimits | null, onMessages: (messages: Uint8Array) => void) {
+    this.onMessages = onMessages;
     this.#limits = limits;
   }
 

@@ -29,6 +29,9 @@ const noTime: TimeSample = { wall: 0, cpu: 0 };
  * statement blocks its thread, and WASM memory is not capped.
  */
 export class Watchdog {
+  readonly host: Host;
+  private limits: EngineLimits;
+  readonly onExceeded: (error: LimitExceeded) => void;
   /** Memory that is tolerated beyond the limit. */
   spareBytes = 0;
   /** When the current statement began to count towards the scenario's limit; null while idle. */
@@ -43,11 +46,11 @@ export class Watchdog {
   #hasExceededMemory = false;
   #bytesAfterRelease = 0;
 
-  constructor(
-    readonly host: Host,
-    private limits: EngineLimits,
-    readonly onExceeded: (error: LimitExceeded) => void,
-  ) {}
+  constructor(host: Host, limits: EngineLimits, onExceeded: (error: LimitExceeded) => void) {
+    this.host = host;
+    this.limits = limits;
+    this.onExceeded = onExceeded;
+  }
 
   setLimits(limits: EngineLimits): void {
     this.limits = limits;

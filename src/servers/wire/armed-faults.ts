@@ -29,6 +29,7 @@ interface ArmedRule<Rule> {
 
 /** Tracks the armed fault rules and the messages that faults are currently holding. */
 export class ArmedFaults<Rule extends WireRule<Request>, Request> {
+  private readonly matches: (rule: Rule, request: Request) => boolean;
   #rules: ArmedRule<Rule>[] = [];
   #armedCount = 0;
   /** The rules that `take` has returned, unless they were disarmed since. */
@@ -39,7 +40,9 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
   onRequest: (request: Request) => void = () => {};
 
   /** `matches` checks a rule's protocol-specific conditions. */
-  constructor(private readonly matches: (rule: Rule, request: Request) => boolean) {}
+  constructor(matches: (rule: Rule, request: Request) => boolean) {
+    this.matches = matches;
+  }
 
   /** Adds a rule. If several rules match a request, the oldest one wins. */
   arm(rule: Rule): void {

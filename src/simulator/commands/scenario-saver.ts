@@ -10,9 +10,12 @@ import { simulatorMessages } from '../messages/simulator-messages.js';
 
 /** Saves the steps of `play` or `run --step` as a scenario file. */
 export class ScenarioSaver {
+  readonly lang: Language;
   readonly #savedPaths = new Set<string>();
 
-  constructor(readonly lang: Language) {}
+  constructor(lang: Language) {
+    this.lang = lang;
+  }
 
   /** Returns the message for the user. Overwrites only files that this instance saved earlier. */
   async save(name: string, scenario: Counterexample | null): Promise<string> {

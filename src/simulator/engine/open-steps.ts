@@ -18,11 +18,14 @@ export interface OpenStep {
  * broker, so those are looked at again only after a call has ended.
  */
 export class OpenSteps {
+  readonly waitingCalls: WaitingCalls;
   #steps: OpenStep[] = [];
   #awaitingBroker: OpenStep[] = [];
   #endedCalls = 0;
 
-  constructor(readonly waitingCalls: WaitingCalls) {}
+  constructor(waitingCalls: WaitingCalls) {
+    this.waitingCalls = waitingCalls;
+  }
 
   add(step: OpenStep): void {
     this.#steps.push(step);

@@ -53,6 +53,11 @@ interface Checks {
 
 /** Writes the trace and passes each event to the invariants at once. */
 export class Recorder {
+  /** Called after the invariants have seen the event. */
+  readonly onEvent: (event: TraceEvent, world: WorldState) => void;
+  /** Called when a statement reaches its database. */
+  readonly onStatement: (statement: Statement) => void;
+  readonly sessions: SessionLog | null;
   readonly events: TraceEvent[] = [];
   readonly monitor: InvariantMonitor;
   /** The latest outcome of each participant, by name. */
@@ -73,12 +78,13 @@ export class Recorder {
 
   constructor(
     { invariants = [], dataInvariants, customInvariants }: Checks = {},
-    /** Called after the invariants have seen the event. */
-    readonly onEvent: (event: TraceEvent, world: WorldState) => void = () => {},
-    /** Called when a statement reaches its database. */
-    readonly onStatement: (statement: Statement) => void = () => {},
-    readonly sessions: SessionLog | null = null,
+    onEvent: (event: TraceEvent, world: WorldState) => void = () => {},
+    onStatement: (statement: Statement) => void = () => {},
+    sessions: SessionLog | null = null,
   ) {
+    this.onEvent = onEvent;
+    this.onStatement = onStatement;
+    this.sessions = sessions;
     this.monitor = new InvariantMonitor(invariants, customInvariants, dataInvariants);
   }
 

@@ -51,6 +51,8 @@ function wouldSkipRecords({ recorder: { monitor } }: World): boolean {
 }
 
 class Recovery {
+  readonly world: World;
+  readonly hooks: RecoveryHooks | undefined;
   /** The number of missing pieces of work at the last check. */
   #missingWork = 0;
   /** The verdict of `drained` at the last check, if it was violated. */
@@ -58,10 +60,10 @@ class Recovery {
   /** For each process, the last unit of work that it may start without waiting for the clock. */
   readonly #unitLimits = new Map<Process, number>();
 
-  constructor(
-    readonly world: World,
-    readonly hooks: RecoveryHooks | undefined,
-  ) {}
+  constructor(world: World, hooks: RecoveryHooks | undefined) {
+    this.world = world;
+    this.hooks = hooks;
+  }
 
   async run(milliseconds: number): Promise<void> {
     const { world } = this;

@@ -29,31 +29,36 @@ export interface FailedStatement {
  * table or column.
  */
 export class ScenarioFailed extends Error {
+  /** The path in the scenario, such as `databases: shop`. */
+  readonly subject: string;
+  /** The line of the scenario. */
+  readonly line: number;
+  readonly problem: ScenarioProblem;
+  readonly statement: FailedStatement | null;
   override readonly name = 'ScenarioFailed';
 
-  constructor(
-    /** The path in the scenario, such as `databases: shop`. */
-    readonly subject: string,
-    /** The line of the scenario. */
-    readonly line: number,
-    readonly problem: ScenarioProblem,
-    readonly statement: FailedStatement | null,
-  ) {
+  constructor(subject: string, line: number, problem: ScenarioProblem, statement: FailedStatement | null) {
     super(`${subject}: ${problem.kind === 'postgres' ? problem.message : problem.kind}`);
+    this.subject = subject;
+    this.line = line;
+    this.problem = problem;
+    this.statement = statement;
   }
 }
 
 /** The setup exceeded a limit or crashed PostgreSQL before the first step, so there is no run to report. */
 export class SetupStopped extends Error {
+  /** The path in the scenario, such as `databases: shop`. */
+  readonly subject: string;
+  /** The line of the scenario, if it is known. */
+  readonly line: number | null;
+  readonly reason: LimitExceeded | EngineBroken;
   override readonly name = 'SetupStopped';
 
-  constructor(
-    /** The path in the scenario, such as `databases: shop`. */
-    readonly subject: string,
-    /** The line of the scenario, if it is known. */
-    readonly line: number | null,
-    readonly reason: LimitExceeded | EngineBroken,
-  ) {
+  constructor(subject: string, line: number | null, reason: LimitExceeded | EngineBroken) {
     super(`${subject}: ${reason.message}`);
+    this.subject = subject;
+    this.line = line;
+    this.reason = reason;
   }
 }

@@ -26,15 +26,17 @@ import type { World } from './world/world.js';
 
 /** The PostgreSQL engine does not support something that a step needs. */
 export class StepRefused extends Error {
+  readonly step: number;
+  /** The line in the scenario; null after the last step. */
+  readonly line: number | null;
+  readonly unsupported: UnsupportedError;
   override readonly name = 'StepRefused';
 
-  constructor(
-    readonly step: number,
-    /** The line in the scenario; null after the last step. */
-    readonly line: number | null,
-    readonly unsupported: UnsupportedError,
-  ) {
+  constructor(step: number, line: number | null, unsupported: UnsupportedError) {
     super(unsupported.message);
+    this.step = step;
+    this.line = line;
+    this.unsupported = unsupported;
   }
 }
 
@@ -43,6 +45,9 @@ type StoppingError = LimitExceeded | EngineBroken | ServerUnavailable | ProgramS
 /** A step that has not been checked yet. While it waits for a reply, its faults may still fire. */
 /** Runs a scenario's steps in order and checks their expectations. */
 export class StepRunner {
+  readonly world: World;
+  readonly checker: ExpectationChecker;
+  readonly warningCollector: WarningCollector | undefined;
   /** Set by `stop`, if the error has a site. */
   stopSite: ErrorSite | undefined;
   readonly #executor: StepExecutor;
@@ -55,11 +60,10 @@ export class StepRunner {
   /** Each invalid statement is reported once, however often a process retries it. */
   readonly #reportedSql = new Set<string>();
 
-  constructor(
-    readonly world: World,
-    readonly checker: ExpectationChecker,
-    readonly warningCollector?: WarningCollector,
-  ) {
+  constructor(world: World, checker: ExpectationChecker, warningCollector?: WarningCollector) {
+    this.world = world;
+    this.checker = checker;
+    this.warningCollector = warningCollector;
     this.#executor = new StepExecutor(world, checker);
     this.#openSteps = new OpenSteps(world.waitingCalls);
   }

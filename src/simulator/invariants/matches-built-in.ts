@@ -101,6 +101,9 @@ export function compareWithBuiltIn(
 }
 
 class Comparison {
+  readonly reference: BuiltInReference;
+  readonly world: WorldState;
+  readonly findings: Findings<MatchEvidenceCode>;
   /** Set if the built-in variant could not handle a record, which was therefore not compared. */
   skipReason: Verdict<MatchEvidenceCode>['reason'];
   readonly #records = new Map<string, LogRecord>();
@@ -118,11 +121,11 @@ class Comparison {
   #lastCommitChanges: readonly RowChange[] = [];
   #step = 0;
 
-  constructor(
-    readonly reference: BuiltInReference,
-    readonly world: WorldState,
-    readonly findings: Findings<MatchEvidenceCode>,
-  ) {}
+  constructor(reference: BuiltInReference, world: WorldState, findings: Findings<MatchEvidenceCode>) {
+    this.reference = reference;
+    this.world = world;
+    this.findings = findings;
+  }
 
   observe(event: TraceEvent): void {
     const { processes, database } = this.reference;

@@ -13,6 +13,8 @@ export type SceneRecord = PictureRecord & { readonly at: number };
 
 /** One partition of a scene. Every `at` is the moment of the last change. */
 export class ScenePartition extends OffsetLog<SceneRecord> {
+  readonly topic: string;
+  readonly partition: number;
   /** Committed offsets, keyed by group. */
   readonly committed = new Map<string, OffsetPointer>();
   /** Offsets in open transactions, keyed by group. */
@@ -32,11 +34,10 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
   lastStable: OffsetPointer | undefined;
   replicas: (PictureReplicas & { readonly at: number }) | undefined;
 
-  constructor(
-    readonly topic: string,
-    readonly partition: number,
-  ) {
+  constructor(topic: string, partition: number) {
     super(({ offset }) => offset);
+    this.topic = topic;
+    this.partition = partition;
   }
 
   get records(): readonly SceneRecord[] {

@@ -15,40 +15,39 @@ export type { OutboxRow };
 
 /** A PostgreSQL driver error. `code` is the server's SQLSTATE, or one of class 08 if the connection is lost. */
 export class SqlError extends Error {
+  readonly code: string;
+  readonly constraint: string | null;
   override readonly name = 'SqlError';
 
-  constructor(
-    readonly code: string,
-    readonly constraint: string | null,
-    message: string,
-  ) {
+  constructor(code: string, constraint: string | null, message: string) {
     super(message);
+    this.code = code;
+    this.constraint = constraint;
   }
 }
 
 /** A Kafka client error. `code` is Kafka's name for it. */
 export class KafkaError extends Error {
+  readonly code: string;
+  /** The exception class of the Java client; null if that client throws none. */
+  readonly exception: string | null | undefined;
   override readonly name = 'KafkaError';
 
-  constructor(
-    readonly code: string,
-    message: string,
-    /** The exception class of the Java client; null if that client throws none. */
-    readonly exception?: string | null,
-  ) {
+  constructor(code: string, message: string, exception?: string | null) {
     super(message);
+    this.code = code;
+    this.exception = exception;
   }
 }
 
 /** An external system returned an error, whose code the scenario chooses, or did not reply. */
 export class EffectError extends Error {
+  readonly code: string;
   override readonly name = 'EffectError';
 
-  constructor(
-    readonly code: string,
-    message: string,
-  ) {
+  constructor(code: string, message: string) {
     super(message);
+    this.code = code;
   }
 }
 

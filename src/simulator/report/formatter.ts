@@ -47,16 +47,17 @@ const beforeClause = / (?=(?:SELECT|INSERT|FROM|WHERE|VALUES|SET|ON CONFLICT|ORD
 
 /** Formats text with the width, colors and language of one report. */
 export class Formatter {
+  readonly language: Language;
+  readonly options: TextOptions;
   readonly wording: Wording;
   /** Short for `wording.runReport`. */
   readonly words: RunReportWording;
   readonly paint: Palette;
   readonly columns: number;
 
-  constructor(
-    readonly language: Language,
-    readonly options: TextOptions,
-  ) {
+  constructor(language: Language, options: TextOptions) {
+    this.language = language;
+    this.options = options;
     this.wording = wordings[language];
     this.words = this.wording.runReport;
     this.paint = createPalette(options.color);

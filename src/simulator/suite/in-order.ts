@@ -33,16 +33,22 @@ export async function runInOrder<Item, Worker, Result>(
 
 /** Hands items to the workers that serve it, and delivers their results in item order until `deliver` returns false. */
 export class OrderedQueue<Item, Worker, Result> {
+  private readonly items: readonly Item[];
+  private readonly work: (item: Item, worker: Worker) => Promise<Result>;
+  private readonly deliver: (result: Result) => boolean;
   deliveredCount = 0;
   readonly #undelivered = new Map<number, Result>();
   #nextIndex = 0;
   #neededCount: number;
 
   constructor(
-    private readonly items: readonly Item[],
-    private readonly work: (item: Item, worker: Worker) => Promise<Result>,
-    private readonly deliver: (result: Result) => boolean,
+    items: readonly Item[],
+    work: (item: Item, worker: Worker) => Promise<Result>,
+    deliver: (result: Result) => boolean,
   ) {
+    this.items = items;
+    this.work = work;
+    this.deliver = deliver;
     this.#neededCount = items.length;
   }
 

@@ -16,14 +16,16 @@ export interface BranchRunOptions extends RunOptions {
 
 /** The PostgreSQL engine rejected a step in some branches. The inherited fields describe the first rejection. */
 export class BranchesRefused extends StepRefused {
-  constructor(
-    /** One error per rejected step. Several branches may share a step. */
-    readonly failures: readonly [StepRefused, ...StepRefused[]],
-    /** The branches that ran to completion. */
-    readonly runs: readonly Run[],
-  ) {
+  /** One error per rejected step. Several branches may share a step. */
+  readonly failures: readonly [StepRefused, ...StepRefused[]];
+  /** The branches that ran to completion. */
+  readonly runs: readonly Run[];
+
+  constructor(failures: readonly [StepRefused, ...StepRefused[]], runs: readonly Run[]) {
     const [{ step, line, unsupported }] = failures;
     super(step, line, unsupported);
+    this.failures = failures;
+    this.runs = runs;
   }
 }
 

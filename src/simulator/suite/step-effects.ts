@@ -13,16 +13,19 @@ interface BranchInVariant {
 
 /** A step that several branches or variants share is needed if it has an effect in one of them. */
 export class StepEffects {
+  readonly scenario: Scenario;
+  readonly server: DatabaseServer;
+  readonly variant: string | undefined;
   readonly #effectiveSteps = new Set<string>();
   /** The runs that could still show an effect; null until a step has had none. */
   #untried: BranchInVariant[] | null = null;
   readonly #finished = new Set<BranchSpec>();
 
-  constructor(
-    readonly scenario: Scenario,
-    readonly server: DatabaseServer,
-    readonly variant: string | undefined,
-  ) {}
+  constructor(scenario: Scenario, server: DatabaseServer, variant: string | undefined) {
+    this.scenario = scenario;
+    this.server = server;
+    this.variant = variant;
+  }
 
   /** Returns the run's warnings, except for steps with an effect elsewhere. It may run other branches to find out. */
   async confirm(branch: BranchSpec, { warnings = [], effectiveSteps = new Set() }: Run): Promise<RunWarning[]> {

@@ -13,6 +13,7 @@ interface Copy extends StoredRecord {
 
 /** Matches the records that groups read with their copies in the groups' dead-letter topics. */
 export class DeadLetters {
+  readonly transactions: TransactionStates;
   /**
    * The records of each topic that a group with a dead-letter topic reads, in append order, including those below the
    * log start offset.
@@ -26,7 +27,9 @@ export class DeadLetters {
   #unclaimed: Copy | null = null;
   readonly #senders: (string | null)[] = [];
 
-  constructor(readonly transactions: TransactionStates) {}
+  constructor(transactions: TransactionStates) {
+    this.transactions = transactions;
+  }
 
   watch(group: GroupInfo): void {
     const { deadLetter } = group;

@@ -49,6 +49,8 @@ export function offsetOfEntry(entry: StoredRecord | StoredMarker): number {
 }
 
 export class PartitionState extends OffsetLog<StoredRecord> {
+  readonly topic: string;
+  readonly partition: number;
   /** The latest state; null unless the topic declares replicas. */
   replicas: ReplicasChanged | null = null;
   #markers: StoredMarker[] = [];
@@ -60,11 +62,10 @@ export class PartitionState extends OffsetLog<StoredRecord> {
   readonly #compacted: StoredRecord[] = [];
   #lastDeletedOffset = -1;
 
-  constructor(
-    readonly topic: string,
-    readonly partition: number,
-  ) {
+  constructor(topic: string, partition: number) {
     super(({ record }) => record.offset);
+    this.topic = topic;
+    this.partition = partition;
   }
 
   get records(): readonly StoredRecord[] {

@@ -12,6 +12,7 @@ export interface StoredRow {
 
 /** The committed rows of one table in insertion order, rebuilt from the row changes in the trace. */
 export class TableRows {
+  readonly info: TableInfo;
   readonly eventType: ValueType;
   readonly #rows = new Map<number, StoredRow>();
   /** Row ids by row values. Each entry is a list, because a table without a key can contain identical rows. */
@@ -22,7 +23,8 @@ export class TableRows {
   readonly #pendingIndices: readonly number[];
   #lastId = 0;
 
-  constructor(readonly info: TableInfo) {
+  constructor(info: TableInfo) {
+    this.info = info;
     this.eventType = columnType(info, info.binding?.eventColumn ?? '');
     this.#eventIndex = info.binding ? info.columns.indexOf(info.binding.eventColumn) : -1;
     this.#pendingIndices = (info.binding?.pendingColumns ?? []).map((column) => info.columns.indexOf(column));

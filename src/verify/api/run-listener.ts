@@ -27,6 +27,10 @@ export interface VerificationObserver {
 
 /** Forwards verification events as they arrive, and collects the results in case the run ends early. */
 export class RunListener {
+  private readonly observer: VerificationObserver;
+  private readonly interruptSignal: AbortSignal;
+  private readonly isListOnly: boolean;
+  private readonly replay: PipelineOptions['replay'];
   isOver = false;
   plan: readonly Schedule[] = [];
   #baselineSummary: ReportedVerification['baselineSummary'] = null;
@@ -35,11 +39,16 @@ export class RunListener {
   readonly #results = new Map<string, ScheduleResult>();
 
   constructor(
-    private readonly observer: VerificationObserver,
-    private readonly interruptSignal: AbortSignal,
-    private readonly isListOnly: boolean,
-    private readonly replay: PipelineOptions['replay'],
-  ) {}
+    observer: VerificationObserver,
+    interruptSignal: AbortSignal,
+    isListOnly: boolean,
+    replay: PipelineOptions['replay'],
+  ) {
+    this.observer = observer;
+    this.interruptSignal = interruptSignal;
+    this.isListOnly = isListOnly;
+    this.replay = replay;
+  }
 
   readonly callbacks: PipelineCallbacks = {
     onProgress: (progress) => {

@@ -57,6 +57,10 @@ function findMissedPauses([first, second]: readonly [BaselineRun, BaselineRun], 
 
 /** Makes attempts to record the baseline, and adjusts each attempt using what the previous ones revealed. */
 export class BaselineRecorder {
+  private resources: SharedResources;
+  private readonly isParallel: boolean;
+  private readonly onProgress: (progress: Progress) => void;
+  private idleRun: IdleRun | null;
   #subscriptions: Subscriptions = { readers: [], topics: [], slots: [] };
   #quietTimes: readonly number[] = timing.firstQuietTimes;
   readonly #fullTailTime: number;
@@ -81,11 +85,15 @@ export class BaselineRecorder {
   readonly #missingTopics: Service['topics'][] = [];
 
   constructor(
-    private resources: SharedResources,
-    private readonly isParallel: boolean,
-    private readonly onProgress: (progress: Progress) => void,
-    private idleRun: IdleRun | null = null,
+    resources: SharedResources,
+    isParallel: boolean,
+    onProgress: (progress: Progress) => void,
+    idleRun: IdleRun | null = null,
   ) {
+    this.resources = resources;
+    this.isParallel = isParallel;
+    this.onProgress = onProgress;
+    this.idleRun = idleRun;
     if (idleRun) this.#quietTimes = this.#quietTimes.map((time) => time + quietTimeFor(idleRun.longestPause));
     this.#fullTailTime = watchTimes(resources.service).baseline;
     this.#tailTimes = { first: this.#fullTailTime, second: 0 };

@@ -3,8 +3,11 @@ import type { Service } from '../service-file/service.js';
 
 /** Thrown when the service needs these topics to exist before it starts. */
 export class MissingTopics extends Error {
-  constructor(readonly topics: Service['topics']) {
+  readonly topics: Service['topics'];
+
+  constructor(topics: Service['topics']) {
     super('missing topics');
+    this.topics = topics;
   }
 }
 
@@ -13,11 +16,13 @@ export class MissingTopics extends Error {
  * does.
  */
 export class UnnamedTopic extends Error {
-  constructor(
-    readonly guesses: readonly string[],
-    readonly log: readonly string[],
-  ) {
+  readonly guesses: readonly string[];
+  readonly log: readonly string[];
+
+  constructor(guesses: readonly string[], log: readonly string[]) {
     super('unnamed topic');
+    this.guesses = guesses;
+    this.log = log;
   }
 }
 

@@ -43,6 +43,7 @@ const holdsTime = (text: string | null): boolean => parseTimes(text ?? '').lengt
 
 /** Follows a timeline, and collects the rounds since its last input. */
 class RoundFinder {
+  private readonly tables: readonly Table[];
   rounds: RepublishingRound[] = [];
   readonly #sentContents = new Set<string>();
   readonly #sentValues = new Set<string | null>();
@@ -52,7 +53,9 @@ class RoundFinder {
   /** The latest copy, unless it already belongs to a round. */
   #copy: { readonly topic: string; readonly position: number } | null = null;
 
-  constructor(private readonly tables: readonly Table[]) {}
+  constructor(tables: readonly Table[]) {
+    this.tables = tables;
+  }
 
   add(event: TimelineEvent): void {
     this.#position++;

@@ -13,11 +13,13 @@ import { findFailingWork } from './failing-work.js';
 
 /** Thrown when the service keeps changing these tables without any input. */
 export class BackgroundWritesError extends Error {
-  constructor(
-    readonly tables: readonly string[],
-    readonly commits: readonly (readonly RowChange[])[],
-  ) {
+  readonly tables: readonly string[];
+  readonly commits: readonly (readonly RowChange[])[];
+
+  constructor(tables: readonly string[], commits: readonly (readonly RowChange[])[]) {
     super('restless tables');
+    this.tables = tables;
+    this.commits = commits;
   }
 }
 

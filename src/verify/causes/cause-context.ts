@@ -33,6 +33,9 @@ interface RecordPosition {
 }
 
 export class CauseContext {
+  readonly result: ScheduleResult;
+  readonly summary: BaselineSummary;
+  readonly service: Service;
   readonly finding: Finding | null;
   readonly timeline: readonly TimelineEvent[];
   /** Null if nothing differs, or if too many inputs overlap to tell where a difference starts. */
@@ -48,11 +51,10 @@ export class CauseContext {
   /** Whether the inputs were sent one at a time, so that each side effect can be counted against the baseline. */
   readonly isSerial: boolean;
 
-  constructor(
-    readonly result: ScheduleResult,
-    readonly summary: BaselineSummary,
-    readonly service: Service,
-  ) {
+  constructor(result: ScheduleResult, summary: BaselineSummary, service: Service) {
+    this.result = result;
+    this.summary = summary;
+    this.service = service;
     const { workload } = result.schedule;
     this.finding = scheduleFinding(result);
     this.timeline = result.timeline;

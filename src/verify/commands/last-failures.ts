@@ -30,13 +30,12 @@ const scheduleKey = ({ kind, workload, faults }: Schedule): string => `${kind} $
 
 /** The failures of the previous verification. An unreadable file counts as empty, and write errors are ignored. */
 export class LastFailures {
+  private readonly reportSubject: ReportSubject;
   readonly #path: string | null;
   readonly #stored: StoredFailures;
 
-  constructor(
-    private readonly reportSubject: ReportSubject,
-    environment: NodeJS.ProcessEnv,
-  ) {
+  constructor(reportSubject: ReportSubject, environment: NodeJS.ProcessEnv) {
+    this.reportSubject = reportSubject;
     const { service, invocation } = reportSubject;
     const name = shortHash(service.file === null ? [service.folder, invocation] : resolve(service.file));
     this.#path = statePath(environment, 'verify', `${name}.json`);

@@ -14,6 +14,7 @@ const maxNamedSchedules = 2;
 
 /** Shows the progress of a verification in the status line. */
 export class VerifyProgress {
+  readonly view: ReportView;
   readonly #status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 30_000 }).autoRefresh(() =>
     this.#line(),
   );
@@ -23,7 +24,9 @@ export class VerifyProgress {
   #hasExplainedWait = false;
 
   /** `view` has the width of stderr. */
-  constructor(readonly view: ReportView) {}
+  constructor(view: ReportView) {
+    this.view = view;
+  }
 
   update(progress: Progress): void {
     const { view } = this;

@@ -39,13 +39,18 @@ function rowKey(entry: Entry): string | Entry {
  * Compares states, applying the roles that `isTrustedRole` accepts. Anything with another role is compared as business data.
  */
 export class StateComparator {
-  constructor(
-    private readonly roles: Roles,
-    private readonly seed: Seed,
-    private readonly isTrustedRole: RoleFilter,
-    /** Called for each table, topic, stub or field that is normalized or ignored based on evidence. */
-    private readonly onIgnored: (item: IgnoredItem) => void = () => {},
-  ) {}
+  private readonly roles: Roles;
+  private readonly seed: Seed;
+  private readonly isTrustedRole: RoleFilter;
+  /** Called for each table, topic, stub or field that is normalized or ignored based on evidence. */
+  private readonly onIgnored: (item: IgnoredItem) => void;
+
+  constructor(roles: Roles, seed: Seed, isTrustedRole: RoleFilter, onIgnored: (item: IgnoredItem) => void = () => {}) {
+    this.roles = roles;
+    this.seed = seed;
+    this.isTrustedRole = isTrustedRole;
+    this.onIgnored = onIgnored;
+  }
 
   compare(expectedState: State, foundState: State): Comparison {
     const states = [expectedState, foundState].map((state) => this.selectRows(state));

@@ -125,16 +125,19 @@ function componentSizes({ nodes, byId }: Graph): Map<Node, number> {
 }
 
 class Matcher {
+  private readonly expected: Graph;
+  private readonly found: Graph;
+  private readonly depth: number;
   readonly forward = new Map<string, string>();
   private readonly backward = new Map<string, string>();
   /** Mapped ids whose remaining facts are not paired yet. */
   private readonly pendingIds: string[] = [];
 
-  constructor(
-    private readonly expected: Graph,
-    private readonly found: Graph,
-    private readonly depth: number,
-  ) {}
+  constructor(expected: Graph, found: Graph, depth: number) {
+    this.expected = expected;
+    this.found = found;
+    this.depth = depth;
+  }
 
   pairAt(level: number): void {
     this.pairAmong(this.expected.nodes, this.found.nodes, level, () => {

@@ -21,10 +21,13 @@ interface NamedDatabase {
 
 /** All databases of a service, as templates or for one schedule. Every method may throw `ServerUnavailable`. */
 export class DatabaseGroup {
-  private constructor(
-    private readonly server: Databases,
-    private readonly members: readonly NamedDatabase[],
-  ) {}
+  private readonly server: Databases;
+  private readonly members: readonly NamedDatabase[];
+
+  private constructor(server: Databases, members: readonly NamedDatabase[]) {
+    this.server = server;
+    this.members = members;
+  }
 
   /**
    * Creates the template databases, so that the SQL files at the start of each setup run only once.

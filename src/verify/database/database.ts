@@ -41,6 +41,8 @@ const lockWaitMilliseconds = 60_000;
 
 /** One database of a run. Every method may throw `ServerUnavailable`. */
 export class Database {
+  readonly name: string;
+  private readonly host: DatabaseHost;
   readonly upstream: Upstream;
   readonly #session: InternalSession;
   readonly #reader = new TableReader();
@@ -51,11 +53,9 @@ export class Database {
   #hasUnwatchedTables = false;
   #dropping: Promise<void> | null = null;
 
-  constructor(
-    readonly name: string,
-    server: ServerAddress,
-    private readonly host: DatabaseHost,
-  ) {
+  constructor(name: string, server: ServerAddress, host: DatabaseHost) {
+    this.name = name;
+    this.host = host;
     const address = inDatabase(server, name);
     this.#session = new InternalSession(address, 'inbox_sim', settings);
     this.#isWatched = host.isWatched;

@@ -7,15 +7,18 @@ import { commonSettings } from '../../servers/postgres/server/settings.js';
  * time.
  */
 export class InternalSession {
+  private readonly address: ServerAddress;
+  private readonly applicationName: string;
+  private readonly settings: Settings;
   #connection: ServerConnection | null = null;
   #queue: Promise<unknown> = Promise.resolve();
   #load = 0;
 
-  constructor(
-    private readonly address: ServerAddress,
-    private readonly applicationName: string,
-    private readonly settings: Settings = {},
-  ) {}
+  constructor(address: ServerAddress, applicationName: string, settings: Settings = {}) {
+    this.address = address;
+    this.applicationName = applicationName;
+    this.settings = settings;
+  }
 
   /** The number of running and queued jobs. */
   get load(): number {

@@ -20,9 +20,12 @@ const emptyBatch = () => createBatch({ key: null, value: null, headers: [] }, Da
 
 /** Sends records, requests and commands to the service, and saves the response values that later inputs use. */
 export class Client {
+  readonly servers: Servers;
   readonly #saved = new Map<string, SavedValue>();
 
-  constructor(readonly servers: Servers) {}
+  constructor(servers: Servers) {
+    this.servers = servers;
+  }
 
   /** Returns false if the input needs a saved value from a response that was lost to a fault. */
   canSend({ savedValueNames = [] }: Input): boolean {

@@ -9,9 +9,12 @@ const limits = { failures: 500, textLength: 10_000 };
 const inFailedTransaction = '25P02';
 
 export class FailureLog {
+  private readonly clock: Clock;
   readonly #failures: RecordedFailure[] = [];
 
-  constructor(private readonly clock: Clock) {}
+  constructor(clock: Clock) {
+    this.clock = clock;
+  }
 
   record(failure: Failure, { text, parameters }: SentStatement = { text: '', parameters: [] }): void {
     if (failure.kind === 'statement' && failure.code === inFailedTransaction) return;

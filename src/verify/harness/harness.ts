@@ -23,6 +23,9 @@ const suspensionCheckInterval = 100;
 
 /** Runs the service against a dedicated set of servers, for one schedule or for several in sequence. */
 export class Harness {
+  readonly resources: SharedResources;
+  readonly checker: StateChecker;
+  readonly subscriptions: Subscriptions;
   readonly journal: Journal;
   readonly servers: Servers;
   readonly client: Client;
@@ -37,11 +40,10 @@ export class Harness {
   #isWatching = false;
   #isClosed = false;
 
-  constructor(
-    readonly resources: SharedResources,
-    readonly checker: StateChecker,
-    readonly subscriptions: Subscriptions,
-  ) {
+  constructor(resources: SharedResources, checker: StateChecker, subscriptions: Subscriptions) {
+    this.resources = resources;
+    this.checker = checker;
+    this.subscriptions = subscriptions;
     this.#clock = new ServiceClock(resources.clock);
     this.journal = new Journal(this.#clock, new PeriodicRows(resources.periodicRules));
     this.servers = new Servers(resources, this.journal, (error) => this.fail(error));

@@ -18,13 +18,16 @@ interface InstanceHost {
 
 /** Starts, stops, kills and freezes the service instances of one harness. */
 export class Instances {
+  private readonly host: InstanceHost;
   /** The running service instances. Requests go to the first by default. */
   readonly all: Supervisor[] = [];
   isFrozen = false;
   readonly #listeningProcesses = new Set<string>();
   #isClosed = false;
 
-  constructor(private readonly host: InstanceHost) {}
+  constructor(host: InstanceHost) {
+    this.host = host;
+  }
 
   get first(): Supervisor {
     return assertDefined(this.all[0], 'service instance');

@@ -60,6 +60,8 @@ export interface JournalStatement extends Statement {
 
 /** Records everything that the servers observe about the service during one schedule. Times come from the `Clock`. */
 export class Journal {
+  readonly clock: Clock;
+  readonly periodicRows: PeriodicRows;
   readonly kafka = new KafkaView();
   readonly slots = new SlotView();
   readonly connections = new ConnectionLog();
@@ -110,10 +112,9 @@ export class Journal {
   #polledAt: number;
   #firstInputAt: number | null = null;
 
-  constructor(
-    readonly clock: Clock,
-    readonly periodicRows = new PeriodicRows(),
-  ) {
+  constructor(clock: Clock, periodicRows = new PeriodicRows()) {
+    this.clock = clock;
+    this.periodicRows = periodicRows;
     this.failures = new FailureLog(clock);
     this.rewrites = new RewriteLog(clock);
     this.#polledAt = clock.now();

@@ -6,11 +6,14 @@ const maxKinds = 20;
  * request suggests that it is on its way to a side effect: it logs in, reads its outbox, and looks up the topic.
  */
 export class NewRequests {
+  private readonly now: () => number;
   readonly #seenKinds = new Set<string>();
   #lastAt = Number.NEGATIVE_INFINITY;
   #awaitsLogin = false;
 
-  constructor(private readonly now: () => number) {}
+  constructor(now: () => number) {
+    this.now = now;
+  }
 
   /** The time since the last new request. A login counts until it is answered. */
   get idleFor(): number {

@@ -23,16 +23,15 @@ const toBase64 = (bytes: Uint8Array) => Buffer.from(bytes).toString('base64');
 
 /** Stores the schemas of the service file, encodes the inputs, and decodes whatever has the registry's header. */
 export class Registry {
+  private readonly onUndecoded: ((records: UndecodedRecords) => void) | undefined;
   readonly #store = new SchemaStore();
   readonly #codec: RecordCodec;
   readonly #stored = new Map<SchemaFiles, StoredSchema>();
   /** The inputs that may have the header, in Base64. They may be malformed on purpose, and a service may forward them. */
   readonly #inputs = new Set<string>();
 
-  constructor(
-    { topics, input }: Service,
-    private readonly onUndecoded?: (records: UndecodedRecords) => void,
-  ) {
+  constructor({ topics, input }: Service, onUndecoded?: (records: UndecodedRecords) => void) {
+    this.onUndecoded = onUndecoded;
     const records = input.flatMap((item) => (item.kind === 'send' ? item : []));
     // The topic's own schema goes last, so that it is the latest version.
     for (const record of records) {

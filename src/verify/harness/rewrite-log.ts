@@ -19,10 +19,13 @@ const contentKey = (table: string, row: Row): string =>
 
 /** Counts the updates of each row since the latest fault or input. It follows a row by its content, so it needs no key. */
 export class RewriteLog {
+  private readonly clock: Clock;
   readonly #byContent = new Map<string, Rewrites>();
   #hasFault = false;
 
-  constructor(private readonly clock: Clock) {}
+  constructor(clock: Clock) {
+    this.clock = clock;
+  }
 
   onFault(): void {
     this.#hasFault = true;

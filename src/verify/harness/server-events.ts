@@ -30,10 +30,13 @@ interface EventOwner {
 
 /** Records the events of our servers in the journal, and passes on those that need a reaction. */
 export class ServerEvents {
-  constructor(
-    private readonly journal: Journal,
-    private readonly owner: EventOwner,
-  ) {}
+  private readonly journal: Journal;
+  private readonly owner: EventOwner;
+
+  constructor(journal: Journal, owner: EventOwner) {
+    this.journal = journal;
+    this.owner = owner;
+  }
 
   onKafkaEvent(event: PortEvent): void {
     if (event.kind === 'broker') this.#onBrokerEvent(this.owner.getRegistry()?.decodeEvent(event.event) ?? event.event);

@@ -64,6 +64,9 @@ const brokerSettings = { 'group.initial.rebalance.delay.ms': 0, 'group.min.sessi
 
 /** The databases, Kafka cluster, schema registry and HTTP stubs for one schedule. They record their events in the journal. */
 export class Servers {
+  readonly resources: SharedResources;
+  readonly journal: Journal;
+  readonly fail: (error: unknown) => void;
   database: DatabaseGroup | null = null;
   proxy: PostgresProxy | null = null;
   registry: Registry | null = null;
@@ -93,11 +96,10 @@ export class Servers {
   readonly #topicCreations = new Map<string, Promise<void>>();
   readonly #closers: (() => unknown)[] = [];
 
-  constructor(
-    readonly resources: SharedResources,
-    readonly journal: Journal,
-    readonly fail: (error: unknown) => void,
-  ) {
+  constructor(resources: SharedResources, journal: Journal, fail: (error: unknown) => void) {
+    this.resources = resources;
+    this.journal = journal;
+    this.fail = fail;
     this.#events = new ServerEvents(journal, {
       isBaseline: resources.isBaseline ?? false,
       onFired: (rule, sqlState) => this.onFired.get(rule)?.(sqlState),

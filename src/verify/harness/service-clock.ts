@@ -5,10 +5,13 @@ const maxSuspension = 60_000;
 
 /** A clock that stops while the service is suspended, so that a service that cannot run never counts as idle. */
 export class ServiceClock implements Clock {
+  readonly source: Clock;
   #suspendedTime = 0;
   #suspendedAt: number | null = null;
 
-  constructor(readonly source: Clock) {}
+  constructor(source: Clock) {
+    this.source = source;
+  }
 
   now(): number {
     const now = this.source.now();

@@ -5,9 +5,12 @@ import type { Cluster } from '../../servers/wire/kafka/cluster.js';
  * would hide that the consumer dropped it. This has no effect on a real cluster.
  */
 export class SessionExpiry {
+  readonly getCluster: () => Cluster;
   #disableCount = 0;
 
-  constructor(readonly getCluster: () => Cluster) {}
+  constructor(getCluster: () => Cluster) {
+    this.getCluster = getCluster;
+  }
 
   /** Restarts the session timeout of every member. */
   renew(): void {

@@ -25,10 +25,13 @@ const framingHeaders = ['content-length', 'transfer-encoding'];
 const invalidInHeader = /[^\t -~]+/g;
 
 export class StubResponses {
+  private readonly lookUpAddress: Lookup;
   /** The ids that a repeated call gets again. */
   readonly #ids = new Map<string, string>();
 
-  constructor(private readonly lookUpAddress: Lookup) {}
+  constructor(lookUpAddress: Lookup) {
+    this.lookUpAddress = lookUpAddress;
+  }
 
   respond(route: Route, call: Call): StubResponse {
     const { headers = [], syntax = 'text' } = route;

@@ -19,13 +19,15 @@ export function findCrashLoop(exits: readonly Exit[]): Exit | null {
 
 /** Supervises one service instance. Like an orchestrator, it restarts any process that exits. */
 export class Supervisor {
+  readonly instance: ServiceInstance;
+  readonly service: Service;
   readonly #restarts = new Map<string, NodeJS.Timeout>();
   readonly #backoffs = new Map<string, number>();
 
-  private constructor(
-    readonly instance: ServiceInstance,
-    readonly service: Service,
-  ) {}
+  private constructor(instance: ServiceInstance, service: Service) {
+    this.instance = instance;
+    this.service = service;
+  }
 
   static async prepare(
     launcher: Launcher,

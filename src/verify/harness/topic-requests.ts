@@ -3,13 +3,16 @@
  * UNKNOWN_TOPIC_OR_PARTITION even if it creates the topic automatically, so the topic helps only a client that retries.
  */
 export class TopicRequests {
+  private readonly exists: (topic: string) => boolean;
   /** The topics that were reported as unknown, and that the service has not requested again since they exist. */
   readonly awaitingRetry = new Set<string>();
   readonly #reportedUnknown = new Set<string>();
   readonly #abandoned = new Set<string>();
   readonly #createdByService = new Set<string>();
 
-  constructor(private readonly exists: (topic: string) => boolean) {}
+  constructor(exists: (topic: string) => boolean) {
+    this.exists = exists;
+  }
 
   /** Call it before the broker gets the request. */
   onMetadata(topic: string): void {

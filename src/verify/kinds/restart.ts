@@ -53,13 +53,12 @@ function hasReconnected({ timeline }: RunRecord): boolean {
 }
 
 class RestartInjection extends Injection {
+  readonly fault: ServerRestart;
   #rejectedLogins = 0;
 
-  constructor(
-    readonly fault: ServerRestart,
-    context: InjectionContext,
-  ) {
+  constructor(fault: ServerRestart, context: InjectionContext) {
     super(context);
+    this.fault = fault;
   }
 
   /**

@@ -63,11 +63,11 @@ function findSurvivingRecords({ service, baseline: { runs, subscriptions } }: Pl
 }
 
 class RetentionInjection extends Injection {
-  constructor(
-    readonly fault: RetentionFault,
-    context: InjectionContext,
-  ) {
+  readonly fault: RetentionFault;
+
+  constructor(fault: RetentionFault, context: InjectionContext) {
     super(context);
+    this.fault = fault;
   }
 
   /** Also sends the input, which must be in the log before the consumer resets its position. */

@@ -76,7 +76,10 @@ export const notTested = (reason: NotTestedReason): UntestedOutcome => ({ kind: 
 
 /** Any code that a schedule's driver calls may throw this to end the run as not tested. */
 export class NotTested extends Error {
-  constructor(readonly reason: NotTestedReason) {
+  readonly reason: NotTestedReason;
+
+  constructor(reason: NotTestedReason) {
     super(reason.name);
+    this.reason = reason;
   }
 }

@@ -19,10 +19,12 @@ export const rowVersions = ({ before, after }: RowChange): Row[] => [before, aft
 
 /** Removes the rows of periodic jobs from the states and commits of one run. */
 export class PeriodicRows {
+  private readonly rules: readonly PeriodicRule[];
   /** For each rule with a parent, the keys of the periodic jobs so far. A job may be deleted before its log. */
   readonly #parentKeys = new Map<PeriodicRule, Set<string | null | undefined>>();
 
-  constructor(private readonly rules: readonly PeriodicRule[] = []) {
+  constructor(rules: readonly PeriodicRule[] = []) {
+    this.rules = rules;
     for (const rule of rules) if (rule.parent) this.#parentKeys.set(rule, new Set());
   }
 

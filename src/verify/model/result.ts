@@ -234,11 +234,13 @@ export interface PipelineOptions {
 }
 
 export class UnknownSchedule extends Error {
-  constructor(
-    readonly id: string,
-    readonly schedules: readonly Schedule[],
-  ) {
+  readonly id: string;
+  readonly schedules: readonly Schedule[];
+
+  constructor(id: string, schedules: readonly Schedule[]) {
     super('unknown schedule');
+    this.id = id;
+    this.schedules = schedules;
   }
 }
 

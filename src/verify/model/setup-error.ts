@@ -104,13 +104,16 @@ export type UnworkableBaseline =
 export type ServerName = 'postgres' | 'kafka';
 
 export class CannotVerify extends Error {
-  constructor(
-    readonly setupError: SetupError,
-    /** The last lines of the service's output. */
-    readonly log: readonly string[] = [],
-    /** The servers that the failed process or setup command is known to have reached. */
-    readonly connectedTo: readonly ServerName[] = [],
-  ) {
+  readonly setupError: SetupError;
+  /** The last lines of the service's output. */
+  readonly log: readonly string[];
+  /** The servers that the failed process or setup command is known to have reached. */
+  readonly connectedTo: readonly ServerName[];
+
+  constructor(setupError: SetupError, log: readonly string[] = [], connectedTo: readonly ServerName[] = []) {
     super(setupError.kind);
+    this.setupError = setupError;
+    this.log = log;
+    this.connectedTo = connectedTo;
   }
 }

@@ -39,8 +39,11 @@ export type StressProblem =
 
 /** Any code in a stress run may throw this to end the run without a verdict. */
 export class StressUndecided extends Error {
-  constructor(readonly problem: StressProblem) {
+  readonly problem: StressProblem;
+
+  constructor(problem: StressProblem) {
     super(problem);
+    this.problem = problem;
   }
 }
 

@@ -76,6 +76,9 @@ function toSentence(text: string): string {
 }
 
 class MomentBuilder {
+  readonly result: ScheduleResult;
+  readonly service: Service;
+  readonly localize: Localize;
   readonly moments: Moment[] = [];
   /** The side effect that each moment shows. */
   readonly #sideEffects: (SideEffect | null)[] = [];
@@ -93,11 +96,11 @@ class MomentBuilder {
     isReleased: boolean;
   } | null = null;
 
-  constructor(
-    readonly result: ScheduleResult,
-    readonly service: Service,
-    readonly localize: Localize,
-  ) {}
+  constructor(result: ScheduleResult, service: Service, localize: Localize) {
+    this.result = result;
+    this.service = service;
+    this.localize = localize;
+  }
 
   add(timelineEvent: TimelineEvent, text: LocalText): void {
     const { schedule } = this.result;

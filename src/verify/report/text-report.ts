@@ -22,6 +22,7 @@ const unprintedOutcomes = ['same', 'out-of-time', 'no-occasion', 'undecided'];
 
 /** Builds the text report incrementally. Each method returns the next text to print. */
 export class TextReport {
+  readonly view: ReportView;
   #wasLastSectionShort = false;
   /** The schedule results received so far, by id. */
   readonly #resultsById = new Map<string, ScheduleResult>();
@@ -31,7 +32,9 @@ export class TextReport {
   readonly #confirmedIds = new Set<string>();
   readonly #printedQuestions = new Set<string>();
 
-  constructor(readonly view: ReportView) {}
+  constructor(view: ReportView) {
+    this.view = view;
+  }
 
   begin(): string {
     const { view } = this;

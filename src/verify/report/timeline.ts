@@ -23,13 +23,15 @@ const signByRowChange = { insert: '+', update: '~', delete: '-', truncate: '-' }
 
 /** Describes the timeline events of one schedule. Events must be passed in order. */
 export class TimelineNarrator {
+  readonly start: State | null;
+  readonly view: ReportView;
   readonly #memberNames = new MemberNames();
   readonly #fetchedRecords = new Set<string>();
 
-  constructor(
-    readonly start: State | null,
-    readonly view: ReportView,
-  ) {}
+  constructor(start: State | null, view: ReportView) {
+    this.start = start;
+    this.view = view;
+  }
 
   /**
    * Returns a line that describes the event, followed by any detail lines. Returns nothing for an unimportant event.

@@ -53,15 +53,19 @@ const maxLogLineLength = 300;
 
 /** Formats text with the language, width and colors of one report. Its methods escape the text passed to them. */
 export class ReportView {
+  readonly subject: ReportSubject;
+  readonly lang: Language;
   readonly words: VerifyWording;
   readonly paint: Palette;
   readonly columns: number;
 
   constructor(
-    readonly subject: ReportSubject,
-    readonly lang: Language,
+    subject: ReportSubject,
+    lang: Language,
     { columns, color }: Pick<TextOptions, 'columns' | 'color'> = { columns: 80, color: 0 },
   ) {
+    this.subject = subject;
+    this.lang = lang;
     this.words = verifyWordings[lang];
     this.paint = createPalette(color);
     this.columns = Math.max(limits.minimumColumns, columns);

@@ -9,15 +9,17 @@ import type { WaitLimits } from './wait-limits.js';
 
 /** Blocks the service's fetches and its reads of an outbox or a job table, so that records and rows pile up. */
 export class Backlog {
+  readonly harness: Harness;
+  readonly baseline: Baseline;
+  readonly limits: WaitLimits;
   readonly #outboxGate = new Gate();
   readonly #hasOutbox: boolean;
   #isReleased = false;
 
-  constructor(
-    readonly harness: Harness,
-    readonly baseline: Baseline,
-    readonly limits: WaitLimits,
-  ) {
+  constructor(harness: Harness, baseline: Baseline, limits: WaitLimits) {
+    this.harness = harness;
+    this.baseline = baseline;
+    this.limits = limits;
     const outboxes = baseline.checker.roles.tablesWithRole('outbox');
     const hasSlot = baseline.subscriptions.slots.length > 0;
     this.#hasOutbox = outboxes.length > 0 || hasSlot;

@@ -13,15 +13,18 @@ import type { Priority, RunQueue } from './run-queue.js';
  * use.
  */
 export class ControlRuns {
+  readonly baseline: Baseline;
+  readonly queue: RunQueue;
+  readonly pool: InstancePool;
   pacedControl: PacedControl | null = null;
   readonly #runs = new Map<string, Promise<unknown>>();
   readonly #finalStates = new Map<string, State>();
 
-  constructor(
-    readonly baseline: Baseline,
-    readonly queue: RunQueue,
-    readonly pool: InstancePool,
-  ) {}
+  constructor(baseline: Baseline, queue: RunQueue, pool: InstancePool) {
+    this.baseline = baseline;
+    this.queue = queue;
+    this.pool = pool;
+  }
 
   /**
    * Returns the states that the idle service passes through after the input. With `isLong`, the run waits for the full

@@ -25,6 +25,9 @@ const processingMargin = 1.5;
 
 /** The state that the service must reach after an input. */
 export class ExpectedState {
+  readonly harness: Harness;
+  readonly baseline: Baseline;
+  readonly input: number;
   readonly after: Checkpoint;
   readonly before: Checkpoint;
   /** The baseline's processing time for the input, with a margin. */
@@ -39,11 +42,10 @@ export class ExpectedState {
   #lastComparison: { readonly state: State; readonly match: StateMatch } | null = null;
 
   /** `input` is `beforeFirstInput` for the state before the first input. */
-  constructor(
-    readonly harness: Harness,
-    readonly baseline: Baseline,
-    readonly input: number,
-  ) {
+  constructor(harness: Harness, baseline: Baseline, input: number) {
+    this.harness = harness;
+    this.baseline = baseline;
+    this.input = input;
     const { checkpoints } = baseline.runs[0];
     this.after = assertDefined(checkpoints[input + 1], 'checkpoint');
     this.before = checkpoints[input] ?? this.after;

@@ -50,6 +50,8 @@ export function mayReuse(
 
 /** Provides service instances, reusing an idle one if possible and otherwise starting a new one. */
 export class InstancePool {
+  readonly baseline: Baseline;
+  isReuseEnabled: boolean;
   /** How many runs passed on a reused instance. */
   reuseCount = 0;
   #failedReuses = 0;
@@ -60,10 +62,10 @@ export class InstancePool {
    */
   #isResettable: Promise<boolean> | null = null;
 
-  constructor(
-    readonly baseline: Baseline,
-    public isReuseEnabled: boolean,
-  ) {}
+  constructor(baseline: Baseline, isReuseEnabled: boolean) {
+    this.baseline = baseline;
+    this.isReuseEnabled = isReuseEnabled;
+  }
 
   /**
    * Runs a task on an instance. Passing `freshResources` forces a new one. If `freshResources` is not the baseline's resources object,

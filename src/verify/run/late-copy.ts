@@ -21,13 +21,11 @@ const roundingError = 1e-6;
 
 /** Sends a copy of one input after all the others. */
 export class LateCopyDriver extends ScheduleDriver {
-  constructor(
-    harness: Harness,
-    schedule: Schedule,
-    context: DriverContext,
-    readonly workload: LateCopyWorkload,
-  ) {
+  readonly workload: LateCopyWorkload;
+
+  constructor(harness: Harness, schedule: Schedule, context: DriverContext, workload: LateCopyWorkload) {
     super(harness, schedule, context);
+    this.workload = workload;
   }
 
   async run(): Promise<'same' | UnconfirmedFinding> {

@@ -33,18 +33,15 @@ export function orderWithout(workload: OverlapWorkload, rejectedInput: number): 
  * Sends inputs so that they overlap. The final state must match a fault-free run of the same inputs in some order.
  */
 export class OverlapDriver extends ScheduleDriver {
+  readonly workload: OverlapWorkload;
   readonly #expectedState: ExpectedState;
   readonly #before: State;
   /** The indexes of the requests that failed. */
   readonly #failedInputs = new Set<number>();
 
-  constructor(
-    harness: Harness,
-    schedule: Schedule,
-    context: DriverContext,
-    readonly workload: OverlapWorkload,
-  ) {
+  constructor(harness: Harness, schedule: Schedule, context: DriverContext, workload: OverlapWorkload) {
     super(harness, schedule, context);
+    this.workload = workload;
     this.#expectedState = this.#expectedStateAfter(Math.max(...workload.inputs));
     this.#before = this.#expectedStateAfter(Math.min(...workload.inputs)).before.state;
   }

@@ -40,15 +40,17 @@ interface Parking {
 }
 
 class ParkedWork {
+  readonly harness: Harness;
+  readonly context: DriverContext;
+  readonly parking: Parking;
   readonly #parkedInputs: number[];
   /** The sinks that the first parked input changes in the baseline. */
   readonly #workSinks: ReadonlySet<string>;
 
-  constructor(
-    readonly harness: Harness,
-    readonly context: DriverContext,
-    readonly parking: Parking,
-  ) {
+  constructor(harness: Harness, context: DriverContext, parking: Parking) {
+    this.harness = harness;
+    this.context = context;
+    this.parking = parking;
     const { before, after } = this.#expectedStateAfter(parking.input);
     const changes = context.baseline.checker.compare(before.state, after.state);
     this.#parkedInputs = [parking.input];

@@ -49,17 +49,19 @@ function findControlOrder({ workload, faults: [fault] }: Schedule): InputOrder |
 }
 
 export class RunExecutor {
+  readonly baseline: Baseline;
+  readonly queue: RunQueue;
+  readonly pool: InstancePool;
   readonly runs = new Set<UnfinishedRun>();
   readonly #silentSignatures = new Set<string>();
   readonly #knownQuestions = new Set<string>();
   readonly controls: ControlRuns;
   readonly #startedRuns: Promise<unknown>[] = [];
 
-  constructor(
-    readonly baseline: Baseline,
-    readonly queue: RunQueue,
-    readonly pool: InstancePool,
-  ) {
+  constructor(baseline: Baseline, queue: RunQueue, pool: InstancePool) {
+    this.baseline = baseline;
+    this.queue = queue;
+    this.pool = pool;
     this.controls = new ControlRuns(baseline, queue, pool);
   }
 

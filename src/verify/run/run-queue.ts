@@ -33,6 +33,7 @@ interface QueuedRun extends QueueOptions {
 
 /** A priority queue that limits how many schedules run in parallel. */
 export class RunQueue {
+  readonly limits: ConcurrencyLimits;
   readonly #queue: QueuedRun[] = [];
   readonly #counts = { live: 0, working: 0, starting: 0 };
   #isAlone = false;
@@ -40,7 +41,9 @@ export class RunQueue {
   /** How many schedules may currently be active beyond the `working` limit. */
   #extraSlots = 0;
 
-  constructor(readonly limits: ConcurrencyLimits) {}
+  constructor(limits: ConcurrencyLimits) {
+    this.limits = limits;
+  }
 
   /** Whether no run is queued, although there is room for more. */
   get hasRoom(): boolean {

@@ -73,6 +73,9 @@ export class SentTooEarly extends Error {}
 
 /** The base class for drivers, which send a schedule's inputs, arm its faults and check the resulting state. */
 export abstract class ScheduleDriver {
+  readonly harness: Harness;
+  readonly schedule: Schedule;
+  readonly context: DriverContext;
   fixedByRestart: Finding | null = null;
   tolerated: ToleratedDifference | null = null;
   /** The missing work behind `tolerated`, if that fails the schedule. */
@@ -85,11 +88,11 @@ export abstract class ScheduleDriver {
   protected hasVariedInput = false;
   protected isSending = false;
 
-  constructor(
-    readonly harness: Harness,
-    readonly schedule: Schedule,
-    readonly context: DriverContext,
-  ) {}
+  constructor(harness: Harness, schedule: Schedule, context: DriverContext) {
+    this.harness = harness;
+    this.schedule = schedule;
+    this.context = context;
+  }
 
   abstract run(): Promise<'same' | UnconfirmedFinding>;
 

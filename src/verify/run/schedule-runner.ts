@@ -83,6 +83,8 @@ const needsSerialRun = (schedule: Schedule, { runs }: Baseline): boolean =>
 
 /** Runs schedules in parallel, and reports a difference as a finding only after it is confirmed. */
 export class ScheduleRunner {
+  readonly executor: RunExecutor;
+  readonly listener: RunnerListener;
   /** Provisional results by schedule id, reported if the verification ends before a difference is confirmed. */
   readonly unconfirmed = new Map<string, ScheduleResult>();
   readonly #confirmations: Confirmations<TimedRun>;
@@ -96,10 +98,9 @@ export class ScheduleRunner {
   /** The fault targets that already have a confirmed finding. */
   readonly #confirmedTargets = new Set<string>();
 
-  constructor(
-    readonly executor: RunExecutor,
-    readonly listener: RunnerListener,
-  ) {
+  constructor(executor: RunExecutor, listener: RunnerListener) {
+    this.executor = executor;
+    this.listener = listener;
     this.#repeats = new RepeatedFindings(executor.baseline.resources);
     this.#blockedConfirmations = new BlockedConfirmations((schedule, signal) =>
       executor.run(schedule, { ...this.#conditions.get(schedule), priority: 'alone', signal }),

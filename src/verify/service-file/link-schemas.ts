@@ -61,13 +61,15 @@ export function withDecodedProtobuf(record: SendInput): SendInput {
 }
 
 export class SchemaLinker {
+  private readonly files: ServiceFiles;
+  private readonly reader: Reader;
   /** Null if the files have an error, which is reported once. */
   readonly #schemas = new Map<string, SchemaFiles | null>();
 
-  constructor(
-    private readonly files: ServiceFiles,
-    private readonly reader: Reader,
-  ) {}
+  constructor(files: ServiceFiles, reader: Reader) {
+    this.files = files;
+    this.reader = reader;
+  }
 
   get hasSchemas(): boolean {
     return this.#schemas.size > 0;

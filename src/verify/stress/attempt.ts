@@ -45,13 +45,16 @@ export interface AttemptOptions {
 }
 
 export class AttemptRunner {
+  readonly executor: RunExecutor;
+  readonly inputs: InputSource;
+  readonly controls: StressControls;
   readonly #startedAttempts: Promise<unknown>[] = [];
 
-  constructor(
-    readonly executor: RunExecutor,
-    readonly inputs: InputSource,
-    readonly controls: StressControls,
-  ) {}
+  constructor(executor: RunExecutor, inputs: InputSource, controls: StressControls) {
+    this.executor = executor;
+    this.inputs = inputs;
+    this.controls = controls;
+  }
 
   run(schedule: Schedule, plan: StressPlan, options: AttemptOptions = {}): Promise<Attempt> {
     const attempt = this.#run(schedule, plan, options);

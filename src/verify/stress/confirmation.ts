@@ -25,12 +25,16 @@ export const isFailure = ({ verdict }: Attempt): boolean =>
   verdict.kind === 'differs' || verdict.kind === 'needs-restart';
 
 export class StressConfirmation {
-  constructor(
-    private readonly attempts: AttemptRunner,
-    private readonly schedule: Schedule,
-    /** How many attempts may run at once. */
-    private readonly concurrency: number,
-  ) {}
+  private readonly attempts: AttemptRunner;
+  private readonly schedule: Schedule;
+  /** How many attempts may run at once. */
+  private readonly concurrency: number;
+
+  constructor(attempts: AttemptRunner, schedule: Schedule, concurrency: number) {
+    this.attempts = attempts;
+    this.schedule = schedule;
+    this.concurrency = concurrency;
+  }
 
   /** A failure must occur twice. If the shrunk plan does not confirm the first run, the first run's plan gets a chance. */
   async confirm(firstAttempt: Attempt): Promise<CountedAttempt> {

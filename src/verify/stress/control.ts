@@ -25,12 +25,14 @@ export interface ControlResult {
 
 /** Runs each order once. A run throws `StressUndecided` if the service does not finish the inputs. */
 export class StressControls {
+  private readonly executor: RunExecutor;
+  private readonly inputs: InputSource;
   readonly #runs = new Map<string, Promise<ControlResult>>();
 
-  constructor(
-    private readonly executor: RunExecutor,
-    private readonly inputs: InputSource,
-  ) {}
+  constructor(executor: RunExecutor, inputs: InputSource) {
+    this.executor = executor;
+    this.inputs = inputs;
+  }
 
   has(order: readonly StressInput[]): boolean {
     return this.#runs.has(order.map(inputKey).join());

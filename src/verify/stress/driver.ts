@@ -54,16 +54,17 @@ export interface StressEnd {
 const maxEarlyChecks = 3;
 
 export class StressDriver {
+  private readonly harness: Harness;
+  private readonly context: StressContext;
   readonly #faults: StressFaults;
   readonly #sender: StressSender;
   /** The baseline's expected state for its slowest input, which gives the waits their lengths. */
   readonly #slowestExpectedState: ExpectedState;
   hadSecondInstance = false;
 
-  constructor(
-    private readonly harness: Harness,
-    private readonly context: StressContext,
-  ) {
+  constructor(harness: Harness, context: StressContext) {
+    this.harness = harness;
+    this.context = context;
     const { baseline, inputs } = context;
     const expectedStates = inputs.sources.map((source) => new ExpectedState(harness, baseline, source));
     this.#slowestExpectedState = expectedStates.reduce((slowest, expectedState) =>

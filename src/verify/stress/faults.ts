@@ -16,6 +16,7 @@ const briefOutageAttempts = 4;
 const rebalanceHold = 3500;
 
 export class StressFaults {
+  private readonly context: Omit<InjectionContext, 'onFired'>;
   /** The faults that fired, in that order. */
   readonly firedFaults: Fault[] = [];
   /** Whether a second instance runs, or is started again after each restart. */
@@ -23,7 +24,9 @@ export class StressFaults {
   readonly #injections: Injection[] = [];
   #isRestarting = false;
 
-  constructor(private readonly context: Omit<InjectionContext, 'onFired'>) {}
+  constructor(context: Omit<InjectionContext, 'onFired'>) {
+    this.context = context;
+  }
 
   get isRestarting(): boolean {
     return this.#isRestarting;
@@ -100,15 +103,12 @@ export class StressFaults {
 
 /** Hits the next side effect that does the targeted work, alone or in a batch, unless the service is restarting. */
 class BurstInjection extends SideEffectInjection {
+  private readonly isPaused: () => boolean;
   #hitCount = 0;
 
-  constructor(
-    fault: SideEffectFault,
-    context: InjectionContext,
-    action: SideEffectAction,
-    private readonly isPaused: () => boolean,
-  ) {
+  constructor(fault: SideEffectFault, context: InjectionContext, action: SideEffectAction, isPaused: () => boolean) {
     super(fault, context, action);
+    this.isPaused = isPaused;
   }
 
   protected override shouldHit(effect: SideEffect): boolean {

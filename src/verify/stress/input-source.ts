@@ -28,6 +28,7 @@ export const inputKey = ({ source, round }: StressInput): string => `${source}.$
 
 /** Makes the inputs of stress schedules: from `repeat` if the service file has one, and otherwise with inferred ids. */
 export class InputSource {
+  private readonly baseline: Baseline;
   /** The inputs that are sent once, before the faults, such as a login. */
   readonly prelude: readonly number[];
   /** The inputs that are copied. */
@@ -36,7 +37,8 @@ export class InputSource {
   readonly maxRounds: number;
   readonly #ids: ReadonlySet<string>;
 
-  constructor(private readonly baseline: Baseline) {
+  constructor(baseline: Baseline) {
+    this.baseline = baseline;
     const { input } = baseline.resources.service;
     const indexes = [...input.keys()];
     const repeatedInputs = indexes.filter((index) => repeatCount(input[index]) > 0);

@@ -25,12 +25,11 @@ interface ObservedCommit {
 }
 
 export class ObservedCommits {
+  private readonly sent: readonly SentInput[];
   readonly #commits: readonly ObservedCommit[];
 
-  constructor(
-    timeline: readonly TimelineEvent[],
-    private readonly sent: readonly SentInput[],
-  ) {
+  constructor(timeline: readonly TimelineEvent[], sent: readonly SentInput[]) {
+    this.sent = sent;
     const byMarker = new Map(sent.flatMap(({ input }) => input.markers.map((marker) => [marker, input] as const)));
     this.#commits = timeline.flatMap((event, at) => {
       if (event.kind !== 'commit') return [];

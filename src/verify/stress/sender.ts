@@ -15,15 +15,18 @@ const retryDelay = 100;
 
 /** Sends the bursts of a stress schedule, and arms their faults. */
 export class StressSender {
+  private readonly harness: Harness;
+  private readonly baseline: Baseline;
+  private readonly faults: StressFaults;
   /** The inputs in the order of their last attempts. */
   sent: SentInput[] = [];
   #requestCount = 0;
 
-  constructor(
-    private readonly harness: Harness,
-    private readonly baseline: Baseline,
-    private readonly faults: StressFaults,
-  ) {}
+  constructor(harness: Harness, baseline: Baseline, faults: StressFaults) {
+    this.harness = harness;
+    this.baseline = baseline;
+    this.faults = faults;
+  }
 
   async send({ fault, inputs, sending, pause }: StressStep): Promise<void> {
     if (!fault && inputs.length === 0) return;

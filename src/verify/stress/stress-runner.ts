@@ -32,6 +32,11 @@ const attemptLimits = { permits: 4, concurrency: 4 };
 
 /** Runs the stress schedules of a verification. */
 export class StressRunner {
+  private readonly planning: PlanningContext;
+  private readonly executor: RunExecutor;
+  private readonly others: OtherSchedules;
+  private readonly options: PipelineOptions;
+  private readonly listener: StressListener;
   readonly #inputs: InputSource;
   readonly #attempts: AttemptRunner;
   /** How many attempts may run at once. */
@@ -43,12 +48,17 @@ export class StressRunner {
   #endsAt = 0;
 
   constructor(
-    private readonly planning: PlanningContext,
-    private readonly executor: RunExecutor,
-    private readonly others: OtherSchedules,
-    private readonly options: PipelineOptions,
-    private readonly listener: StressListener,
+    planning: PlanningContext,
+    executor: RunExecutor,
+    others: OtherSchedules,
+    options: PipelineOptions,
+    listener: StressListener,
   ) {
+    this.planning = planning;
+    this.executor = executor;
+    this.others = others;
+    this.options = options;
+    this.listener = listener;
     this.#inputs = new InputSource(planning.baseline);
     this.#attempts = new AttemptRunner(executor, this.#inputs, new StressControls(executor, this.#inputs));
     const attemptsThatFit = Math.floor(executor.queue.limits.live / attemptLimits.permits);

@@ -9,11 +9,14 @@ const isSimilar = (one: Schedule, other: Schedule): boolean =>
 
 /** On a busy machine, a slow consumer looks blocked. So Blocked counts only if it also occurs in a run that is alone. */
 export class BlockedConfirmations<Run extends ScheduleRun> {
+  private readonly runAlone: (schedule: Schedule, signal: AbortSignal) => Promise<Run>;
   readonly #runs = new Map<Schedule, { run: Promise<Run>; controller: AbortController }>();
   /** For each confirmation run so far, whether it was blocked. */
   readonly #results: { schedule: Schedule; isConfirmed: Promise<boolean> }[] = [];
 
-  constructor(private readonly runAlone: (schedule: Schedule, signal: AbortSignal) => Promise<Run>) {}
+  constructor(runAlone: (schedule: Schedule, signal: AbortSignal) => Promise<Run>) {
+    this.runAlone = runAlone;
+  }
 
   /** Starts the confirmation while the first run is still waiting, unless another run may confirm it. */
   startEarly(schedule: Schedule): void {

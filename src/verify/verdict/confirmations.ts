@@ -25,6 +25,8 @@ interface ConfirmationKeys {
  * with the same pair is itself a reproduction.
  */
 export class Confirmations<Run extends ScheduleRun> {
+  readonly service: Service;
+  readonly rerun: Rerun<Run>;
   /**
    * For each confirmation key, whether the finding was reproduced. Resolves after earlier confirmations of that key.
    */
@@ -33,10 +35,10 @@ export class Confirmations<Run extends ScheduleRun> {
   readonly #startedKeys = new Set<string>();
   readonly #earlyRuns = new Map<Schedule, { run: Promise<Run>; isAlone: boolean; controller: AbortController }>();
 
-  constructor(
-    readonly service: Service,
-    readonly rerun: Rerun<Run>,
-  ) {}
+  constructor(service: Service, rerun: Rerun<Run>) {
+    this.service = service;
+    this.rerun = rerun;
+  }
 
   /**
    * Starts the confirmation run while the first run is still waiting for recovery, unless an equivalent one has

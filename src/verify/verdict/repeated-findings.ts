@@ -14,12 +14,15 @@ interface Suspicion {
  * verdict, unless the service file lists known bugs.
  */
 export class RepeatedFindings {
+  private readonly resources: Pick<SharedResources, 'service' | 'signal'>;
   readonly #confirmedSignatures = new Set<string>();
   readonly #suspicions = new Map<string, Suspicion>();
   readonly #timers = new Map<string, NodeJS.Timeout>();
   readonly #listeners = new Map<string, (suspicion: Suspicion) => void>();
 
-  constructor(private readonly resources: Pick<SharedResources, 'service' | 'signal'>) {}
+  constructor(resources: Pick<SharedResources, 'service' | 'signal'>) {
+    this.resources = resources;
+  }
 
   /** Resolves once the schedule has shown a confirmed failure for the recovery timeout. Otherwise it never settles. */
   whenOverdue({ id }: Schedule): Promise<Suspicion> {

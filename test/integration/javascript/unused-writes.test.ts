@@ -9,7 +9,11 @@ const addSql = `WITH mark AS (INSERT INTO inbox VALUES ($1) ON CONFLICT DO NOTHI
 const resetSql = 'UPDATE accounts SET balance = 0';
 
 class Inbox {
-  constructor(readonly pool: Pool) {}
+  readonly pool: Pool;
+
+  constructor(pool: Pool) {
+    this.pool = pool;
+  }
 
   clear() {
     return this.pool.query('DELETE FROM inbox');

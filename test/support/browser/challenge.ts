@@ -12,10 +12,13 @@ export const readers = {
 const timeout = 120_000;
 
 export class Student {
-  constructor(
-    readonly page: Page,
-    readonly device: keyof typeof readers,
-  ) {}
+  readonly page: Page;
+  readonly device: keyof typeof readers;
+
+  constructor(page: Page, device: keyof typeof readers) {
+    this.page = page;
+    this.device = device;
+  }
 
   get result(): Locator {
     return this.page.locator('[data-result]');

@@ -61,14 +61,15 @@ export async function startFirefox(): Promise<Firefox> {
 
 /** Each method that takes a selector waits for its element. */
 export class Firefox {
+  private readonly socket: Socket;
+  readonly downloads: string;
   readonly #replies = new Map<number, Reply>();
   #received = Buffer.alloc(0);
   #lastId = 0;
 
-  constructor(
-    private readonly socket: Socket,
-    readonly downloads: string,
-  ) {
+  constructor(socket: Socket, downloads: string) {
+    this.socket = socket;
+    this.downloads = downloads;
     socket.on('data', (data: Buffer) => this.#receive(data));
     // Firefox resets the connection when the test stops it. An unanswered command times out.
     socket.on('error', () => {});

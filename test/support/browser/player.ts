@@ -20,7 +20,11 @@ const selectors = {
 };
 
 export class Player {
-  constructor(readonly root: Page | FrameLocator) {}
+  readonly root: Page | FrameLocator;
+
+  constructor(root: Page | FrameLocator) {
+    this.root = root;
+  }
 
   part(name: keyof typeof selectors) {
     return this.root.locator(selectors[name]);

@@ -45,12 +45,14 @@ export function settled<Reply>(ask: () => Promise<Reply>): Promise<Reply> {
 
 /** A client that sends single requests, and finds leaders and coordinators. */
 export class KafkaUser {
+  readonly address: Address;
+  readonly clientId: string;
   readonly #sockets = new Map<number, ReturnType<typeof rawClient>>();
 
-  constructor(
-    readonly address: Address,
-    readonly clientId = 'app',
-  ) {}
+  constructor(address: Address, clientId = 'app') {
+    this.address = address;
+    this.clientId = clientId;
+  }
 
   async askAt<A extends ApiName>(address: Address, api: A, body: Draft<RequestBody<A>>, version?: number) {
     const socket = this.#sockets.get(address.port) ?? rawClient(address, this.clientId);

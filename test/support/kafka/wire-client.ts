@@ -6,14 +6,17 @@ import { textToBytes } from '../../../src/servers/kafka/protocol/record-text.js'
 
 /** A client that knows only `handle`, as one behind a TCP port would. It works on partition 0 of the topic `t`. */
 export class WireClient {
+  readonly broker: Pick<Broker, 'handle'>;
+  readonly clientId: string;
+  readonly clock: () => number;
   memberId = '';
   generationId = -1;
 
-  constructor(
-    readonly broker: Pick<Broker, 'handle'>,
-    readonly clientId = 'c',
-    readonly clock: () => number = () => 0,
-  ) {}
+  constructor(broker: Pick<Broker, 'handle'>, clientId = 'c', clock: () => number = () => 0) {
+    this.broker = broker;
+    this.clientId = clientId;
+    this.clock = clock;
+  }
 
   /** The reply is appended to the list when it arrives. */
   send<A extends Api>(api: A, body: Body<A>, apiVersion?: number): Reply<A>[] {

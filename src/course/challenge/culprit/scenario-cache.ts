@@ -9,10 +9,13 @@ type Block = ReturnType<typeof toBlock>;
 
 /** The scenarios that one source gives with different code and schemas. */
 export class ScenarioCache {
+  private readonly original: Scenario;
   readonly #byShape = new Map<string, Scenario>();
 
   /** `original` is the source's scenario with any texts. */
-  constructor(private readonly original: Scenario) {}
+  constructor(original: Scenario) {
+    this.original = original;
+  }
 
   /** Calls `load` unless a scenario with the same shape has loaded. Returns null if `load` does. */
   get(blocks: readonly Block[], load: () => Scenario | null): Scenario | null {

@@ -29,15 +29,16 @@ export interface SubtestRun {
 
 /** The run that a solution lost, which can be repeated with other code. */
 export class FailingSchedule {
+  readonly loaded: LoadedScenario;
+  readonly loss: Loss;
   readonly #scenario: Scenario;
   /** Without the expected final state, which may name tables that other texts lack. That of generated inputs cannot. */
   readonly #source: string;
   readonly #scenarios: ScenarioCache;
 
-  constructor(
-    readonly loaded: LoadedScenario,
-    readonly loss: Loss,
-  ) {
+  constructor(loaded: LoadedScenario, loss: Loss) {
+    this.loaded = loaded;
+    this.loss = loss;
     this.#scenario = loadFile({ ...loaded.file, text: loss.source }, 'en').scenario;
     this.#source = loss.isGenerated ? loss.source : withKeys(loss.source, { end: null });
     this.#scenarios = new ScenarioCache(this.#scenario);
@@ -95,13 +96,14 @@ class AlreadyLost extends Error {}
 
 /** Runs the branches of a challenge as they are written, with edited solutions. */
 export class BranchScreen {
+  private readonly loaded: LoadedScenario;
+  private readonly deadStatements: readonly string[];
   readonly #scenarios: ScenarioCache;
 
   /** `deadStatements` are those that fail every time without an edit. */
-  constructor(
-    private readonly loaded: LoadedScenario,
-    private readonly deadStatements: readonly string[],
-  ) {
+  constructor(loaded: LoadedScenario, deadStatements: readonly string[]) {
+    this.loaded = loaded;
+    this.deadStatements = deadStatements;
     this.#scenarios = new ScenarioCache(loaded.scenario);
   }
 

@@ -19,14 +19,17 @@ import { generateSequences, type Sequence } from './sequences.js';
 const knownResults = new WeakMap<LoadedScenario['file'], Map<string, ComparedRows>>();
 
 export class AuthorsResults {
+  private readonly loaded: LoadedScenario;
+  private readonly inputs: InputDeclaration;
+  private readonly server: DatabaseServer;
   #writer: ScriptWriter | undefined;
 
   /** `loaded` is the challenge without a student's edits. */
-  constructor(
-    private readonly loaded: LoadedScenario,
-    private readonly inputs: InputDeclaration,
-    private readonly server: DatabaseServer,
-  ) {}
+  constructor(loaded: LoadedScenario, inputs: InputDeclaration, server: DatabaseServer) {
+    this.loaded = loaded;
+    this.inputs = inputs;
+    this.server = server;
+  }
 
   /** Null if nothing is compared, if the solution cannot run, or if a copy without it has not stored this sequence. */
   async find(sequence: Sequence): Promise<ComparedRows | null> {

@@ -41,12 +41,11 @@ function writeDelivery(input: GeneratedInput, producer: string): string {
 
 /** Writes the scenarios of one solution. They have the invariants of the whole challenge, but none of a branch. */
 export class ScriptWriter {
+  private readonly scenario: Scenario;
   readonly #setup: string;
 
-  constructor(
-    source: string,
-    private readonly scenario: Scenario,
-  ) {
+  constructor(source: string, scenario: Scenario) {
+    this.scenario = scenario;
     const script = writeScript({ source, scenario, branch: null, variant: null, processes: 1 }, []);
     this.#setup = withKeys(script, { recovery: null, steps: null, end: null });
   }

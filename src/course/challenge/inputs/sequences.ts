@@ -62,15 +62,18 @@ function resolveValue(value: InputValue, fields: ReadonlyMap<string, InputValue>
 }
 
 class SequenceBuilder {
+  private readonly kinds: readonly InputKind[];
+  private readonly index: number;
+  private readonly dealer: Dealer;
   /** In the order of arrival. */
   readonly #arrivals: GeneratedInput[] = [];
   readonly #idsByField = new Map<string, Generator<string, never>>();
 
-  constructor(
-    private readonly kinds: readonly InputKind[],
-    private readonly index: number,
-    private readonly dealer: Dealer,
-  ) {}
+  constructor(kinds: readonly InputKind[], index: number, dealer: Dealer) {
+    this.kinds = kinds;
+    this.index = index;
+    this.dealer = dealer;
+  }
 
   build(): Sequence {
     const { dealer } = this;

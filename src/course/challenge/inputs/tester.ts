@@ -27,16 +27,16 @@ interface SequenceResult {
 }
 
 export class InputTester {
+  private readonly grader: Grader;
+  private readonly inputs: InputDeclaration;
   readonly #writer: ScriptWriter;
   readonly #authorsResults: AuthorsResults;
   /** By the source of the scenario. Shrinking tries many sequences more than once. */
   readonly #results = new Map<string, SequenceResult>();
 
-  constructor(
-    private readonly grader: Grader,
-    loaded: LoadedScenario,
-    private readonly inputs: InputDeclaration,
-  ) {
+  constructor(grader: Grader, loaded: LoadedScenario, inputs: InputDeclaration) {
+    this.grader = grader;
+    this.inputs = inputs;
     const { source, scenario } = grader.record.edited;
     this.#writer = new ScriptWriter(source, scenario);
     this.#authorsResults = new AuthorsResults(loaded, inputs, grader.server);

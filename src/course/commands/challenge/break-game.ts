@@ -25,6 +25,8 @@ import type { Action } from './screen.js';
 
 /** A break challenge, in which the student injects faults into operations. */
 export class BreakGame implements Game {
+  private readonly context: GameContext;
+  private readonly challenge: BreakChallenge;
   isWon = false;
   readonly #hints: Hints;
   readonly #fileMenu: FileMenu;
@@ -32,10 +34,9 @@ export class BreakGame implements Game {
   /** The run after each move. */
   #runsAfterMoves: EditedRun[] = [];
 
-  constructor(
-    private readonly context: GameContext,
-    private readonly challenge: BreakChallenge,
-  ) {
+  constructor(context: GameContext, challenge: BreakChallenge) {
+    this.context = context;
+    this.challenge = challenge;
     this.#fileMenu = new FileMenu(context, {
       format: () => this.#formatSolution(),
       hasNoMoves: () => this.#runsAfterMoves.length === 0,

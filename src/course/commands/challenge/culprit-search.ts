@@ -14,17 +14,20 @@ const savedRunName = 'failing-run.yaml';
 
 /** Looks for the faulty line of one loss, and renders what follows the verdict. */
 export class CulpritSearch {
+  private readonly context: GameContext;
+  private readonly texts: PartTexts;
+  private readonly loss: Loss;
+  private readonly numbering: Numbering;
   readonly isPossible: boolean;
   readonly #controller = new AbortController();
   #background: Promise<void> = Promise.resolve();
   #candidateCount = 1;
 
-  constructor(
-    private readonly context: GameContext,
-    private readonly texts: PartTexts,
-    private readonly loss: Loss,
-    private readonly numbering: Numbering = () => true,
-  ) {
+  constructor(context: GameContext, texts: PartTexts, loss: Loss, numbering: Numbering = () => true) {
+    this.context = context;
+    this.texts = texts;
+    this.loss = loss;
+    this.numbering = numbering;
     this.isPossible = canFindCulprit(context.loaded.scenario, texts);
   }
 

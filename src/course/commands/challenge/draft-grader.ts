@@ -12,6 +12,11 @@ import type { Hints } from './hints.js';
 
 /** Grades the student's draft, searches for the faulty line, and remembers what it found. */
 export class DraftGrader {
+  private readonly context: GameContext;
+  private readonly challenge: FixChallenge;
+  private readonly draft: Draft;
+  private readonly hints: Hints;
+  private readonly onAdvice: () => void;
   /** Whether the draft has been graded since it last changed. */
   isCurrent = false;
   /** The last grading search's loss, until the code changes. */
@@ -25,13 +30,13 @@ export class DraftGrader {
   #lastGrading: LastGrading | null = null;
 
   /** `onAdvice` is called when a search in the background has changed the marks and the findings. */
-  constructor(
-    private readonly context: GameContext,
-    private readonly challenge: FixChallenge,
-    private readonly draft: Draft,
-    private readonly hints: Hints,
-    private readonly onAdvice: () => void,
-  ) {}
+  constructor(context: GameContext, challenge: FixChallenge, draft: Draft, hints: Hints, onAdvice: () => void) {
+    this.context = context;
+    this.challenge = challenge;
+    this.draft = draft;
+    this.hints = hints;
+    this.onAdvice = onAdvice;
+  }
 
   async grade(): Promise<undefined> {
     const { screen } = this.context;

@@ -21,6 +21,8 @@ export function draftPath(id: string, parts: readonly ChallengePart[]): string |
  * A student's edits. Each change is saved immediately, so Ctrl-C loses nothing. With a null path, they stay in memory.
  */
 export class Draft {
+  private readonly parts: readonly ChallengePart[];
+  readonly path: string | null;
   /** The parts that differ from the starter code. */
   texts: PartTexts = {};
   /** Whether the texts were changed after the solution had been shown. */
@@ -28,10 +30,9 @@ export class Draft {
   /** Why the last change could not be saved. */
   saveFailure: string | null = null;
 
-  constructor(
-    private readonly parts: readonly ChallengePart[],
-    readonly path: string | null,
-  ) {
+  constructor(parts: readonly ChallengePart[], path: string | null) {
+    this.parts = parts;
+    this.path = path;
     try {
       const stored: unknown = path === null ? null : JSON.parse(readFileSync(path, 'utf8'));
       if (!isObject(stored) || !isObject(stored.texts)) return;

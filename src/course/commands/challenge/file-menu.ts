@@ -32,12 +32,13 @@ interface StudentWork {
 
 /** Saves and loads a solution file. It replaces neither a file nor the student's work without asking. */
 export class FileMenu {
+  private readonly context: GameContext;
+  private readonly work: StudentWork;
   #suggestedPath: string;
 
-  constructor(
-    private readonly context: GameContext,
-    private readonly work: StudentWork,
-  ) {
+  constructor(context: GameContext, work: StudentWork) {
+    this.context = context;
+    this.work = work;
     this.#suggestedPath = solutionFileName(context.loaded.scenario.id);
   }
 

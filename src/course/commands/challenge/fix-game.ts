@@ -18,6 +18,9 @@ import type { Action } from './screen.js';
 
 /** A fix challenge: the student edits the code, and the explorer searches for a schedule that breaks it. */
 export class FixGame implements Game {
+  private readonly context: GameContext;
+  private readonly challenge: FixChallenge;
+  private readonly savesDraft: boolean;
   readonly #hints: Hints;
   readonly #fileMenu: FileMenu;
   readonly #draft: Draft;
@@ -27,11 +30,10 @@ export class FixGame implements Game {
   readonly #grader: DraftGrader;
   #editor: CodeEditor | null = null;
 
-  constructor(
-    private readonly context: GameContext,
-    private readonly challenge: FixChallenge,
-    private readonly savesDraft: boolean,
-  ) {
+  constructor(context: GameContext, challenge: FixChallenge, savesDraft: boolean) {
+    this.context = context;
+    this.challenge = challenge;
+    this.savesDraft = savesDraft;
     const partsWithSolution = challenge.parts.filter(({ solution }) => solution !== null);
     const sortRank = ({ kind }: ChallengePart) => (kind === 'schema' ? 1 : 0);
     this.#editableParts = partsWithSolution.toSorted((one, other) => sortRank(one) - sortRank(other));

@@ -9,12 +9,22 @@ import type { GameContext } from './game.js';
 
 /** Renders the goal, the parts and the help of a fix challenge. */
 export class FixView {
+  private readonly context: GameContext;
+  private readonly challenge: FixChallenge;
+  private readonly draft: Draft;
+  private readonly listMarkedLines: (part: ChallengePart) => readonly number[];
+
   constructor(
-    private readonly context: GameContext,
-    private readonly challenge: FixChallenge,
-    private readonly draft: Draft,
-    private readonly listMarkedLines: (part: ChallengePart) => readonly number[],
-  ) {}
+    context: GameContext,
+    challenge: FixChallenge,
+    draft: Draft,
+    listMarkedLines: (part: ChallengePart) => readonly number[],
+  ) {
+    this.context = context;
+    this.challenge = challenge;
+    this.draft = draft;
+    this.listMarkedLines = listMarkedLines;
+  }
 
   /** A student can open the folded conditions from the menu. Other readers get all of them. */
   renderGoal(): string[] {

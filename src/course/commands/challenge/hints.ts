@@ -15,14 +15,17 @@ export function renderHints({ hints }: Challenge, { format, texts }: Screen): st
 
 /** Reveals the hints one at a time, and then the solution. */
 export class Hints {
+  private readonly challenge: Challenge;
+  private readonly screen: Screen;
+  private readonly solutionLines: () => Promise<string[]> | string[];
   hasShownSolution = false;
   #shownCount = 0;
 
-  constructor(
-    private readonly challenge: Challenge,
-    private readonly screen: Screen,
-    private readonly solutionLines: () => Promise<string[]> | string[],
-  ) {}
+  constructor(challenge: Challenge, screen: Screen, solutionLines: () => Promise<string[]> | string[]) {
+    this.challenge = challenge;
+    this.screen = screen;
+    this.solutionLines = solutionLines;
+  }
 
   /** The hints so far, or only the last `count` of them. */
   lines(count = this.#shownCount): string[] {

@@ -14,14 +14,16 @@ import { mutantTexts } from '../../challenge/mutants/texts.js';
 
 /** Grades the mutants of a suite's challenges, with one progress line for all workers. */
 export class MutantTester {
+  readonly signal: AbortSignal;
+  readonly budget: MutantBudget;
   readonly status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 10_000, logsOnlyChanges: true });
   /** A file has a case for each of its variants, but only one solution. */
   readonly #testedFiles = new Set<string>();
 
-  constructor(
-    readonly signal: AbortSignal,
-    readonly budget: MutantBudget = { count: defaultMutantCount },
-  ) {}
+  constructor(signal: AbortSignal, budget: MutantBudget = { count: defaultMutantCount }) {
+    this.signal = signal;
+    this.budget = budget;
+  }
 
   /** Adds the mutants that did not lose, and the totals. */
   async extend(

@@ -20,15 +20,16 @@ import type { Action } from './screen.js';
 
 /** A schedule challenge, in which the student chooses whose line runs next. */
 export class ScheduleGame implements Game {
+  private readonly context: GameContext;
+  private readonly challenge: ScheduleChallenge;
   readonly #words: typeof scheduleWordings.en;
   readonly #hints: Hints;
   readonly #fileMenu: FileMenu;
   #attempt: ScheduleAttempt | null = null;
 
-  constructor(
-    private readonly context: GameContext,
-    private readonly challenge: ScheduleChallenge,
-  ) {
+  constructor(context: GameContext, challenge: ScheduleChallenge) {
+    this.context = context;
+    this.challenge = challenge;
     const { screen, loaded } = context;
     this.#words = scheduleWordings[loaded.lang];
     this.#fileMenu = new FileMenu(context, {

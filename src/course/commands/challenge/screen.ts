@@ -21,6 +21,13 @@ const noticeRows = 7;
 
 /** Buffers text until the next prompt, and pauses if that prompt would scroll unread text off the screen. */
 export class Screen {
+  readonly format: Formatter;
+  private readonly output: Output;
+  private readonly prompter: TextPrompter;
+  /** Whether menus are numbered lists, and nothing is redrawn. */
+  readonly isPlain: boolean;
+  /** The pager's line of key hints; null turns pauses off. */
+  private readonly pagerPrompt: string | null;
   readonly texts: ChallengeWording;
   #blocks: string[] = [];
   /** The text of {@link notify} that waits for the next menu. */
@@ -28,15 +35,12 @@ export class Screen {
   #expectsNotice = false;
   #menuNote: readonly string[] = [];
 
-  constructor(
-    readonly format: Formatter,
-    private readonly output: Output,
-    private readonly prompter: TextPrompter,
-    /** Whether menus are numbered lists, and nothing is redrawn. */
-    readonly isPlain: boolean,
-    /** The pager's line of key hints; null turns pauses off. */
-    private readonly pagerPrompt: string | null,
-  ) {
+  constructor(format: Formatter, output: Output, prompter: TextPrompter, isPlain: boolean, pagerPrompt: string | null) {
+    this.format = format;
+    this.output = output;
+    this.prompter = prompter;
+    this.isPlain = isPlain;
+    this.pagerPrompt = pagerPrompt;
     this.texts = challengeWordings[format.language];
   }
 

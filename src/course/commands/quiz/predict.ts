@@ -98,14 +98,15 @@ export async function predict(
 
 /** Runs the quiz. Titles and variant summaries stay hidden until the end, because they would reveal the answers. */
 class QuizSession {
+  readonly report: RunReport;
+  readonly options: PredictOptions;
   readonly answers: AnswerSource;
   readonly answerEntries: AnswerEntry[] = [];
   #pager: Pager;
 
-  constructor(
-    readonly report: RunReport,
-    readonly options: PredictOptions,
-  ) {
+  constructor(report: RunReport, options: PredictOptions) {
+    this.report = report;
+    this.options = options;
     this.answers = openAnswerSource(process.stdin, process.stdout, options.plain);
     this.#pager = this.#newPager();
   }

@@ -24,15 +24,15 @@ const pollMilliseconds = 50;
 
 /** Create it within the scope of the modules. */
 export class SearchWorkers {
+  readonly settings: WorkerSettings;
+  readonly signal: AbortSignal;
   readonly scheduler: SubtestScheduler;
   readonly #pool: WorkerPool;
   #nextPoll = nodeHost.milliseconds() + limits.explore.workerDelayMilliseconds;
 
-  constructor(
-    readonly settings: WorkerSettings,
-    search: Pick<WorkerSetup, 'bound' | 'maxSchedules'>,
-    readonly signal: AbortSignal,
-  ) {
+  constructor(settings: WorkerSettings, search: Pick<WorkerSetup, 'bound' | 'maxSchedules'>, signal: AbortSignal) {
+    this.settings = settings;
+    this.signal = signal;
     const { count, file, modules, entries } = settings;
     const { statementTimeout, memoryLimit, maxRows } = settings.limits;
     const workerLimits = withoutScenarioTimeout({ statementTimeout, memoryLimit, maxRows });

@@ -29,6 +29,8 @@ function identifyJob({ key }: Plan, { condition, id, depths }: SubtestRequest, p
 }
 
 export class SubtestScheduler implements SubtestDelegate {
+  readonly modules: readonly ObservedModule[];
+  readonly pool: WorkerPool;
   #forecast: Forecast | null = null;
   #claimedKey: string | null = null;
   #preview: { readonly plan: () => void; premises: string | null } | null = null;
@@ -38,10 +40,10 @@ export class SubtestScheduler implements SubtestDelegate {
   /** The key of each worker's job, until it is done or cancelled. */
   readonly #running = new WeakMap<SubtestWorker, string>();
 
-  constructor(
-    readonly modules: readonly ObservedModule[],
-    readonly pool: WorkerPool,
-  ) {}
+  constructor(modules: readonly ObservedModule[], pool: WorkerPool) {
+    this.modules = modules;
+    this.pool = pool;
+  }
 
   preview(plan: () => void): void {
     this.#preview = { plan, premises: null };

@@ -23,6 +23,7 @@ export interface PoolOptions {
 const usableShare = 0.95;
 
 export class WorkerPool {
+  readonly options: PoolOptions;
   readonly workers: SubtestWorker[] = [];
   /** If memory was short, how many processes it left room for, with the main one. */
   affordableCount: number | null = null;
@@ -30,7 +31,8 @@ export class WorkerPool {
   #failure: SetupAborted | null = null;
   readonly #stops: Promise<void>[] = [];
 
-  constructor(readonly options: PoolOptions) {
+  constructor(options: PoolOptions) {
+    this.options = options;
     this.#size = options.size;
   }
 

@@ -47,6 +47,7 @@ function killChildren(): void {
 }
 
 export class WorkerProcess implements SubtestWorker {
+  readonly listener: WorkerListener;
   bytes = 0;
   isIdle = false;
   readonly #child: ChildProcess;
@@ -55,10 +56,8 @@ export class WorkerProcess implements SubtestWorker {
   #stderr = '';
   #isStopped = false;
 
-  constructor(
-    setup: WorkerSetup,
-    readonly listener: WorkerListener,
-  ) {
+  constructor(setup: WorkerSetup, listener: WorkerListener) {
+    this.listener = listener;
     const child = fork(fileURLToPath(new URL('./subtest-worker.js', import.meta.url)), [String(process.pid)], {
       execArgv: selectNodeOptions(process.execArgv),
       serialization: 'advanced',

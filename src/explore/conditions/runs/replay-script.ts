@@ -35,6 +35,7 @@ interface OffsetReset {
 }
 
 export class ReplayScript {
+  readonly newInput: { readonly steps: readonly ScheduledStep[]; readonly waits: readonly number[] };
   readonly #plain: Script;
   readonly #admins: ReadonlyMap<string, string>;
   readonly #waits: readonly number[];
@@ -51,8 +52,9 @@ export class ReplayScript {
     scenario: Scenario,
     { script, run: plainRun }: ScriptRun,
     waits: readonly number[],
-    readonly newInput: { readonly steps: readonly ScheduledStep[]; readonly waits: readonly number[] },
+    newInput: { readonly steps: readonly ScheduledStep[]; readonly waits: readonly number[] },
   ) {
+    this.newInput = newInput;
     const workers = listWorkers(scenario);
     const groups = [...new Set(workers.flatMap(({ consumer }) => consumer?.group ?? []))];
     const admins = nameAdmins(groups, scenario);

@@ -27,10 +27,12 @@ const texts = {
 };
 
 class SubtestStopped extends Error {
+  readonly run: Run | undefined;
   override readonly name = 'SubtestStopped';
 
-  constructor(readonly run?: Run) {
+  constructor(run?: Run) {
     super();
+    this.run = run;
   }
 }
 
@@ -59,15 +61,17 @@ export function createRunSubtest(
 const sharedRuns = new WeakMap<PlanContext, Map<string, Promise<ScriptRun>>>();
 
 export class Runner {
+  readonly plan: PlanContext;
+  readonly context: SubtestContext;
+  readonly isConfigured: boolean;
   readonly #knownErrors: readonly string[];
   /** What the built-in variants do not guarantee, if they are all correct. */
   readonly #exempt: readonly string[];
 
-  constructor(
-    readonly plan: PlanContext,
-    readonly context: SubtestContext,
-    readonly isConfigured: boolean,
-  ) {
+  constructor(plan: PlanContext, context: SubtestContext, isConfigured: boolean) {
+    this.plan = plan;
+    this.context = context;
+    this.isConfigured = isConfigured;
     const { processes } = plan.workload.scenario;
     const variants = processes.map((spec) => processVariant(spec, plan.base.variant ?? undefined).variant);
     this.#exempt = variants.every(({ correct }) => correct)

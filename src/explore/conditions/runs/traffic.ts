@@ -19,13 +19,23 @@ export interface Interruption {
 
 /** The scenario's inputs and a copy of one, each of which is handled before the next arrives. */
 export class Traffic {
+  readonly workload: Workload;
+  readonly inputs: readonly ScheduledStep[];
+  /** The pauses in which the code handles an input. */
+  readonly waits: readonly number[];
+  readonly writers: readonly (readonly [database: string, name: string])[];
+
   private constructor(
-    readonly workload: Workload,
-    readonly inputs: readonly ScheduledStep[],
-    /** The pauses in which the code handles an input. */
-    readonly waits: readonly number[],
-    readonly writers: readonly (readonly [database: string, name: string])[],
-  ) {}
+    workload: Workload,
+    inputs: readonly ScheduledStep[],
+    waits: readonly number[],
+    writers: readonly (readonly [database: string, name: string])[],
+  ) {
+    this.workload = workload;
+    this.inputs = inputs;
+    this.waits = waits;
+    this.writers = writers;
+  }
 
   /** Leaves out the copy unless the code accepts it. */
   static async plan(runner: Runner): Promise<Traffic> {

@@ -23,16 +23,15 @@ interface Listener {
 
 /** Manages one simulator worker, from download to termination. The listener receives no events after `close()`. */
 export class Connection {
+  readonly downloads: Downloads;
   #worker: Worker | null = null;
   #listener: Listener | null;
   readonly #unsent: ToSimulator[] = [];
   readonly #watchdog = new Countdown(watchdogSeconds, () => this.#listener?.onFailure('stuck'));
   readonly #nextPing = new Countdown(pingSeconds, () => this.send({ kind: 'ping' }));
 
-  constructor(
-    readonly downloads: Downloads,
-    listener: Listener,
-  ) {
+  constructor(downloads: Downloads, listener: Listener) {
+    this.downloads = downloads;
     this.#listener = listener;
     this.#start().catch((error) => this.#listener?.onFailure(toEndReason(error)));
   }

@@ -6,6 +6,8 @@ const idleTimeoutSeconds = 30;
 
 /** Fetches and decompresses the workers' files, and caches them so that a new worker can start offline. */
 export class Downloads {
+  readonly folder: URL;
+  readonly onProgress: () => void;
   /** Stored as blobs, which a browser may keep outside the tab's memory. */
   readonly #files = new Map<string, Promise<Blob>>();
   readonly #received = new Map<string, number>();
@@ -15,10 +17,10 @@ export class Downloads {
   });
   #sizes: Manifest['sizes'] = {};
 
-  constructor(
-    readonly folder: URL,
-    readonly onProgress: () => void,
-  ) {}
+  constructor(folder: URL, onProgress: () => void) {
+    this.folder = folder;
+    this.onProgress = onProgress;
+  }
 
   /** The PostgreSQL download progress. */
   get percent(): number {

@@ -4,13 +4,12 @@ import { engineLabels } from './labels.js';
 
 /** Why a call failed. The message is ready to show. */
 export class PlaygroundError extends Error {
+  readonly kind: FailureKind;
   override readonly name = 'PlaygroundError';
 
-  constructor(
-    readonly kind: FailureKind,
-    message: string,
-  ) {
+  constructor(kind: FailureKind, message: string) {
     super(message);
+    this.kind = kind;
   }
 }
 

@@ -10,18 +10,21 @@ const minorEditLines = 3;
 
 /** The user's drafts for one lesson, most recently edited first. All tabs share the list. */
 export class Drafts {
+  private readonly key: string;
+  private readonly storage: () => Pick<Storage, 'getItem' | 'setItem'>;
+  /** Supplies the drafts until the first write to `key`. */
+  private readonly fallbackKey: string;
   /** False if the browser rejected the last write. That draft then exists only in this tab. */
   isStored = true;
   private current: readonly Draft[] = [];
   private lastRead: readonly Draft[] = [];
 
   /** `storage` is a function because accessing `localStorage` throws if the browser blocks storage. */
-  constructor(
-    private readonly key: string,
-    private readonly storage: () => Pick<Storage, 'getItem' | 'setItem'>,
-    /** Supplies the drafts until the first write to `key`. */
-    private readonly fallbackKey = key,
-  ) {}
+  constructor(key: string, storage: () => Pick<Storage, 'getItem' | 'setItem'>, fallbackKey = key) {
+    this.key = key;
+    this.storage = storage;
+    this.fallbackKey = fallbackKey;
+  }
 
   list(): readonly Draft[] {
     try {

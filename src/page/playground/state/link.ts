@@ -15,8 +15,11 @@ export interface LinkedRun extends Omit<RunSpec, 'source'> {
 }
 
 export class LinkError extends Error {
-  constructor(readonly reason: 'damaged' | 'oversized') {
+  readonly reason: 'damaged' | 'oversized';
+
+  constructor(reason: 'damaged' | 'oversized') {
     super(reason);
+    this.reason = reason;
   }
 }
 

@@ -49,6 +49,8 @@ const maxEarlierTexts = 50;
 
 /** Keeps the displayed runs, the URL and the user's draft in sync. */
 export class PlaygroundStore {
+  private readonly tab: Tab;
+  private readonly play: (spec: RunSpec, signal: AbortSignal) => Promise<PlaygroundRunResult>;
   state: PlaygroundState;
   readonly drafts: Drafts;
   readonly runResults = new WeakMap<PlaygroundRun, PlaygroundRunResult>();
@@ -62,9 +64,11 @@ export class PlaygroundStore {
 
   constructor(
     data: PlaygroundData,
-    private readonly tab: Tab,
-    private readonly play: (spec: RunSpec, signal: AbortSignal) => Promise<PlaygroundRunResult>,
+    tab: Tab,
+    play: (spec: RunSpec, signal: AbortSignal) => Promise<PlaygroundRunResult>,
   ) {
+    this.tab = tab;
+    this.play = play;
     const scenario = data.traces[0]?.scenario;
     this.embeddedRuns = storedRuns(data);
     // Courses on one host share the storage. Earlier releases stored every draft without its course.

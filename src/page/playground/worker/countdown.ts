@@ -1,12 +1,14 @@
 /** A timeout that counts ticks instead of reading a clock, so a throttled or sleeping tab cannot make it fire early. */
 export class Countdown {
+  readonly seconds: number;
+  readonly onTimeout: () => void;
   #secondsLeft = 0;
   #timer: number | undefined;
 
-  constructor(
-    readonly seconds: number,
-    readonly onTimeout: () => void,
-  ) {}
+  constructor(seconds: number, onTimeout: () => void) {
+    this.seconds = seconds;
+    this.onTimeout = onTimeout;
+  }
 
   restart(): void {
     this.#secondsLeft = this.seconds;

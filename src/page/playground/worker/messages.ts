@@ -34,8 +34,11 @@ export type FailureKind = EndReason | 'scenario' | 'cancelled' | 'bug';
 
 /** Carries a stop reason to the code that can localize it. */
 export class SimulatorStopped extends Error {
-  constructor(readonly reason: EndReason) {
+  readonly reason: EndReason;
+
+  constructor(reason: EndReason) {
     super(reason);
+    this.reason = reason;
   }
 }
 

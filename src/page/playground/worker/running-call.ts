@@ -16,6 +16,9 @@ const graceSeconds = { run: 1, search: 10 };
 
 /** One method call, from request to reply. */
 export class RunningCall {
+  readonly call: Call;
+  readonly postgres: SharedPostgres;
+  readonly send: (message: FromSimulator) => void;
   readonly #controller = new AbortController();
   #engine: Promise<PostgresEngine> | null = null;
   #release = () => {};
@@ -23,11 +26,11 @@ export class RunningCall {
   #graceTimer: Countdown | null = null;
   #isCancelled = false;
 
-  constructor(
-    readonly call: Call,
-    readonly postgres: SharedPostgres,
-    readonly send: (message: FromSimulator) => void,
-  ) {}
+  constructor(call: Call, postgres: SharedPostgres, send: (message: FromSimulator) => void) {
+    this.call = call;
+    this.postgres = postgres;
+    this.send = send;
+  }
 
   async run(): Promise<void> {
     const { id, name, args, lang } = this.call;

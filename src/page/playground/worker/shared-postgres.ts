@@ -16,11 +16,11 @@ const timeLimits = { statementMilliseconds: 15_000, scenarioMilliseconds: 90_000
 
 /** Downloads the extensions of a database first, so that the download does not count as statement time. */
 class BrowserServer extends PgliteServer {
-  constructor(
-    readonly download: Download,
-    onFailure: (error: Error) => void,
-  ) {
+  readonly download: Download;
+
+  constructor(download: Download, onFailure: (error: Error) => void) {
     super({ host: browserHost, onFailure });
+    this.download = download;
   }
 
   override async createDatabase(name: string, definition: string, isOnly?: boolean): Promise<Database> {
@@ -34,15 +34,17 @@ class BrowserServer extends PgliteServer {
 
 /** The worker's single PostgreSQL instance. Calls take turns using it, and it is replaced after any failure. */
 export class SharedPostgres {
+  readonly download: Download;
+  readonly onState: (state: PostgresState) => void;
   #server: Promise<PgliteServer> | null = null;
   #queue: Promise<unknown> = Promise.resolve();
   /** Why the current server stopped; null if it has not. */
   failure: EndReason | null = null;
 
-  constructor(
-    readonly download: Download,
-    readonly onState: (state: PostgresState) => void,
-  ) {}
+  constructor(download: Download, onState: (state: PostgresState) => void) {
+    this.download = download;
+    this.onState = onState;
+  }
 
   /**
    * Waits for earlier calls and for PostgreSQL to start. The caller has exclusive use until `finished` resolves.

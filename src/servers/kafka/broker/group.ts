@@ -34,6 +34,7 @@ export interface AwaitedMember extends Pick<Member, 'memberId' | 'clientId' | 'i
 
 /** The members and the rebalance state of a group (`ClassicGroup`). */
 export class Group {
+  readonly id: string;
   state: GroupState = 'Empty';
   previousState: GroupState = 'Empty';
   generation = 0;
@@ -57,10 +58,8 @@ export class Group {
   readonly pendingMembers = new Map<string, Instant>();
   readonly #memberIdsByInstanceId = new Map<string, string>();
 
-  constructor(
-    readonly id: string,
-    now: Instant,
-  ) {
+  constructor(id: string, now: Instant) {
+    this.id = id;
     this.stateSince = now;
   }
 

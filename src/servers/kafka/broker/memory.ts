@@ -42,12 +42,15 @@ const shareOfLogs = 15 / 16;
  * the limit, so callers never have to report freed memory.
  */
 export class MemoryBudget {
+  readonly measure: () => number;
   #limit: { readonly bytes: number; readonly onExceeded: () => void } | null = null;
   /** An upper bound for the current memory usage. */
   #reservedBytes = Number.POSITIVE_INFINITY;
   #isMeasured = false;
 
-  constructor(readonly measure: () => number) {}
+  constructor(measure: () => number) {
+    this.measure = measure;
+  }
 
   limit(bytes: number, onExceeded: () => void): void {
     this.#limit = { bytes, onExceeded };

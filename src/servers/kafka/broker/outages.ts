@@ -14,6 +14,7 @@ export type EventIdReader = (record: LogRecord) => string | null;
 
 /** Whether the broker is down, and which records it rejects. */
 export class Outages {
+  readonly eventIdOf: EventIdReader;
   /** While this is set, the broker neither applies nor answers new requests. */
   isDown = false;
   /** When `Broker.stop` was called; null while the broker runs. */
@@ -22,7 +23,9 @@ export class Outages {
   /** The keys of the rejections that have rejected a batch. */
   readonly #usedRejections = new Set<string>();
 
-  constructor(readonly eventIdOf: EventIdReader) {}
+  constructor(eventIdOf: EventIdReader) {
+    this.eventIdOf = eventIdOf;
+  }
 
   refuse(target: OutageTarget, error: InjectedErrorOf<'produce'>): void {
     this.#rejections.set(keyOf(target), error);

@@ -22,6 +22,8 @@ export interface AppendResult extends BatchMetadata {
  * it back (rule L4). With several replicas, this is the leader's log.
  */
 export class PartitionLog {
+  readonly topic: string;
+  readonly partition: number;
   readonly producers = new ProducerState();
   readonly epochs = new LeaderEpochs();
   readonly transactions = new TransactionIndex();
@@ -36,11 +38,13 @@ export class PartitionLog {
   #isClosed = false;
 
   constructor(
-    readonly topic: string,
-    readonly partition: number,
+    topic: string,
+    partition: number,
     config: TopicConfig = configure(topicSettings, {}),
     created: Instant = 0,
   ) {
+    this.topic = topic;
+    this.partition = partition;
     this.#segments = new Segments(config, created);
   }
 

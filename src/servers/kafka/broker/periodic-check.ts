@@ -2,15 +2,18 @@ import type { Instant } from '../../../common/base/time.js';
 
 /** A check that Kafka runs at a fixed interval after startup. It needs a tick only when it has work to do. */
 export class PeriodicCheck {
+  readonly startedAt: Instant;
+  readonly interval: number;
+  /** Returns the earliest time at which the check has work, possibly in the past; null for never. */
+  readonly dueAt: () => Instant | null;
+  readonly run: (now: Instant) => void;
   #checkedUntil: Instant;
 
-  constructor(
-    readonly startedAt: Instant,
-    readonly interval: number,
-    /** Returns the earliest time at which the check has work, possibly in the past; null for never. */
-    readonly dueAt: () => Instant | null,
-    readonly run: (now: Instant) => void,
-  ) {
+  constructor(startedAt: Instant, interval: number, dueAt: () => Instant | null, run: (now: Instant) => void) {
+    this.startedAt = startedAt;
+    this.interval = interval;
+    this.dueAt = dueAt;
+    this.run = run;
     this.#checkedUntil = startedAt;
   }
 

@@ -13,13 +13,16 @@ import type { ReplyQueue } from './replies.js';
  * phase all members must rejoin; in the sync phase they wait for the leader's assignment.
  */
 export class Rebalancer {
+  readonly config: BrokerConfig;
+  readonly emit: EmitEvent;
+  readonly replies: ReplyQueue;
   expiresSessions = true;
 
-  constructor(
-    readonly config: BrokerConfig,
-    readonly emit: EmitEvent,
-    readonly replies: ReplyQueue,
-  ) {}
+  constructor(config: BrokerConfig, emit: EmitEvent, replies: ReplyQueue) {
+    this.config = config;
+    this.emit = emit;
+    this.replies = replies;
+  }
 
   /** Fires the group's timers that are due. */
   tick(group: Group, now: Instant): void {

@@ -28,12 +28,11 @@ interface Deletion {
 
 /** The segments of one partition, oldest first. There is always at least one, and the last is the active segment. */
 export class Segments {
+  config: TopicConfig;
   #segments: Segment[];
 
-  constructor(
-    public config: TopicConfig,
-    created: Instant,
-  ) {
+  constructor(config: TopicConfig, created: Instant) {
+    this.config = config;
     this.#segments = [emptySegment(0, created)];
   }
 

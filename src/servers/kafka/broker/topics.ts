@@ -16,6 +16,9 @@ export interface Topic {
 
 /** All topics, in creation order. */
 export class Topics {
+  readonly firstNode: number;
+  /** The topic defaults that come from the broker's settings. */
+  readonly inherited: TopicOverrides;
   readonly #byName = new Map<string, Topic>();
   readonly #byId = new Map<string, Topic>();
   readonly #byMetricName = new Map<string, Topic>();
@@ -25,11 +28,10 @@ export class Topics {
   /** The highest replica count that any topic has had. */
   #nodeCount = 1;
 
-  constructor(
-    readonly firstNode: number,
-    /** The topic defaults that come from the broker's settings. */
-    readonly inherited: TopicOverrides,
-  ) {}
+  constructor(firstNode: number, inherited: TopicOverrides) {
+    this.firstNode = firstNode;
+    this.inherited = inherited;
+  }
 
   get nodeIds(): number[] {
     return Array.from({ length: this.#nodeCount }, (_, index) => this.firstNode + index);

@@ -24,10 +24,13 @@ export interface ClientNetwork extends Endpoint {
  * application's calls, and a consumer checks `isBrokerDown` before it changes its group or its offsets.
  */
 export class BrokerLink {
-  constructor(
-    readonly network: ClientNetwork,
-    readonly clientId: string,
-  ) {}
+  readonly network: ClientNetwork;
+  readonly clientId: string;
+
+  constructor(network: ClientNetwork, clientId: string) {
+    this.network = network;
+    this.clientId = clientId;
+  }
 
   send<A extends Api>(api: A, body: Body<A>, now: Instant, respond: Respond<A>): void {
     this.network.handle({ api, clientId: this.clientId, now, ignoresOutage: true, body }, respond);

@@ -16,14 +16,17 @@ export function requireTopic(link: BrokerLink, topic: string): number {
 
 /** A client's cached partition count for a topic, valid for `metadata.max.age.ms` (rule L11). */
 export class TopicMetadata {
+  readonly link: BrokerLink;
+  readonly topic: string;
+  /** The maximum age in milliseconds. */
+  readonly maxAge: number;
   #cached: { readonly partitions: number; readonly at: Instant } | null = null;
 
-  constructor(
-    readonly link: BrokerLink,
-    readonly topic: string,
-    /** The maximum age in milliseconds. */
-    readonly maxAge: number,
-  ) {}
+  constructor(link: BrokerLink, topic: string, maxAge: number) {
+    this.link = link;
+    this.topic = topic;
+    this.maxAge = maxAge;
+  }
 
   /** 0 before the first refresh. */
   get partitions(): number {
@@ -63,13 +66,11 @@ export class TopicMetadata {
 
 /** The cached partition counts of a subscription. One request refreshes them all. */
 export class SubscribedTopics {
+  readonly link: BrokerLink;
   readonly #topics: readonly TopicMetadata[];
 
-  constructor(
-    readonly link: BrokerLink,
-    topics: readonly string[],
-    maxAge: number,
-  ) {
+  constructor(link: BrokerLink, topics: readonly string[], maxAge: number) {
+    this.link = link;
     this.#topics = topics.map((topic) => new TopicMetadata(link, topic, maxAge));
   }
 

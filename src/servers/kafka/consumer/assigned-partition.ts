@@ -23,6 +23,10 @@ function hasNoLeader(error: unknown): boolean {
  * nothing (rule C6).
  */
 export class AssignedPartition implements TopicPartition {
+  readonly fetcher: Fetcher;
+  readonly partition: number;
+  readonly reset: ParsedReset;
+  readonly emit: (event: ConsumerEvent) => void;
   readonly topic: string;
   isPaused = false;
   /** The first poll must look the position up again. */
@@ -37,12 +41,11 @@ export class AssignedPartition implements TopicPartition {
   /** The time of the last lookup, if `by_duration` found no recent record. */
   #lookupFailedAt: Instant | null = null;
 
-  constructor(
-    readonly fetcher: Fetcher,
-    readonly partition: number,
-    readonly reset: ParsedReset,
-    readonly emit: (event: ConsumerEvent) => void,
-  ) {
+  constructor(fetcher: Fetcher, partition: number, reset: ParsedReset, emit: (event: ConsumerEvent) => void) {
+    this.fetcher = fetcher;
+    this.partition = partition;
+    this.reset = reset;
+    this.emit = emit;
     this.topic = fetcher.topic;
   }
 

@@ -14,6 +14,10 @@ import type { ParsedReset } from './offset-reset.js';
  * The partitions that a consumer believes it owns. A revoked partition loses its position and paused state (rule G13).
  */
 export class Assignment {
+  /** One fetcher per topic, in subscription order. */
+  readonly fetchers: ReadonlyMap<string, Fetcher>;
+  readonly reset: ParsedReset;
+  readonly emit: (event: ConsumerEvent) => void;
   /** The partitions, keyed by name, in topic order. */
   #partitions = new Map<string, AssignedPartition>();
   /** Empty unless the consumer discovers partitions. */
@@ -21,12 +25,11 @@ export class Assignment {
   /** What `latest` means for the next assignment, by partition name; see `rememberLogEnds`. */
   readonly #logEnds = new Map<string, number>();
 
-  constructor(
-    /** One fetcher per topic, in subscription order. */
-    readonly fetchers: ReadonlyMap<string, Fetcher>,
-    readonly reset: ParsedReset,
-    readonly emit: (event: ConsumerEvent) => void,
-  ) {}
+  constructor(fetchers: ReadonlyMap<string, Fetcher>, reset: ParsedReset, emit: (event: ConsumerEvent) => void) {
+    this.fetchers = fetchers;
+    this.reset = reset;
+    this.emit = emit;
+  }
 
   get all(): AssignedPartition[] {
     return [...this.#partitions.values()];

@@ -5,13 +5,18 @@ import type { ConsumerEvent } from './consumer-event.js';
 
 /** A consumer's asynchronous commits in flight. They reach the broker in call order (rule C10). */
 export class AsyncCommits {
+  /** Delivers a commit to the broker. `inBackground` means that no caller is waiting for it. */
+  readonly send: (commit: SentCommit, now: Instant, options: { readonly inBackground: boolean }) => void;
+  readonly emit: (event: ConsumerEvent) => void;
   #pending: SentCommit[] = [];
 
   constructor(
-    /** Delivers a commit to the broker. `inBackground` means that no caller is waiting for it. */
-    readonly send: (commit: SentCommit, now: Instant, options: { readonly inBackground: boolean }) => void,
-    readonly emit: (event: ConsumerEvent) => void,
-  ) {}
+    send: (commit: SentCommit, now: Instant, options: { readonly inBackground: boolean }) => void,
+    emit: (event: ConsumerEvent) => void,
+  ) {
+    this.send = send;
+    this.emit = emit;
+  }
 
   add(commit: SentCommit): SentCommit {
     this.#pending.push(commit);

@@ -19,14 +19,16 @@ export interface AutoCommitHost {
  * that only renews the commit time gets no timer; `catchUp` applies it later.
  */
 export class AutoCommit {
+  readonly config: ConsumerConfig;
+  readonly host: AutoCommitHost;
   #dueAt: Instant = 0;
   /** Suspends the timer until the next poll, since a retry would fail in the same way. */
   #hasLastCommitFailed = false;
 
-  constructor(
-    readonly config: ConsumerConfig,
-    readonly host: AutoCommitHost,
-  ) {}
+  constructor(config: ConsumerConfig, host: AutoCommitHost) {
+    this.config = config;
+    this.host = host;
+  }
 
   /** What closing the consumer would commit. The trace does not show which positions it has looked up. */
   get fingerprint(): readonly unknown[] {

@@ -28,12 +28,22 @@ export interface FetchResult {
 
 /** Reads the records and offsets of one topic from the broker. It keeps no state and never waits. */
 export class Fetcher {
+  readonly link: BrokerLink;
+  readonly group: string;
+  readonly topic: string;
+  readonly isolationLevel: number;
+
   constructor(
-    readonly link: BrokerLink,
-    readonly group: string,
-    readonly topic: string,
-    readonly isolationLevel: number = isolationLevels.read_uncommitted,
-  ) {}
+    link: BrokerLink,
+    group: string,
+    topic: string,
+    isolationLevel: number = isolationLevels.read_uncommitted,
+  ) {
+    this.link = link;
+    this.group = group;
+    this.topic = topic;
+    this.isolationLevel = isolationLevel;
+  }
 
   /** The group's committed offset; null if there is none. */
   committed(partition: number): number | null {

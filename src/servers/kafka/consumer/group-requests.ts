@@ -20,6 +20,8 @@ export interface MembershipOptions {
 
 /** A member's identity, and the requests that it sends to its coordinator under that identity. */
 export class GroupRequests {
+  readonly link: BrokerLink;
+  readonly options: MembershipOptions;
   /** Empty until the broker assigns an id. */
   memberId = '';
   generationId = -1;
@@ -29,10 +31,9 @@ export class GroupRequests {
   lastAssignment: Claim = noClaim;
   readonly assignors: readonly AssignorName[];
 
-  constructor(
-    readonly link: BrokerLink,
-    readonly options: MembershipOptions,
-  ) {
+  constructor(link: BrokerLink, options: MembershipOptions) {
+    this.link = link;
+    this.options = options;
     this.assignors = parseAssignors(options.config['partition.assignment.strategy']);
   }
 

@@ -3,6 +3,9 @@ import type { GroupRequests } from './group-requests.js';
 
 /** A member's background thread: when its heartbeats are due, and whether it runs at all. */
 export class HeartbeatThread {
+  private readonly requests: GroupRequests;
+  /** `heartbeat.interval.ms`. */
+  private readonly interval: number;
   /** Heartbeats are due at multiples of the interval from this time. */
   #scheduleStart: Instant = 0;
   #ranUntil: Instant = 0;
@@ -11,11 +14,10 @@ export class HeartbeatThread {
   /** A heartbeat fell due while the client was frozen and has not been sent yet. */
   #isOverdue = false;
 
-  constructor(
-    private readonly requests: GroupRequests,
-    /** `heartbeat.interval.ms`. */
-    private readonly interval: number,
-  ) {}
+  constructor(requests: GroupRequests, interval: number) {
+    this.requests = requests;
+    this.interval = interval;
+  }
 
   get ranUntil(): Instant {
     return this.#ranUntil;

@@ -8,15 +8,18 @@ import type { RebalanceListener } from './rebalance-listener.js';
  * membership if it polls too late (rule G5).
  */
 export class ImpliedMembership {
+  readonly group: string;
+  readonly config: ConsumerConfig;
+  readonly listener: RebalanceListener;
   /** When a poll last gave the application records; null while the client waits in poll. */
   #leftPollAt: Instant | null = null;
   #isEvicted = false;
 
-  constructor(
-    readonly group: string,
-    readonly config: ConsumerConfig,
-    readonly listener: RebalanceListener,
-  ) {}
+  constructor(group: string, config: ConsumerConfig, listener: RebalanceListener) {
+    this.group = group;
+    this.config = config;
+    this.listener = listener;
+  }
 
   get isEvicted(): boolean {
     return this.#isEvicted;

@@ -18,6 +18,9 @@ import type { RebalanceListener } from './rebalance-listener.js';
  * client rejoins only inside poll: at the next call, or at once if it is waiting in poll.
  */
 export class Membership {
+  readonly link: BrokerLink;
+  readonly options: MembershipOptions;
+  readonly listener: RebalanceListener;
   #state: MembershipState = 'unjoined';
   #isLeader = false;
   #needsRejoin = true;
@@ -37,11 +40,10 @@ export class Membership {
   /** The JoinGroup or SyncGroup in flight. */
   readonly #reply = new PendingReply(() => this.#heartbeats.isFrozen || this.#cannotReadReply);
 
-  constructor(
-    readonly link: BrokerLink,
-    readonly options: MembershipOptions,
-    readonly listener: RebalanceListener,
-  ) {
+  constructor(link: BrokerLink, options: MembershipOptions, listener: RebalanceListener) {
+    this.link = link;
+    this.options = options;
+    this.listener = listener;
     this.#requests = new GroupRequests(link, options);
     this.#heartbeats = new HeartbeatThread(this.#requests, options.config['heartbeat.interval.ms']);
     this.#metadata = new SubscribedTopics(link, options.topics, options.config['metadata.max.age.ms']);

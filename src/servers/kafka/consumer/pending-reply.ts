@@ -4,12 +4,15 @@ type ReplyHandler<Reply> = (reply: Reply, now: Instant) => void;
 
 /** Tracks a client's one request in flight. While the client does not read the connection, the reply is held back. */
 export class PendingReply {
+  readonly isReadingPaused: () => boolean;
   /** The number of the request in flight, if any. */
   #requestNumber: number | null = null;
   #lastRequestNumber = 0;
   #deliverHeldReply: ((now: Instant) => void) | null = null;
 
-  constructor(readonly isReadingPaused: () => boolean) {}
+  constructor(isReadingPaused: () => boolean) {
+    this.isReadingPaused = isReadingPaused;
+  }
 
   get isPending(): boolean {
     return this.#requestNumber !== null;

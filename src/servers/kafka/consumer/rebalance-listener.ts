@@ -5,13 +5,15 @@ import type { AutoCommit } from './auto-commit.js';
 
 /** Applies a rebalance to a consumer's partitions and offsets (`ConsumerCoordinator`). */
 export class RebalanceListener {
+  readonly partitions: Assignment;
+  readonly autoCommit: AutoCommit;
   /** Null until the first rebalance is complete. */
   lastJoined: { readonly memberId: string; readonly generationId: number } | null = null;
 
-  constructor(
-    readonly partitions: Assignment,
-    readonly autoCommit: AutoCommit,
-  ) {}
+  constructor(partitions: Assignment, autoCommit: AutoCommit) {
+    this.partitions = partitions;
+    this.autoCommit = autoCommit;
+  }
 
   get owned(): TopicPartition[] {
     return this.partitions.all.map(({ topic, partition }) => ({ topic, partition }));

@@ -18,6 +18,8 @@ import { parseOffsetReset } from './offset-reset.js';
  * consumer's first topic.
  */
 export abstract class RecordReader {
+  readonly network: ClientNetwork;
+  readonly options: ConsumerOptions;
   readonly config: ConsumerConfig;
   protected readonly link: BrokerLink;
   protected readonly partitions: Assignment;
@@ -28,10 +30,9 @@ export abstract class RecordReader {
   #lastRead: TopicPartition;
 
   /** @throws KafkaRejection ConfigException */
-  constructor(
-    readonly network: ClientNetwork,
-    readonly options: ConsumerOptions,
-  ) {
+  constructor(network: ClientNetwork, options: ConsumerOptions) {
+    this.network = network;
+    this.options = options;
     const { group, topics } = options;
     this.config = configureConsumer(options.config ?? {});
     this.link = new BrokerLink(network, this.config['client.id'] ?? `consumer-${group}-1`);

@@ -25,15 +25,14 @@ const lingerMilliseconds = 10;
  * partition at random; this one takes them in order.
  */
 export class KeylessPartitioner {
+  readonly config: ProducerConfig;
   readonly #random: (count: number) => number;
   #partition = 0;
   #batchBytes = 0;
   #lastSwitchAt: Instant | null = null;
 
-  constructor(
-    readonly config: ProducerConfig,
-    seed: number,
-  ) {
+  constructor(config: ProducerConfig, seed: number) {
+    this.config = config;
     this.#random = seededRandom(seed);
   }
 

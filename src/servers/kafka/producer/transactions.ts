@@ -70,6 +70,9 @@ interface ClientState {
 
 /** Java's `TransactionManager`, with transaction version 2 (rules X1 to X9). */
 export class Transactions {
+  readonly link: BrokerLink;
+  readonly config: ProducerConfig;
+  readonly records: RecordQueue;
   /** Null for a producer without transactions. */
   readonly id: string | null;
   #clientState: ClientState = {
@@ -80,11 +83,10 @@ export class Transactions {
     lateOffsets: [],
   };
 
-  constructor(
-    readonly link: BrokerLink,
-    readonly config: ProducerConfig,
-    readonly records: RecordQueue,
-  ) {
+  constructor(link: BrokerLink, config: ProducerConfig, records: RecordQueue) {
+    this.link = link;
+    this.config = config;
+    this.records = records;
     this.id = config['transactional.id'];
   }
 

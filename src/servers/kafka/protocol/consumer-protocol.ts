@@ -89,10 +89,13 @@ function decode<Value>(bytes: Uint8Array, read: (reader: Reader) => Value): Valu
 
 /** Throws a RangeError at the end of the bytes. */
 class Reader {
+  readonly bytes: Uint8Array;
   /** Starts after the version. */
   #offset = int16Bytes;
 
-  constructor(readonly bytes: Uint8Array) {}
+  constructor(bytes: Uint8Array) {
+    this.bytes = bytes;
+  }
 
   /** Unsigned, so that a negative length runs past the end. */
   integer(size: number): number {

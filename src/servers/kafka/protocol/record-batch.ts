@@ -92,6 +92,7 @@ export function maxTimestampOf(batch: RecordBatch): Instant {
 
 /** A stored batch that decodes its records on every access. */
 export class LazyBatch implements RecordBatch {
+  readonly encoded: EncodedBatch;
   readonly baseOffset: number;
   readonly lastOffsetDelta: number;
   readonly timestampType: RecordBatch['timestampType'];
@@ -103,10 +104,8 @@ export class LazyBatch implements RecordBatch {
   readonly leaderEpoch: number;
   readonly maxTimestamp: Instant;
 
-  constructor(
-    batch: RecordBatch,
-    readonly encoded: EncodedBatch,
-  ) {
+  constructor(batch: RecordBatch, encoded: EncodedBatch) {
+    this.encoded = encoded;
     this.baseOffset = batch.baseOffset;
     this.lastOffsetDelta = batch.lastOffsetDelta;
     this.timestampType = batch.timestampType;

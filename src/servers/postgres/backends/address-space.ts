@@ -28,6 +28,7 @@ export class PrivateImage extends Image {
  * is one heap, which grows as usual, and a context switch swaps its contents.
  */
 export class AddressSpace {
+  readonly memory: Memory;
   readonly shared: Range;
   readonly #globals: Range;
   readonly #stackTop: number;
@@ -36,7 +37,8 @@ export class AddressSpace {
   readonly #libraries: { readonly start: number; readonly image: Image }[] = [];
 
   /** Call this before the first `malloc()`. */
-  constructor(readonly memory: Memory) {
+  constructor(memory: Memory) {
+    this.memory = memory;
     this.#stackTop = memory.addressOf('__heap_base');
     assume(memory.stackPointer === this.#stackTop, 'the heap starts at the top of the stack');
     this.#globals = [pgliteBuild.globalsStart, this.#stackTop - pgliteBuild.stackBytes];

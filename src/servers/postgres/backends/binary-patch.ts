@@ -23,10 +23,13 @@ const functionKind = 0;
 const preambleBytes = 8;
 
 class Reader {
+  readonly bytes: Uint8Array;
   position = preambleBytes;
   readonly #decoder = new TextDecoder();
 
-  constructor(readonly bytes: Uint8Array) {}
+  constructor(bytes: Uint8Array) {
+    this.bytes = bytes;
+  }
 
   /** Reads an unsigned LEB128 number. */
   readNumber(): number {

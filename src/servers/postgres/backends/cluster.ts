@@ -39,6 +39,7 @@ export interface ClusterOptions {
 
 /** A PostgreSQL server with several backends, in one instance of PGlite. See README.md. */
 export class Cluster {
+  readonly maxBackends: number;
   /** The backend that started the server. It must not be terminated. */
   readonly first: Backend;
   readonly #kernel: Kernel;
@@ -68,11 +69,8 @@ export class Cluster {
     return new Cluster(kernel, startArguments, maxBackends);
   }
 
-  private constructor(
-    kernel: Kernel,
-    startArguments: readonly string[],
-    readonly maxBackends: number,
-  ) {
+  private constructor(kernel: Kernel, startArguments: readonly string[], maxBackends: number) {
+    this.maxBackends = maxBackends;
     const { memory, runtime, space } = kernel;
     this.#kernel = kernel;
     this.#arguments = [...startArguments, '-D', dataDirectory, 'postgres'];

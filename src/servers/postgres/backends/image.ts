@@ -61,9 +61,12 @@ export class Image {
 
 /** Keeps a few images of similar size for reuse. */
 export class ImagePool {
+  readonly capacity: number;
   readonly #free: Image[] = [];
 
-  constructor(readonly capacity: number) {}
+  constructor(capacity: number) {
+    this.capacity = capacity;
+  }
 
   take(): Image {
     return this.#free.pop() ?? new Image();

@@ -16,6 +16,9 @@ const sharedImageSlack = 0.1;
 
 /** The state that all backends share, and the context switch between them. */
 export class Kernel {
+  readonly runtime: Runtime;
+  readonly space: AddressSpace;
+  readonly lastLogLine: () => string;
   readonly memory: Memory;
   readonly shared: SharedMemory;
   readonly sharedImages = new ImagePool(maxPooledImages);
@@ -27,11 +30,10 @@ export class Kernel {
   /** After a failure, the memory may be inconsistent, so nothing runs again. */
   #failure: Error | null = null;
 
-  constructor(
-    readonly runtime: Runtime,
-    readonly space: AddressSpace,
-    readonly lastLogLine: () => string,
-  ) {
+  constructor(runtime: Runtime, space: AddressSpace, lastLogLine: () => string) {
+    this.runtime = runtime;
+    this.space = space;
+    this.lastLogLine = lastLogLine;
     this.memory = space.memory;
     this.shared = new SharedMemory(this.memory, space.shared);
     this.exitCallback = runtime.addFunction((_status, pid) => this.#prepareExit(pid), 'vii');

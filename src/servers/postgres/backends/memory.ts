@@ -9,14 +9,16 @@ const utf8 = new TextDecoder();
 
 /** The memory, the C variables and the C functions of PostgreSQL's WebAssembly instance. Pointers have 32 bits. */
 export class Memory {
+  readonly wasmMemory: { readonly buffer: ArrayBuffer };
+  readonly exports: WasmExports;
   #bytes = new Uint8Array(0);
   #view = new DataView(this.#bytes.buffer);
   readonly #addresses = new Map<string, number>(Object.entries(privateVariables));
 
-  constructor(
-    readonly wasmMemory: { readonly buffer: ArrayBuffer },
-    readonly exports: WasmExports,
-  ) {}
+  constructor(wasmMemory: { readonly buffer: ArrayBuffer }, exports: WasmExports) {
+    this.wasmMemory = wasmMemory;
+    this.exports = exports;
+  }
 
   /** Do not keep the result: it becomes empty when the memory grows. */
   get bytes(): Uint8Array {

@@ -58,6 +58,9 @@ export interface Request {
 
 /** What an operating system would know about a backend. */
 export class Process {
+  readonly pid: number;
+  /** Its table of file descriptors. */
+  files: unknown[];
   /** Its private memory. During a request that may wait, this stays as it was at the start. */
   readonly image = new PrivateImage();
   /** Whether the memory has changed since {@link image} was saved. */
@@ -69,9 +72,8 @@ export class Process {
   now: Instant | null = null;
   state: 'starting' | 'running' | 'exiting' | 'exited' = 'starting';
 
-  constructor(
-    readonly pid: number,
-    /** Its table of file descriptors. */
-    public files: unknown[],
-  ) {}
+  constructor(pid: number, files: unknown[]) {
+    this.pid = pid;
+    this.files = files;
+  }
 }

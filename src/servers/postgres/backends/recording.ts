@@ -29,13 +29,16 @@ interface Entry {
  * results it takes the same path again, without touching a file or the client.
  */
 export class Recording {
+  readonly memory: Memory;
   #entries: Entry[] = [];
   #position = 0;
   #bytes = 0;
   /** Why a replay is impossible; null if it is possible. */
   whyNotReplayable: string | null = null;
 
-  constructor(readonly memory: Memory) {}
+  constructor(memory: Memory) {
+    this.memory = memory;
+  }
 
   get isReplaying(): boolean {
     return this.#position < this.#entries.length;

@@ -18,13 +18,14 @@ interface Segment {
 
 /** System V shared memory. The first segment is PostgreSQL's main one; the others are dynamic, as for statistics. */
 export class SharedMemory {
+  readonly memory: Memory;
+  readonly region: Range;
   readonly #segments: Segment[] = [];
   #end: number;
 
-  constructor(
-    readonly memory: Memory,
-    readonly region: Range,
-  ) {
+  constructor(memory: Memory, region: Range) {
+    this.memory = memory;
+    this.region = region;
     const [regionStart] = region;
     this.#end = alignUp(regionStart);
   }

@@ -25,10 +25,13 @@ interface ReplicaState {
 
 /** The replicas of a scenario in PGlite, with their replay positions. */
 export class PgliteReplicas {
+  readonly admin: Connection;
   readonly #log = new CommitLog();
   readonly #replicas = new Map<string, ReplicaState>();
 
-  constructor(readonly admin: Connection) {}
+  constructor(admin: Connection) {
+    this.admin = admin;
+  }
 
   /** Creates a replica; `define` runs the primary's definition in it. */
   create(replica: DatabaseState, primary: DatabaseState, define: () => void): void {

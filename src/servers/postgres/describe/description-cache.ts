@@ -16,9 +16,12 @@ export function cacheDescriptions(describe: Describer): Describer {
 
 /** Keeps a server's descriptions across resets, because grading creates the same database many times. */
 export class DescriptionCache {
+  readonly describe: (database: string, statement: string) => Promise<Description>;
   readonly #describers = new Map<string, Describer>();
 
-  constructor(readonly describe: (database: string, statement: string) => Promise<Description>) {}
+  constructor(describe: (database: string, statement: string) => Promise<Description>) {
+    this.describe = describe;
+  }
 
   /** Without a definition, the descriptions are not shared with later runs. */
   describerFor(database: string, realNames: ReadonlyMap<string, string>, definition?: string): Describer {

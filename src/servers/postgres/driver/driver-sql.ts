@@ -33,15 +33,17 @@ const existingIndexSql = `SELECT FROM pg_catalog.pg_class WHERE relname = $1
  * catalog queries still see that name.
  */
 export class DriverSql {
+  /** See `SchemaMap` for the first two. */
+  readonly realNames: ReadonlyMap<string, string>;
+  readonly writtenPath: readonly string[];
+  readonly tables: readonly TableRows[];
   /** The real name of `public`. */
   readonly schema: string;
 
-  constructor(
-    /** See `SchemaMap` for the first two. */
-    readonly realNames: ReadonlyMap<string, string>,
-    readonly writtenPath: readonly string[],
-    readonly tables: readonly TableRows[],
-  ) {
+  constructor(realNames: ReadonlyMap<string, string>, writtenPath: readonly string[], tables: readonly TableRows[]) {
+    this.realNames = realNames;
+    this.writtenPath = writtenPath;
+    this.tables = tables;
     this.schema = assertDefined(realNames.get('public'), 'schema');
   }
 

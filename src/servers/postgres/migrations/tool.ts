@@ -31,12 +31,14 @@ export interface Tool {
 
 /** The tool rejects the file, or the file needs something that inbox-sim does not support. */
 export class InvalidMigration extends Error {
-  constructor(
-    readonly why: LocalText,
-    /** The default path is the file that is being read. */
-    readonly place: { readonly path?: string; readonly line?: number } = {},
-  ) {
+  readonly why: LocalText;
+  /** The default path is the file that is being read. */
+  readonly place: { readonly path?: string; readonly line?: number };
+
+  constructor(why: LocalText, place: { readonly path?: string; readonly line?: number } = {}) {
     super(why.en);
+    this.why = why;
+    this.place = place;
   }
 }
 

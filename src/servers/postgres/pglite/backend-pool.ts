@@ -25,13 +25,16 @@ export const endScenarioSql = `SELECT pg_catalog.pg_stat_force_next_flush(),
 
 /** Reuses the backends of closed sessions, because a new one takes about as long as 20 statements. */
 export class BackendPool {
+  readonly cluster: Cluster;
   /** Ordered by pid. */
   #idle: Connection[] = [];
   /** The idle backends that the current scenario has used. */
   readonly #usedInScenario = new Set<Connection>();
   #databasesSinceCleanup = 0;
 
-  constructor(readonly cluster: Cluster) {}
+  constructor(cluster: Cluster) {
+    this.cluster = cluster;
+  }
 
   /**
    * Returns the backend with the lowest free pid, so that pids do not depend on earlier scenarios. Null if all are in

@@ -11,13 +11,16 @@ import { Exchange, emptyResult, type Query, queries } from './exchange.js';
 
 /** The client's end of a backend. It uses the wire protocol, so that no value is lost or converted. */
 export class Connection {
+  readonly backend: Backend;
   readonly captured = new CaptureLog();
   readonly notifications: ReceivedNotification[] = [];
   /** The transaction status after the last reply. */
   status: TransactionStatus = 'I';
   #exchange: Exchange | null = null;
 
-  constructor(readonly backend: Backend) {}
+  constructor(backend: Backend) {
+    this.backend = backend;
+  }
 
   /** Starts a query. Unless the backend then waits, call {@link takeReply}. */
   send(query: Query, mayWait: boolean): void {

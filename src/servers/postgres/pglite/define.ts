@@ -17,14 +17,17 @@ import { readTar } from './tar.js';
 
 /** Runs database definitions on the admin connection. */
 export class Definer {
+  readonly cluster: Cluster;
+  readonly admin: Connection;
+  readonly limits: ReplyLimits;
   /** The extension archives whose files are installed. */
   readonly #bundles = new Set<string>();
 
-  constructor(
-    readonly cluster: Cluster,
-    readonly admin: Connection,
-    readonly limits: ReplyLimits,
-  ) {}
+  constructor(cluster: Cluster, admin: Connection, limits: ReplyLimits) {
+    this.cluster = cluster;
+    this.admin = admin;
+    this.limits = limits;
+  }
 
   /**
    * Installs a database's extensions, runs its definition and records its tables.

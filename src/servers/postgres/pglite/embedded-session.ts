@@ -31,6 +31,10 @@ export interface BlockedCall {
 
 /** A session inside the worker thread. It gets a backend with its first call. */
 export class EmbeddedSession {
+  readonly id: number;
+  readonly name: string;
+  readonly database: DatabaseState;
+  readonly isDriver: boolean;
   connection: Connection | null = null;
   blocked: BlockedCall | null = null;
   /** The settings that it had when it gave up its backend while it was idle; null if it never did. */
@@ -39,12 +43,11 @@ export class EmbeddedSession {
   #expectedSettings: Row = [];
   #hasWidePath = false;
 
-  constructor(
-    readonly id: number,
-    readonly name: string,
-    readonly database: DatabaseState,
-    readonly isDriver: boolean,
-  ) {
+  constructor(id: number, name: string, database: DatabaseState, isDriver: boolean) {
+    this.id = id;
+    this.name = name;
+    this.database = database;
+    this.isDriver = isDriver;
     this.mayListen = mentionsListen(database.definition);
   }
 

@@ -57,6 +57,8 @@ function copyFailFor(text: string): Uint8Array[] {
 
 /** Collects the reply to one query. Values stay in PostgreSQL's text format. */
 export class Exchange implements BackendClient {
+  readonly captured: CaptureLog;
+  readonly notifications: ReceivedNotification[];
   /** Null until the backend is ready for the next query. */
   reply: BackendReply | null = null;
   readonly #reader: ReplyReader;
@@ -69,11 +71,9 @@ export class Exchange implements BackendClient {
   #failure: SqlFailure | null = null;
   #errorFields: ErrorFields = {};
 
-  constructor(
-    { limits, binaryColumns }: Query,
-    readonly captured: CaptureLog,
-    readonly notifications: ReceivedNotification[],
-  ) {
+  constructor({ limits, binaryColumns }: Query, captured: CaptureLog, notifications: ReceivedNotification[]) {
+    this.captured = captured;
+    this.notifications = notifications;
     const parser = new protocol.Parser();
     this.#reader = new ReplyReader(limits, (bytes) =>
       parser.parse(withHexColumns(bytes, binaryColumns), (message) => this.#receive(message)),

@@ -59,6 +59,7 @@ function toCreatedSchemas({ schemas }: DatabaseState, initial: readonly InitialT
 
 /** The server inside the worker thread. Each session gets a backend; the first backend serves the admin connection. */
 export class Instance {
+  readonly cluster: Cluster;
   readonly #databases = new Map<string, DatabaseState>();
   readonly #ids = new ServerIds();
   readonly #restartPolicy = new RestartPolicy();
@@ -77,10 +78,8 @@ export class Instance {
   /** Whether a reset has anything to remove. */
   #hasBeenUsed = false;
 
-  constructor(
-    readonly cluster: Cluster,
-    limits: ReplyLimits,
-  ) {
+  constructor(cluster: Cluster, limits: ReplyLimits) {
+    this.cluster = cluster;
     const admin = new Connection(cluster.first);
     admin.backend.setVisible(false);
     admin.backend.setClock(this.#clock);

@@ -8,10 +8,13 @@ export interface NotificationDelivery extends ChannelNotification {
 
 /** Collects the notifications of the embedded sessions. */
 export class Listeners {
+  readonly sessions: ReadonlyMap<number, EmbeddedSession>;
   /** The database of each pid whose notifications a busy listener may still get. */
   readonly #senders = new Map<number, string>();
 
-  constructor(readonly sessions: ReadonlyMap<number, EmbeddedSession>) {}
+  constructor(sessions: ReadonlyMap<number, EmbeddedSession>) {
+    this.sessions = sessions;
+  }
 
   /** Call this whenever a statement of `sender` has finished. */
   collectAfter(sender: EmbeddedSession): NotificationDelivery[] {

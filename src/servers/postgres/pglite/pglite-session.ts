@@ -20,18 +20,20 @@ export type SendRequest = <M extends WorkerMethod>(method: M, ...args: WorkerArg
 
 /** The main thread's proxy for a session in the worker thread. */
 export class PgliteSession extends BaseSession implements DriverSession {
+  readonly id: number;
   readonly #request: SendRequest;
   readonly #sessionOf: (id: number) => Session;
 
   constructor(
     name: string,
-    readonly id: number,
+    id: number,
     request: SendRequest,
     sessionOf: (id: number) => Session,
     isStandby: boolean,
     driver: DriverSql | null,
   ) {
     super(name, isStandby, driver);
+    this.id = id;
     this.#request = request;
     this.#sessionOf = sessionOf;
   }

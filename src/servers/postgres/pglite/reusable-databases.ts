@@ -13,9 +13,12 @@ import type { DatabaseState } from './database-state.js';
  * both. Databases that are not reused are dropped before any session runs a statement.
  */
 export class ReusableDatabases {
+  readonly admin: Connection;
   #databases: DatabaseState[] = [];
 
-  constructor(readonly admin: Connection) {}
+  constructor(admin: Connection) {
+    this.admin = admin;
+  }
 
   /** Empties and returns the next kept database if its name, definition and roles match; otherwise drops them all. */
   take(name: string, definition: string, roles: DatabaseState['roles'], isOnly: boolean): DatabaseState | null {

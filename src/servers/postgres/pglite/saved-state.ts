@@ -15,6 +15,8 @@ const pageBytes = 8192;
 
 /** Saves and restores the rows and sequences of all databases. */
 export class SavedRows {
+  readonly admin: Connection;
+  readonly databases: Databases;
   /** The version of each database's rows, so a restore can skip unchanged ones. Missing if changed since a save. */
   readonly #versions = new Map<string, number>();
   #lastVersion = 0;
@@ -26,10 +28,10 @@ export class SavedRows {
   readonly #writtenBytes = new Map<string, number>();
   #keepsIndexesSmall = false;
 
-  constructor(
-    readonly admin: Connection,
-    readonly databases: Databases,
-  ) {}
+  constructor(admin: Connection, databases: Databases) {
+    this.admin = admin;
+    this.databases = databases;
+  }
 
   /** Call this after creating a database or committing to it. */
   markChanged(database: string): void {

@@ -45,13 +45,16 @@ const undefinedCurrval = '55000';
  * time and in the order in which they first waited, until all are idle or wait again.
  */
 export class Scheduler {
+  readonly context: SchedulerContext;
   /** In the order in which they were opened. */
   readonly sessions = new Map<number, EmbeddedSession>();
   readonly #listeners = new Listeners(this.sessions);
   allowsWaits = true;
   #lastBlockOrder = 0;
 
-  constructor(readonly context: SchedulerContext) {}
+  constructor(context: SchedulerContext) {
+    this.context = context;
+  }
 
   /** Whether a statement outside `session` could have to wait. */
   hasLockHolders(session: EmbeddedSession | null = null): boolean {

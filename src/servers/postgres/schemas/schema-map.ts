@@ -18,14 +18,19 @@ export const everySchema = 'pg_every_schema';
 
 /** Assigns the real schema names of one scenario. They depend only on its databases and their order. */
 export class SchemaRegistry {
+  /** The schemas that the search paths of a renamed database need. The first has the simulator's versions of built-in functions. */
+  readonly systemPath: readonly [shared: string, ...others: string[]];
+  /** Set on a user's server, where every name needs the run's prefix. */
+  readonly addPrefix: ((name: string) => string) | null;
   readonly #taken = new Set(['public', 'inbox_sim', extensionSchema]);
 
   constructor(
-    /** The schemas that the search paths of a renamed database need. The first has the simulator's versions of built-in functions. */
-    readonly systemPath: readonly [shared: string, ...others: string[]],
-    /** Set on a user's server, where every name needs the run's prefix. */
-    readonly addPrefix: ((name: string) => string) | null = null,
-  ) {}
+    systemPath: readonly [shared: string, ...others: string[]],
+    addPrefix: ((name: string) => string) | null = null,
+  ) {
+    this.systemPath = systemPath;
+    this.addPrefix = addPrefix;
+  }
 
   /** Returns the real name. */
   claim(preferred: string, fallback: string = preferred): string {
@@ -39,6 +44,11 @@ export class SchemaRegistry {
 
 /** The schemas of one database, by the names that its SQL uses. */
 export class SchemaMap {
+  readonly database: string;
+  readonly definition: string;
+  readonly registry: SchemaRegistry;
+  /** Whether it has the real database to itself. The simulator's functions must then be in `pg_catalog`. */
+  readonly keepsNames: boolean;
   /** The real name of each schema, starting with `public`. */
   readonly realNames: Map<string, string>;
   /** The real schema of each object of an extension. */
@@ -58,13 +68,11 @@ export class SchemaMap {
   #helperSchema: string | null = null;
   #isFromCatalog = false;
 
-  constructor(
-    readonly database: string,
-    readonly definition: string,
-    readonly registry: SchemaRegistry,
-    /** Whether it has the real database to itself. The simulator's functions must then be in `pg_catalog`. */
-    readonly keepsNames = false,
-  ) {
+  constructor(database: string, definition: string, registry: SchemaRegistry, keepsNames = false) {
+    this.database = database;
+    this.definition = definition;
+    this.registry = registry;
+    this.keepsNames = keepsNames;
     const commands = mayUseSchemas(definition) ? this.commands : [];
     this.writtenPath = listConfiguredPaths(commands, database).at(-1)?.schemas ?? defaultPath;
     const declared = listDeclaredSchemas(commands, database, this.writtenPath);

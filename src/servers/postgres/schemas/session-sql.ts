@@ -53,9 +53,12 @@ export function findMissedSchema({ code, message }: SqlFailure, schemas: SchemaM
 
 /** Translates between the schema names in a session's SQL and the real ones. Use it after the definition has run. */
 export class SessionSql {
+  readonly scope: NameScope;
   readonly #statements = new Map<string, SessionStatement>();
 
-  constructor(readonly scope: NameScope) {}
+  constructor(scope: NameScope) {
+    this.scope = scope;
+  }
 
   rewrite(text: string): SessionStatement {
     const statement = this.#statements.get(text) ?? this.#translate(text);

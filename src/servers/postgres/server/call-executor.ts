@@ -41,6 +41,8 @@ type CallResult = Omit<ResumedStatement, 'session'>;
  * finished or is blocked, and reports the statements of other sessions that finished in the meantime.
  */
 export class CallExecutor {
+  readonly run: RunContext;
+  readonly replicas: ServerReplicas;
   /** The sessions, in the order in which they were opened. */
   readonly sessions: ServerSession[] = [];
   readonly #waitDetector: WaitDetector;
@@ -50,10 +52,9 @@ export class CallExecutor {
   readonly #databasesByPid = new Map<number, string>();
   #lastBlockOrder = 0;
 
-  constructor(
-    readonly run: RunContext,
-    readonly replicas: ServerReplicas,
-  ) {
+  constructor(run: RunContext, replicas: ServerReplicas) {
+    this.run = run;
+    this.replicas = replicas;
     this.#waitDetector = new WaitDetector(run);
   }
 

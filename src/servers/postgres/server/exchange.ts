@@ -42,6 +42,7 @@ export interface Query {
  * the `handle...` methods. Unlike an ordinary `pg` query, it keeps values as text and command tags in full.
  */
 export class Exchange {
+  readonly query: Query;
   /** Rejects only through {@link fail}; an SQL error resolves it with a `failure`. */
   readonly complete: Promise<ExchangeReply>;
   readonly notices: SqlNotice[] = [];
@@ -55,7 +56,8 @@ export class Exchange {
   #resolve: (answer: ExchangeReply) => void = () => {};
   #reject: (error: Error) => void = () => {};
 
-  constructor(readonly query: Query) {
+  constructor(query: Query) {
+    this.query = query;
     this.complete = new Promise((resolve, reject) => {
       this.#resolve = resolve;
       this.#reject = reject;

@@ -64,6 +64,9 @@ const pollMilliseconds = 1;
  * server is lost, every request rejects until the next reset.
  */
 export class PostgresServer implements DatabaseServer {
+  readonly address: ServerAddress;
+  readonly open: () => Promise<OpenedServer>;
+  readonly options: ServerOptions;
   readonly #aborter = new Aborter();
   readonly #watchdog: Watchdog;
   readonly #limits: EngineLimits;
@@ -87,12 +90,10 @@ export class PostgresServer implements DatabaseServer {
   #closing: Promise<void> | null = null;
 
   /** Use `openPostgres` to create one. */
-  constructor(
-    readonly address: ServerAddress,
-    opened: OpenedServer,
-    readonly open: () => Promise<OpenedServer>,
-    readonly options: ServerOptions,
-  ) {
+  constructor(address: ServerAddress, opened: OpenedServer, open: () => Promise<OpenedServer>, options: ServerOptions) {
+    this.address = address;
+    this.open = open;
+    this.options = options;
     this.#openedServer = opened;
     this.#limits = { ...defaultLimits.engine, ...options.limits };
     this.#watchdog = new Watchdog(options.host, this.#limits, (error) => this.#abort(error));

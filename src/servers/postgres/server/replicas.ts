@@ -27,10 +27,13 @@ interface ReplicaState {
 
 /** The replicas of a scenario on a server, with their replay positions. The admin connection replays the commits. */
 export class ServerReplicas {
+  readonly run: RunContext;
   readonly #log = new CommitLog();
   readonly #replicas = new Map<string, ReplicaState>();
 
-  constructor(readonly run: RunContext) {}
+  constructor(run: RunContext) {
+    this.run = run;
+  }
 
   /** Creates `replica` as a copy of `primary` and returns its initial rows. */
   async create(replica: ServerDatabase, primary: ServerDatabase): Promise<TypedTable[]> {

@@ -4,10 +4,13 @@ import type { RunNames } from './run-names.js';
 
 /** Makes a server's replies the same in every run: renumbers ids and restores the scenario's schema and role names. */
 export class ReplyNormalizer {
+  readonly names: RunNames;
   readonly #ids = new ServerIds();
   #nextId = 0;
 
-  constructor(readonly names: RunNames) {}
+  constructor(names: RunNames) {
+    this.names = names;
+  }
 
   /** See {@link ServerIds.recordLiterals}. */
   recordLiterals(...texts: readonly (string | null)[]): void {

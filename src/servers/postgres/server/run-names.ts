@@ -23,12 +23,13 @@ export function sharedSchema(runId: string): string {
  * the names that PGlite has instead: `shop`, `inbox_sim`, `inbox_sim_session_1`.
  */
 export class RunNames {
+  /** The run's id: eight hexadecimal digits. */
+  readonly runId: string;
   readonly #schemas = new Map<string, string>();
 
-  constructor(
-    /** The run's id: eight hexadecimal digits. */
-    readonly runId: string,
-  ) {}
+  constructor(runId: string) {
+    this.runId = runId;
+  }
 
   get shared(): string {
     return sharedSchema(this.runId);

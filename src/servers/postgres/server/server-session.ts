@@ -68,6 +68,8 @@ export interface SessionExecutor {
 
 /** A session on a server. Its connection is opened by the first call. */
 export class ServerSession extends BaseSession implements DriverSession {
+  readonly database: ServerDatabase;
+  readonly executor: SessionExecutor;
   connection: ServerConnection | null = null;
   sent: SentCall | null = null;
   waitsFor: readonly Waiter[] = [];
@@ -82,13 +84,10 @@ export class ServerSession extends BaseSession implements DriverSession {
   /** The expected values of the protected settings. */
   settings: Row = [];
 
-  constructor(
-    name: string,
-    readonly database: ServerDatabase,
-    readonly executor: SessionExecutor,
-    driver: DriverSql | null = null,
-  ) {
+  constructor(name: string, database: ServerDatabase, executor: SessionExecutor, driver: DriverSql | null = null) {
     super(name, database.readOnly, driver);
+    this.database = database;
+    this.executor = executor;
     this.mayListen = mentionsListen(database.definition);
     this.mayHaveTimeouts = /_timeout/i.test(database.definition);
   }

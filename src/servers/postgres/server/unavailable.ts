@@ -37,16 +37,18 @@ export const oldestVersion = 15;
 
 /** The server cannot be used. The error never contains the URL, the user name or the password. */
 export class ServerUnavailable extends Error {
+  readonly reason: UnavailableReason;
+  /** `host:port/database`; empty if the URL cannot be parsed. */
+  readonly place: string;
+  /** The server's version or message; null if the reason needs no detail. */
+  readonly detail: string | null;
   override readonly name = 'ServerUnavailable';
 
-  constructor(
-    readonly reason: UnavailableReason,
-    /** `host:port/database`; empty if the URL cannot be parsed. */
-    readonly place: string,
-    /** The server's version or message; null if the reason needs no detail. */
-    readonly detail: string | null = null,
-  ) {
+  constructor(reason: UnavailableReason, place: string, detail: string | null = null) {
     super(`${place}: ${reason}${detail === null ? '' : ` (${detail})`}`);
+    this.reason = reason;
+    this.place = place;
+    this.detail = detail;
   }
 }
 

@@ -65,9 +65,12 @@ const waitsQuery = `WITH waiting AS MATERIALIZED (
 
 /** Distinguishes a blocked statement from a slow one by polling the server's system views. */
 export class WaitDetector {
+  readonly run: Pick<RunContext, 'admin' | 'host' | 'aborter' | 'facts'>;
   #wake: () => void = () => {};
 
-  constructor(readonly run: Pick<RunContext, 'admin' | 'host' | 'aborter' | 'facts'>) {}
+  constructor(run: Pick<RunContext, 'admin' | 'host' | 'aborter' | 'facts'>) {
+    this.run = run;
+  }
 
   /** Call this when a reply arrives, to cut the current pause short. */
   wake(): void {

@@ -32,6 +32,7 @@ export interface ConnectionHost extends PortHost {
  * connection.
  */
 export class ClientConnection {
+  readonly host: ConnectionHost;
   readonly #client: ClientSocket;
   readonly #upstream: ClusterConnection;
   readonly #sasl: SaslSession;
@@ -41,11 +42,8 @@ export class ClientConnection {
   #lingerTimer: NodeJS.Timeout | undefined;
   #isAborted = false;
 
-  constructor(
-    socket: Socket,
-    nodeId: number | null,
-    readonly host: ConnectionHost,
-  ) {
+  constructor(socket: Socket, nodeId: number | null, host: ConnectionHost) {
+    this.host = host;
     this.#sasl = new SaslSession(host.credentials);
     this.#client = new ClientSocket(socket, {
       limits: host.limits,

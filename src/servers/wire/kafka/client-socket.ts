@@ -30,6 +30,7 @@ export interface SocketOwner {
 
 /** Reads a client socket as a sequence of frames, with or without TLS, and enforces the port limits. */
 export class ClientSocket {
+  readonly owner: SocketOwner;
   /** The TCP socket at first, and the TLS socket after a handshake. */
   #socket: Socket;
   readonly #frames: Buffer[] = [];
@@ -43,10 +44,8 @@ export class ClientSocket {
   #isOpen = true;
   #isFirstFrame = true;
 
-  constructor(
-    tcp: Socket,
-    readonly owner: SocketOwner,
-  ) {
+  constructor(tcp: Socket, owner: SocketOwner) {
+    this.owner = owner;
     this.#socket = tcp;
     this.#splitter = new FrameSplitter(
       (size, sizeField) => this.#checkFrameSize(size, sizeField),

@@ -2,17 +2,19 @@ const sizeBytes = 4;
 
 /** Splits a byte stream into size-prefixed frames. */
 export class FrameSplitter<Problem> {
+  /** Validates a frame's size before memory is allocated. Must reject a negative size. */
+  readonly checkSize: (size: number, sizeField: Buffer) => Problem | null;
+  /** Receives each frame without its size prefix. */
+  readonly onFrame: (frame: Buffer) => void;
   readonly #sizePrefix = Buffer.alloc(sizeBytes);
   /** The buffer being filled: `#sizePrefix` while reading the size prefix, and then the frame. */
   #target: Buffer = this.#sizePrefix;
   #filledBytes = 0;
 
-  constructor(
-    /** Validates a frame's size before memory is allocated. Must reject a negative size. */
-    readonly checkSize: (size: number, sizeField: Buffer) => Problem | null,
-    /** Receives each frame without its size prefix. */
-    readonly onFrame: (frame: Buffer) => void,
-  ) {}
+  constructor(checkSize: (size: number, sizeField: Buffer) => Problem | null, onFrame: (frame: Buffer) => void) {
+    this.checkSize = checkSize;
+    this.onFrame = onFrame;
+  }
 
   get isInsideFrame(): boolean {
     return this.#target !== this.#sizePrefix || this.#filledBytes > 0;

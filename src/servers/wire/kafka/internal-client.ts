@@ -50,13 +50,14 @@ interface Result {
 
 /** A failed write. The message is Kafka's or Node's error. */
 export class KafkaWriteFailed extends Error {
-  constructor(
-    readonly topic: string,
-    message: string,
-    /** The name of Kafka's error code, if the broker answered. */
-    readonly code: string | null = null,
-  ) {
+  readonly topic: string;
+  /** The name of Kafka's error code, if the broker answered. */
+  readonly code: string | null;
+
+  constructor(topic: string, message: string, code: string | null = null) {
     super(message);
+    this.topic = topic;
+    this.code = code;
   }
 }
 
@@ -65,12 +66,22 @@ export class KafkaWriteFailed extends Error {
  * throw `KafkaWriteFailed`.
  */
 export class InternalClient {
+  readonly bootstrapAddress: Address;
+  readonly versions: Cluster['versions'];
+  readonly signal: AbortSignal;
+  readonly clientId: string;
+
   constructor(
-    readonly bootstrapAddress: Address,
-    readonly versions: Cluster['versions'],
-    readonly signal: AbortSignal,
-    readonly clientId = internalClientId,
-  ) {}
+    bootstrapAddress: Address,
+    versions: Cluster['versions'],
+    signal: AbortSignal,
+    clientId = internalClientId,
+  ) {
+    this.bootstrapAddress = bootstrapAddress;
+    this.versions = versions;
+    this.signal = signal;
+    this.clientId = clientId;
+  }
 
   createTopic(topic: {
     readonly name: string;

@@ -24,13 +24,13 @@ export interface MessageSource {
 
 /** Splits a stream into messages, reading only on demand. Its methods return null if the connection closes first. */
 export class MessageReader {
+  readonly source: MessageSource;
+  private readonly maxBytes: number;
   #buffered: Buffer;
 
-  constructor(
-    readonly source: MessageSource,
-    private readonly maxBytes: number,
-    received: Buffer = Buffer.alloc(0),
-  ) {
+  constructor(source: MessageSource, maxBytes: number, received: Buffer = Buffer.alloc(0)) {
+    this.source = source;
+    this.maxBytes = maxBytes;
     this.#buffered = received;
   }
 

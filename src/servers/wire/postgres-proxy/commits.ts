@@ -41,13 +41,15 @@ interface OpenCommit {
  * matching rule.
  */
 export class CommitInterceptor {
+  private readonly host: CommitHost;
+  private readonly session: CommitSession;
   #openCommit: OpenCommit | null = null;
   #walPosition = '0/0';
 
-  constructor(
-    private readonly host: CommitHost,
-    private readonly session: CommitSession,
-  ) {}
+  constructor(host: CommitHost, session: CommitSession) {
+    this.host = host;
+    this.session = session;
+  }
 
   /** The transaction that reached the gate and whose outcome is not known yet. */
   get transaction(): string | null {

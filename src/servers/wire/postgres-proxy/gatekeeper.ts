@@ -16,6 +16,7 @@ const lockSuffix = { pass: '_shared', refuse: '' } as const;
  * clone a database, or terminate its other sessions. Every method except `close` may throw `ServerUnavailable`.
  */
 export class Gatekeeper {
+  private readonly address: ServerAddress;
   /** The advisory lock key. It is large, to avoid the small keys that applications typically use. */
   readonly key = randomInt(2 ** 30, 2 ** 31);
   #connection: Promise<ServerConnection> | null = null;
@@ -23,7 +24,9 @@ export class Gatekeeper {
   readonly #lockCalls = new Set([`pg_advisory_lock_shared(${this.key}, 0)`]);
   #isClosed = false;
 
-  constructor(private readonly address: ServerAddress) {}
+  constructor(address: ServerAddress) {
+    this.address = address;
+  }
 
   connect(): Promise<ServerConnection> {
     const previous = this.#connection?.catch(() => null) ?? Promise.resolve(null);

@@ -14,12 +14,14 @@ export interface PreparedTransaction {
 
 /** Tracks a database's prepared transactions, which any session may commit or roll back. */
 export class PreparedTransactions {
+  private readonly gatekeeper: Gatekeeper;
+  private readonly report: (event: ProxyEvent) => void;
   readonly #pendingTransactions = new Set<PreparedTransaction>();
 
-  constructor(
-    private readonly gatekeeper: Gatekeeper,
-    private readonly report: (event: ProxyEvent) => void,
-  ) {}
+  constructor(gatekeeper: Gatekeeper, report: (event: ProxyEvent) => void) {
+    this.gatekeeper = gatekeeper;
+    this.report = report;
+  }
 
   add(prepared: PreparedTransaction): void {
     this.#pendingTransactions.add(prepared);

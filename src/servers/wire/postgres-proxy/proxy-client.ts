@@ -11,14 +11,15 @@ const applicationProtocol = 'postgresql';
 
 /** A client's connection to the proxy. `socket` and `reader` change once, if the client starts TLS. */
 export class ProxyClient {
+  private readonly tcp: Socket;
+  private readonly maxMessageBytes: number;
   socket: Socket;
   reader: MessageReader;
   #isInHandshake = false;
 
-  constructor(
-    private readonly tcp: Socket,
-    private readonly maxMessageBytes: number,
-  ) {
+  constructor(tcp: Socket, maxMessageBytes: number) {
+    this.tcp = tcp;
+    this.maxMessageBytes = maxMessageBytes;
     this.socket = tcp;
     this.reader = createReader(tcp, maxMessageBytes);
   }

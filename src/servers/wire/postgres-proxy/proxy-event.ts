@@ -75,12 +75,13 @@ export type ProxyEvent =
 
 /** Thrown to close one connection with a FATAL error. */
 export class ConnectionRejected extends Error {
-  constructor(
-    readonly rejection: ProxyRejection,
-    readonly code: string,
-    message: string,
-  ) {
+  readonly rejection: ProxyRejection;
+  readonly code: string;
+
+  constructor(rejection: ProxyRejection, code: string, message: string) {
     super(message);
+    this.rejection = rejection;
+    this.code = code;
   }
 }
 

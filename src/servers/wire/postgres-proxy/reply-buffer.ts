@@ -11,6 +11,7 @@ const maxWithheldBytes = 1024 * 1024;
  * notices flush it early. Buffering it here lets a fault still drop the whole reply.
  */
 export class ReplyBuffer {
+  readonly socket: Socket;
   #queue: Buffer[] = [];
   #bytes = 0;
   #isWithholding = false;
@@ -21,7 +22,9 @@ export class ReplyBuffer {
    */
   #lastWriteIndex: number | null = null;
 
-  constructor(readonly socket: Socket) {}
+  constructor(socket: Socket) {
+    this.socket = socket;
+  }
 
   get isWaiting(): boolean {
     return this.socket.writable;

@@ -45,6 +45,9 @@ const beginTags = /^(?:BEGIN|START TRANSACTION)\0/;
 
 /** Proxies one authenticated client to its PostgreSQL backend. */
 export class Session {
+  private readonly connection: ProxyClient;
+  private readonly server: ServerSide;
+  private readonly host: SessionHost;
   readonly #client: ReplyBuffer;
   readonly #commits: CommitInterceptor;
   readonly #slots: SlotSession;
@@ -69,11 +72,14 @@ export class Session {
   #timer: NodeJS.Timeout | undefined;
 
   constructor(
-    private readonly connection: ProxyClient,
-    private readonly server: ServerSide,
-    private readonly host: SessionHost,
+    connection: ProxyClient,
+    server: ServerSide,
+    host: SessionHost,
     { parameters, isReplication }: Startup & { readonly kind: 'session' },
   ) {
+    this.connection = connection;
+    this.server = server;
+    this.host = host;
     this.#shownDatabase = chooseShownDatabase(parameters);
     this.#client = new ReplyBuffer(connection.socket);
     this.#writtenRows = new WrittenRows(host.upstream);

@@ -24,11 +24,14 @@ export interface GateMessage {
 
 /** Collects the rows that a session's transaction wrote, from the trigger messages defined in gate-sql.ts. */
 export class WrittenRows {
+  private readonly upstream: Upstream;
   #transaction = '';
   #rows: RowChange[] = [];
   #bytes = 0;
 
-  constructor(private readonly upstream: Upstream) {}
+  constructor(upstream: Upstream) {
+    this.upstream = upstream;
+  }
 
   /** Records a written row, and returns its transaction id. */
   add(message: string): string {

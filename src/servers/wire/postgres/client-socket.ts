@@ -18,6 +18,7 @@ export interface ClientMessage {
  * depends on TCP segmentation. Messages received before a disconnect are still delivered.
  */
 export class ClientSocket {
+  private readonly socket: Socket;
   private readonly input: Buffer[] = [];
   private inputBytes = 0;
   private hasInputEnded = false;
@@ -27,10 +28,8 @@ export class ClientSocket {
   private wake = () => {};
   private readonly reader: MessageReader;
 
-  constructor(
-    private readonly socket: Socket,
-    hints: WireHints,
-  ) {
+  constructor(socket: Socket, hints: WireHints) {
+    this.socket = socket;
     const source: MessageSource = {
       nextChunk: () => this.nextChunk(),
       notPostgres: fatalError,

@@ -21,7 +21,11 @@ const writingWords = ['insert', 'update', 'delete', 'merge', 'with', 'truncate',
  * portals and the host stores cursors, so commands and messages are translated between the two.
  */
 export class Cursors {
-  constructor(private readonly session: WireSession) {}
+  private readonly session: WireSession;
+
+  constructor(session: WireSession) {
+    this.session = session;
+  }
 
   async describe(command: Command, parameterTypes: readonly number[]): Promise<StatementDescription> {
     const portal = command.cursor?.kind === 'fetch' && this.session.portals.get(command.cursor.name);

@@ -17,12 +17,13 @@ const rowCountInTag = /\d+$/;
 
 /** Answers the messages of the extended query protocol. */
 export class ExtendedQuery {
+  private readonly client: ClientSocket;
+  private readonly session: WireSession;
   private readonly cursors: Cursors;
 
-  constructor(
-    private readonly client: ClientSocket,
-    private readonly session: WireSession,
-  ) {
+  constructor(client: ClientSocket, session: WireSession) {
+    this.client = client;
+    this.session = session;
     this.cursors = new Cursors(session);
   }
 

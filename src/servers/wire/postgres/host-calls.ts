@@ -18,14 +18,17 @@ export const noValues: BoundValues = { parameters: [], parameterTypes: [] };
 
 /** Calls a host session and throws its errors. After the server has closed, it makes no further call. */
 export class HostCalls {
+  private readonly session: HostSession;
+  private readonly serverClosed: AbortSignal;
+  private readonly names: ConnectionIdentity;
   /** The latest value of each setting that the host has reported. The caller may clear it. */
   readonly reportedSettings = new Map<string, string>();
 
-  constructor(
-    private readonly session: HostSession,
-    private readonly serverClosed: AbortSignal,
-    private readonly names: ConnectionIdentity,
-  ) {}
+  constructor(session: HostSession, serverClosed: AbortSignal, names: ConnectionIdentity) {
+    this.session = session;
+    this.serverClosed = serverClosed;
+    this.names = names;
+  }
 
   get transaction(): HostSession['transaction'] {
     return this.requireOpenSession().transaction;

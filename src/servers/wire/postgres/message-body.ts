@@ -4,9 +4,12 @@ import { sqlError } from './wire-error.js';
 
 /** Reads the fields of a client's message in order. Every method throws a `WireError` on malformed input. */
 export class MessageBody {
+  private readonly buffer: Buffer;
   private offset = 0;
 
-  constructor(private readonly buffer: Buffer) {}
+  constructor(buffer: Buffer) {
+    this.buffer = buffer;
+  }
 
   bytes(count: number): Buffer {
     if (count < 0 || this.offset + count > this.buffer.length) {

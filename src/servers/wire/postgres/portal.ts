@@ -22,16 +22,18 @@ export interface StoredResult extends HostResult {
 
 /** A cursor opened by Bind. Its first use runs the whole statement; it then moves forward through the rows. */
 export class Portal {
+  readonly name: string;
+  readonly statement: BoundStatement;
   result: StoredResult | null = null;
   /** False while the portal is running, after an error, and after it ran a statement that returns no rows. */
   isReady = true;
   /** 0 before the first row, and one more than the number of rows after the last. */
   private position = 0;
 
-  constructor(
-    readonly name: string,
-    readonly statement: BoundStatement,
-  ) {}
+  constructor(name: string, statement: BoundStatement) {
+    this.name = name;
+    this.statement = statement;
+  }
 
   /** Returns the rows that a NO SCROLL cursor gives to FETCH, or counts for MOVE. */
   move({ kind, count }: Direction, command: 'fetch' | 'move'): readonly Row[] {

@@ -37,6 +37,9 @@ const serverSessionName = /^inbox_sim_[0-9a-f]{8} /;
 
 /** Applies the startup message's settings, and tracks those that ParameterStatus reports. */
 export class SessionSettings {
+  private readonly host: HostCalls;
+  private readonly startupSettings: ReadonlyMap<string, string>;
+  private readonly hints: WireHints;
   private readonly currentValues: Map<string, string>;
   private readonly reportedValues = new Map<string, string>();
   /**
@@ -45,12 +48,10 @@ export class SessionSettings {
    */
   private readonly staleNames = new Set<string>();
 
-  constructor(
-    private readonly host: HostCalls,
-    private readonly startupSettings: ReadonlyMap<string, string>,
-    user: string,
-    private readonly hints: WireHints,
-  ) {
+  constructor(host: HostCalls, startupSettings: ReadonlyMap<string, string>, user: string, hints: WireHints) {
+    this.host = host;
+    this.startupSettings = startupSettings;
+    this.hints = hints;
     this.currentValues = new Map(
       Object.entries({ ...fixedSettings, ...changeableSettings, session_authorization: user }),
     );

@@ -2,15 +2,17 @@ import type { SqlFailure } from '../../../common/model/sql.js';
 
 /** An error that the client receives as an ErrorResponse. */
 export class WireError extends Error {
+  readonly failure: SqlFailure;
+  /** The connection closes after a FATAL error. */
+  readonly severity: 'ERROR' | 'FATAL';
+  readonly hint: string | undefined;
   override readonly name = 'WireError';
 
-  constructor(
-    readonly failure: SqlFailure,
-    /** The connection closes after a FATAL error. */
-    readonly severity: 'ERROR' | 'FATAL',
-    readonly hint?: string,
-  ) {
+  constructor(failure: SqlFailure, severity: 'ERROR' | 'FATAL', hint?: string) {
     super(failure.message);
+    this.failure = failure;
+    this.severity = severity;
+    this.hint = hint;
   }
 }
 

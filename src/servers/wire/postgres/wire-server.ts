@@ -46,6 +46,9 @@ export async function serveWire(host: SqlHost, language: Language = 'en'): Promi
 }
 
 class Connections {
+  private readonly host: SqlHost;
+  private readonly credentials: Credentials;
+  private readonly hints: WireHints;
   readonly unexpectedErrors: unknown[] = [];
   private readonly sockets = new Set<Socket>();
   /** The sessions, keyed by the process id used in cancel requests. */
@@ -53,11 +56,11 @@ class Connections {
   private readonly closing = new AbortController();
   private lastProcessId = 0;
 
-  constructor(
-    private readonly host: SqlHost,
-    private readonly credentials: Credentials,
-    private readonly hints: WireHints,
-  ) {}
+  constructor(host: SqlHost, credentials: Credentials, hints: WireHints) {
+    this.host = host;
+    this.credentials = credentials;
+    this.hints = hints;
+  }
 
   /** Never rejects. */
   async serve(socket: Socket): Promise<void> {

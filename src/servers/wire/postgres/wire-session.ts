@@ -27,15 +27,18 @@ const beginWithoutOptions = /^(?:begin(?:\s+(?:work|transaction))?|start\s+trans
  * statement on its own, so a batch of several statements gets a BEGIN and a COMMIT from here.
  */
 export class WireSession {
+  readonly host: HostCalls;
+  readonly hints: WireHints;
+  readonly settings: SessionSettings;
   readonly statements = new Map<string, PreparedStatement>();
   readonly portals = new PortalTable();
   private isInImplicitTransaction = false;
 
-  constructor(
-    readonly host: HostCalls,
-    readonly hints: WireHints,
-    readonly settings: SessionSettings,
-  ) {}
+  constructor(host: HostCalls, hints: WireHints, settings: SessionSettings) {
+    this.host = host;
+    this.hints = hints;
+    this.settings = settings;
+  }
 
   statement(name: string): PreparedStatement {
     const statement = this.statements.get(name);

@@ -43,11 +43,11 @@ interface Call {
 
 /** The first three digits of `code` are the HTTP status. */
 class ApiError extends Error {
-  constructor(
-    readonly code: number,
-    message: string,
-  ) {
+  readonly code: number;
+
+  constructor(code: number, message: string) {
     super(message);
+    this.code = code;
   }
 }
 
@@ -56,6 +56,7 @@ class Unsupported extends Error {}
 const defaultCompatibility = 'BACKWARD';
 
 export class RegistryApi {
+  private readonly store: SchemaStore;
   /** By subject, or by the empty string for all. They are only stored. */
   readonly #compatibilityLevels = new Map<string, unknown>();
   /** A string result is sent as it is, and any other as JSON. */
@@ -90,7 +91,9 @@ export class RegistryApi {
     'GET associations resources * *': () => [],
   };
 
-  constructor(private readonly store: SchemaStore) {}
+  constructor(store: SchemaStore) {
+    this.store = store;
+  }
 
   respond({ method, path, body, client = '' }: RegistryRequest): RegistryResponse {
     const [barePath = '', ...query] = path.split('?');

@@ -20,13 +20,15 @@ import { decodeProblems, Undecodable } from './undecodable.js';
 const isUnframed = ({ kind }: AvroType): boolean => kind === 'bytes';
 
 export class RecordCodec {
+  private readonly store: SchemaStore;
+  private readonly anySchemas: readonly ProtobufSchema[];
   readonly #codecs = new Map<AvroType, BinaryCodec>();
 
   /** `anySchemas` may define the content of a Protobuf `Any`, besides the record's own schema. */
-  constructor(
-    private readonly store: SchemaStore,
-    private readonly anySchemas: readonly ProtobufSchema[] = [],
-  ) {}
+  constructor(store: SchemaStore, anySchemas: readonly ProtobufSchema[] = []) {
+    this.store = store;
+    this.anySchemas = anySchemas;
+  }
 
   /** `content` is JSON, or with `isEncoded` a Protobuf message, which may have a header already. */
   encode(content: Uint8Array, { id, avroType, protobuf }: StoredSchema, isEncoded = false): Uint8Array | Mismatch {

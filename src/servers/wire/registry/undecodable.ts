@@ -2,7 +2,11 @@ import type { LocalText } from '../../../common/model/text.js';
 
 /** A value that names a registered schema, but cannot be read with it. */
 export class Undecodable {
-  constructor(readonly why: LocalText) {}
+  readonly why: LocalText;
+
+  constructor(why: LocalText) {
+    this.why = why;
+  }
 }
 
 const withoutDot = (fullName: string) => fullName.slice(1);

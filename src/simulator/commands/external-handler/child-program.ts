@@ -45,6 +45,7 @@ const tickMilliseconds = 50;
 const longestTickMilliseconds = 250;
 
 class RunningChild implements RunningProgram {
+  private readonly options: ChildOptions & { readonly deadLetter: string | undefined };
   readonly #host: WatchedHost;
   readonly #launched: Promise<void>;
   #server: { close(): Promise<void> } | null = null;
@@ -65,11 +66,8 @@ class RunningChild implements RunningProgram {
   #failure: ProgramFailure | null = null;
   #onReply: ((reply: Reply) => void) | null = null;
 
-  constructor(
-    command: string,
-    host: SqlHost,
-    private readonly options: ChildOptions & { readonly deadLetter: string | undefined },
-  ) {
+  constructor(command: string, host: SqlHost, options: ChildOptions & { readonly deadLetter: string | undefined }) {
+    this.options = options;
     this.#host = new WatchedHost(host, { onConnect: () => this.#markStarted(), onError: () => this.#allowRetry() });
     this.#launched = this.#launch(command).catch((error: Error) => {
       this.#logs.stderr.push(error.message);

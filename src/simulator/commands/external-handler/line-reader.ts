@@ -7,13 +7,11 @@ const largeChunkChars = 4096;
 
 /** Splits a program's output into lines of bounded length, without a BOM or trailing white space. */
 export class LineReader {
+  private readonly mask: (line: string) => string;
   #buffer = '';
 
-  constructor(
-    stream: Readable,
-    private readonly mask: (line: string) => string,
-    onLine: (line: string) => void,
-  ) {
+  constructor(stream: Readable, mask: (line: string) => string, onLine: (line: string) => void) {
+    this.mask = mask;
     stream.setEncoding('utf8').on('data', (chunk: string) => {
       // Continuous output would otherwise starve timers and Ctrl-C handling.
       if (chunk.length > largeChunkChars) {

@@ -2,15 +2,16 @@ import type { HostSession, SqlHost } from '../../../common/model/external-handle
 
 /** Tracks whether a handler is waiting for the database, and disconnects a killed handler from it. */
 export class WatchedHost implements SqlHost {
+  private readonly host: SqlHost;
+  private readonly watcher: { onConnect(): void; onError(): void };
   readonly database: string;
   /** The sessions with a pending call. */
   readonly #busySessions = new Set<HostSession>();
   #isDisconnected = false;
 
-  constructor(
-    private readonly host: SqlHost,
-    private readonly watcher: { onConnect(): void; onError(): void },
-  ) {
+  constructor(host: SqlHost, watcher: { onConnect(): void; onError(): void }) {
+    this.host = host;
+    this.watcher = watcher;
     this.database = host.database;
   }
 

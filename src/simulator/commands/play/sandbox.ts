@@ -38,6 +38,11 @@ const commandSynonyms = new Map(
 
 /** The session of `play`. Each new step replays all earlier steps from the start. */
 export class Sandbox {
+  readonly base: BaseScenario;
+  readonly server: DatabaseServer;
+  readonly options: ReportOptions;
+  readonly textOptions: TextOptions;
+  readonly output: Output;
   readonly #yamlSteps: string[] = [];
   /** The lines that the user typed. One with `times` or a list has several steps. */
   readonly #typedLines: { readonly line: string; readonly firstStep: number }[] = [];
@@ -45,12 +50,17 @@ export class Sandbox {
   #lastRun: ManualRun | null = null;
 
   constructor(
-    readonly base: BaseScenario,
-    readonly server: DatabaseServer,
-    readonly options: ReportOptions,
-    readonly textOptions: TextOptions,
-    readonly output: Output,
+    base: BaseScenario,
+    server: DatabaseServer,
+    options: ReportOptions,
+    textOptions: TextOptions,
+    output: Output,
   ) {
+    this.base = base;
+    this.server = server;
+    this.options = options;
+    this.textOptions = textOptions;
+    this.output = output;
     this.#saver = new ScenarioSaver(options.lang);
   }
 

@@ -19,15 +19,16 @@ const maxBufferedSteps = 500;
  * it.
  */
 export class StepBuffer {
+  readonly report: RunReport;
+  readonly print: (text: string, options: { readonly isQuestion: boolean }) => void;
   /** The events of each step. The last step is still in progress. */
   #steps: TraceEvent[][] = [[]];
   #world = new WorldState();
   readonly #limit: number;
 
-  constructor(
-    readonly report: RunReport,
-    readonly print: (text: string, options: { readonly isQuestion: boolean }) => void,
-  ) {
+  constructor(report: RunReport, print: (text: string, options: { readonly isQuestion: boolean }) => void) {
+    this.report = report;
+    this.print = print;
     this.#limit =
       needsLookahead(report.scenario) || collapsesRoutines(report.scenario, report.options) ? maxBufferedSteps : 0;
   }

@@ -25,6 +25,14 @@ import { stepNotes, unfiredFaults } from './step-notes.js';
 
 /** The output of `run --step`. Prints each operation as it happens, and each step when it ends. */
 export class StepScreen {
+  readonly scenario: Scenario;
+  readonly options: ReportOptions;
+  readonly textOptions: TextOptions;
+  readonly output: Output;
+  /** Runs the unmodified branch, which provides the verdict if the user changed nothing. */
+  readonly runOriginal: () => Promise<Run>;
+  /** Whether a panel above the menu shows the code and the data, in place of the steps' text. */
+  readonly hasPanel: boolean;
   readonly lang: Language;
   #report: RunReport;
   #world = new WorldState();
@@ -39,15 +47,19 @@ export class StepScreen {
   #endedRun: Run | null = null;
 
   constructor(
-    readonly scenario: Scenario,
-    readonly options: ReportOptions,
-    readonly textOptions: TextOptions,
-    readonly output: Output,
-    /** Runs the unmodified branch, which provides the verdict if the user changed nothing. */
-    readonly runOriginal: () => Promise<Run>,
-    /** Whether a panel above the menu shows the code and the data, in place of the steps' text. */
-    readonly hasPanel: boolean,
+    scenario: Scenario,
+    options: ReportOptions,
+    textOptions: TextOptions,
+    output: Output,
+    runOriginal: () => Promise<Run>,
+    hasPanel: boolean,
   ) {
+    this.scenario = scenario;
+    this.options = options;
+    this.textOptions = textOptions;
+    this.output = output;
+    this.runOriginal = runOriginal;
+    this.hasPanel = hasPanel;
     this.lang = options.lang;
     this.#report = this.#createReport();
   }

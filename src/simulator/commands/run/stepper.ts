@@ -59,6 +59,11 @@ function runWithSessions(base: BaseScenario, steps: readonly ScheduledStep[], se
  * A change, such as a new fault, reruns the branch with the modified steps.
  */
 export class Stepper {
+  readonly base: BaseScenario;
+  readonly server: DatabaseServer;
+  readonly screen: StepScreen;
+  readonly prompter: Prompter;
+  private manualRun: ManualRun;
   readonly #saver: ScenarioSaver;
   #steps: readonly ScheduledStep[];
   #changes: UserChange[] = [];
@@ -67,13 +72,18 @@ export class Stepper {
   #stopIndex = 0;
 
   private constructor(
-    readonly base: BaseScenario,
-    readonly server: DatabaseServer,
-    readonly screen: StepScreen,
-    readonly prompter: Prompter,
-    private manualRun: ManualRun,
+    base: BaseScenario,
+    server: DatabaseServer,
+    screen: StepScreen,
+    prompter: Prompter,
+    manualRun: ManualRun,
     steps: readonly ScheduledStep[],
   ) {
+    this.base = base;
+    this.server = server;
+    this.screen = screen;
+    this.prompter = prompter;
+    this.manualRun = manualRun;
     this.#saver = new ScenarioSaver(screen.lang);
     this.#steps = steps;
     this.#stops = findStops(manualRun.run.trace);

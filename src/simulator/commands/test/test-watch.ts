@@ -121,6 +121,7 @@ function isWatchedIn(folder: string, path: string): boolean {
 
 /** Collects keypresses and file changes. Those that arrive during a run wait until it ends. */
 class TriggerQueue {
+  readonly folders: string[];
   readonly #quit = new AbortController();
   readonly #changedPaths = new Set<string>();
   readonly #watchers: { readonly watcher: FSWatcher; readonly ready: Promise<unknown> }[] = [];
@@ -128,7 +129,8 @@ class TriggerQueue {
   #wake: (() => void) | null = null;
   #debounceTimer: NodeJS.Timeout | null = null;
 
-  constructor(readonly folders: string[]) {
+  constructor(folders: string[]) {
+    this.folders = folders;
     this.#watch([...folders]);
   }
 

@@ -57,6 +57,12 @@ export const serverShutdown: Failure = {
 
 /** One database connection, as the client and the server see it. */
 export class Connection {
+  readonly database: Database;
+  readonly owner: string;
+  /** The name of the session in the trace. */
+  name: string;
+  readonly lockWaits: LockWaits;
+  readonly session: Session;
   /** Set while the engine holds back the commit of an autocommit statement. A real session would not be idle then. */
   isInImplicitTransaction = false;
   readonly #timeouts: SessionTimeouts;
@@ -66,13 +72,17 @@ export class Connection {
   };
 
   constructor(
-    readonly database: Database,
-    readonly owner: string,
-    /** The name of the session in the trace. */
-    public name: string,
-    readonly lockWaits: LockWaits,
-    readonly session: Session = database.session(name),
+    database: Database,
+    owner: string,
+    name: string,
+    lockWaits: LockWaits,
+    session: Session = database.session(name),
   ) {
+    this.database = database;
+    this.owner = owner;
+    this.name = name;
+    this.lockWaits = lockWaits;
+    this.session = session;
     this.#timeouts = new SessionTimeouts(this.session);
   }
 

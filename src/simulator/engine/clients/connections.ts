@@ -10,13 +10,16 @@ import type { Connection } from './connection.js';
  * named ''.
  */
 export class Connections {
+  readonly world: SqlWorld;
+  readonly owner: string;
+  readonly databases: ReadonlyMap<string, Database>;
   readonly #bySession = new Map<string, Connection>();
 
-  constructor(
-    readonly world: SqlWorld,
-    readonly owner: string,
-    readonly databases: ReadonlyMap<string, Database>,
-  ) {}
+  constructor(world: SqlWorld, owner: string, databases: ReadonlyMap<string, Database>) {
+    this.world = world;
+    this.owner = owner;
+    this.databases = databases;
+  }
 
   /** The session's latest connection, even if it is lost; null before the first statement. */
   latest(session = ''): Connection | null {

@@ -33,6 +33,11 @@ export const initialRebalanceDelay = brokerSettings.simulated['group.initial.reb
  * events into the trace.
  */
 export class ConsumerSession {
+  readonly world: KafkaWorld;
+  /** The participant's name. */
+  readonly owner: string;
+  readonly spec: ConsumerSpec;
+  readonly group: GroupSpec;
   /** The partition that a fetch reads first if it has records; null for round robin. */
   firstPartition: number | null = null;
   /** Set while its process finishes the batch before it exits. */
@@ -51,13 +56,11 @@ export class ConsumerSession {
   /** Client events and the broker's offset commit events that are not in the trace yet. */
   readonly #pendingEvents: (ConsumerEvent | OffsetCommitted)[] = [];
 
-  constructor(
-    readonly world: KafkaWorld,
-    /** The participant's name. */
-    readonly owner: string,
-    readonly spec: ConsumerSpec,
-    readonly group: GroupSpec,
-  ) {
+  constructor(world: KafkaWorld, owner: string, spec: ConsumerSpec, group: GroupSpec) {
+    this.world = world;
+    this.owner = owner;
+    this.spec = spec;
+    this.group = group;
     this.#client = this.#createClient();
   }
 

@@ -23,18 +23,20 @@ const metadataSurvivalMilliseconds = 5000;
 
 /** A participant's Kafka producer, which lasts until the participant crashes or stops. */
 export class ProducerSession {
+  readonly world: KafkaWorld;
+  /** The participant's name. */
+  readonly owner: string;
+  readonly config: ConfigValues;
   #client: Producer | null = null;
   /** The topics that it has sent to while the broker was up. */
   readonly #knownTopics = new Set<string>();
   /** The delayed sends and those behind them, by partition and in order. */
   readonly #heldSends = new Map<string, Set<EnqueuedRecord>>();
 
-  constructor(
-    readonly world: KafkaWorld,
-    /** The participant's name. */
-    readonly owner: string,
-    readonly config: ConfigValues,
-  ) {
+  constructor(world: KafkaWorld, owner: string, config: ConfigValues) {
+    this.world = world;
+    this.owner = owner;
+    this.config = config;
     // Conflicting settings fail on the first send, not at the start.
     if (findIdempotenceConflict(config) === null) this.#client = new Producer(world.network, config, owner);
   }

@@ -88,6 +88,7 @@ function findTimeoutSettings(statement: string): TimeoutSetting[] | null {
  * statement that may read or change them.
  */
 export class SessionTimeouts {
+  readonly session: Session;
   #limits: Limits = {};
   /** Those that apply outside a transaction. Only a driver can set them, usually from the options of its connection. */
   #sessionLimits: Limits = {};
@@ -104,7 +105,9 @@ export class SessionTimeouts {
   /** When the blocked statement began to wait for the current lock. */
   waitingSince: Instant = 0;
 
-  constructor(readonly session: Session) {}
+  constructor(session: Session) {
+    this.session = session;
+  }
 
   /** `wasInTransaction` is false for the first statement of a transaction. */
   async execute(

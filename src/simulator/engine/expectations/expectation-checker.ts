@@ -36,13 +36,14 @@ interface CheckerOptions {
  * that variant is checked only against its expected violations.
  */
 export class ExpectationChecker {
+  readonly recorder: Recorder;
+  readonly options: CheckerOptions;
   readonly #checksAll: boolean;
   readonly #finalViolations: ExpectedViolations | null;
 
-  constructor(
-    readonly recorder: Recorder,
-    readonly options: CheckerOptions = {},
-  ) {
+  constructor(recorder: Recorder, options: CheckerOptions = {}) {
+    this.recorder = recorder;
+    this.options = options;
     const { variant, defaultVariant, finalViolations = null } = options;
     this.#checksAll = variant === defaultVariant || !this.#namesVariant(finalViolations);
     this.#finalViolations = finalViolations;

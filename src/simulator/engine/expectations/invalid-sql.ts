@@ -24,19 +24,18 @@ export interface InvalidStatement {
 
 /** Invalid SQL stopped a search. */
 export class InvalidSqlFound extends ScenarioFailed implements ReplayableError {
+  readonly found: InvalidStatement;
   schedule: FailedSchedule | null = null;
   readonly hint: SqlErrorHint | null;
   /** A scenario with the steps that led to the statement, if the search has recorded them. */
   source: string | null = null;
 
-  constructor(
-    readonly found: InvalidStatement,
-    scenario: Scenario,
-  ) {
+  constructor(found: InvalidStatement, scenario: Scenario) {
     const { actor } = found.operation;
     const statement = quoteStatement(found.operation, scenario);
     const line = findCodeLine(found.operation, scenario) ?? findStepLine(found.operation, scenario);
     super(actor, line, { kind: 'postgres', message: found.message, missingValue: found.missingValue }, statement);
+    this.found = found;
     this.hint = findSqlErrorHint(found.operation, scenario);
   }
 }

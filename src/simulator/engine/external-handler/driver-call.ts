@@ -60,6 +60,10 @@ function isListen(statement: string): boolean {
 
 /** A statement sent by an external handler's database driver. */
 export class DriverCall extends SqlCall implements ProgramCall {
+  readonly host: DriverHost;
+  readonly driver: DriverConnection;
+  readonly sent: DriverRequest;
+  readonly classification: StatementClassification;
   /** See `ProgramCall`. */
   isBlockedByOwnProgram = false;
   /** The result, if the statement was executed before being added to the trace. */
@@ -82,14 +86,18 @@ export class DriverCall extends SqlCall implements ProgramCall {
   };
 
   constructor(
-    readonly host: DriverHost,
-    readonly driver: DriverConnection,
-    readonly sent: DriverRequest,
-    readonly classification: StatementClassification,
+    host: DriverHost,
+    driver: DriverConnection,
+    sent: DriverRequest,
+    classification: StatementClassification,
   ) {
     const name = classification.operation ?? 'sql';
     const { statement, parameters } = sent;
     super(host.world, driver.connection, { name, statement, parameters, tracedParameters: [], source: null });
+    this.host = host;
+    this.driver = driver;
+    this.sent = sent;
+    this.classification = classification;
     this.isPassive = classification.role !== 'active';
   }
 

@@ -73,10 +73,13 @@ interface Connector {
  * the trace uses `Connection.name` instead.
  */
 export class DriverSessions {
+  readonly world: Connector;
   readonly #byServerName = new Map<string, Connection>();
   #unsupported: UnsupportedError | null = null;
 
-  constructor(readonly world: Connector) {}
+  constructor(world: Connector) {
+    this.world = world;
+  }
 
   open(database: Database, owner: string): DriverConnection {
     const session = database.driverSession(`${owner}#${this.#byServerName.size + 1}`);

@@ -24,13 +24,16 @@ const dataException = '22000';
 
 /** A connection as the program sees it. Calls can arrive at any time, so each method only queues a task. */
 export class QueuedSession implements HostSession {
+  readonly host: SessionHost;
   /** The statement that has no reply yet. */
   pending: DriverRequest | null = null;
   /** The underlying connection; null until the first task opens it. */
   driver: DriverConnection | null = null;
   #isClosed = false;
 
-  constructor(readonly host: SessionHost) {}
+  constructor(host: SessionHost) {
+    this.host = host;
+  }
 
   get transaction(): HostSession['transaction'] {
     return this.driver?.transaction ?? 'none';

@@ -5,13 +5,16 @@ import type { QueuedSession } from './host-session.js';
 
 /** The connections that an external handler opened since it last started. */
 export class ProgramConnections {
+  readonly process: string;
   /** The connection of the latest operation. */
   latest: Connection | null = null;
   /** Whether a connection has closed since the program last opened one. */
   #hasLostConnection = false;
   #sessions: QueuedSession[] = [];
 
-  constructor(readonly process: string) {}
+  constructor(process: string) {
+    this.process = process;
+  }
 
   add(session: QueuedSession): void {
     this.#forgetLost();

@@ -27,6 +27,11 @@ const { externalHandler: handlerLimits } = limits;
  * current unit of work, so they never overlap with each other or with other engine work.
  */
 export class ProgramHost implements StatementHost {
+  readonly world: SqlWorld;
+  readonly spec: ProcessSpec;
+  readonly program: ExternalHandler;
+  readonly database: Database;
+  readonly deadLetter: string | undefined;
   readonly connections: ProgramConnections;
   isBetweenRecords = true;
   readonly tasks = new TaskQueue();
@@ -40,12 +45,17 @@ export class ProgramHost implements StatementHost {
   #leavesTransactionsOpen = false;
 
   constructor(
-    readonly world: SqlWorld,
-    readonly spec: ProcessSpec,
-    readonly program: ExternalHandler,
-    readonly database: Database,
-    readonly deadLetter: string | undefined,
+    world: SqlWorld,
+    spec: ProcessSpec,
+    program: ExternalHandler,
+    database: Database,
+    deadLetter: string | undefined,
   ) {
+    this.world = world;
+    this.spec = spec;
+    this.program = program;
+    this.database = database;
+    this.deadLetter = deadLetter;
     this.connections = new ProgramConnections(spec.name);
     const tables = () => [...(world.recorder.monitor.world.databases.get(database.name)?.values() ?? [])];
     this.classifier = new StatementClassifier(

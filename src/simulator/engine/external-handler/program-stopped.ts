@@ -2,9 +2,11 @@ import type { ProgramFailed } from '../../trace/program-event.js';
 
 /** Ends a run whose external handler cannot continue. */
 export class ProgramStopped extends Error {
+  readonly event: ProgramFailed;
   override readonly name = 'ProgramStopped';
 
-  constructor(readonly event: ProgramFailed) {
+  constructor(event: ProgramFailed) {
     super(`${event.process}: ${event.problem.kind}`);
+    this.event = event;
   }
 }

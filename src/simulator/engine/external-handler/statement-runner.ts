@@ -33,10 +33,13 @@ const undefinedTable = '42P01';
 
 /** Runs an external handler's statements. Those that handle a record become operations; the rest run untraced. */
 export class StatementRunner {
+  readonly host: StatementHost;
   /** The latest missing-table error message that PostgreSQL returned for a background statement. */
   missingTable: string | undefined;
 
-  constructor(readonly host: StatementHost) {}
+  constructor(host: StatementHost) {
+    this.host = host;
+  }
 
   async serve(session: QueuedSession, request: DriverRequest): Promise<void> {
     const driver = session.open();

@@ -21,16 +21,19 @@ const programsWithBackgroundWork = new WeakSet<ExternalHandler>();
 
 /** Classifies a program's statements. Each start of the program gets a new instance. */
 export class StatementClassifier {
+  readonly program: ExternalHandler;
+  readonly tables: () => readonly TableInfo[];
+  readonly statements: Program['statements'];
   /** Whether the program has handled a record. Until then, it may still be starting up. */
   hasHandledRecord = false;
   #isBeginExpected = false;
   #values: RecordValues = { identifiers: new Set(), allValues: new Set() };
 
-  constructor(
-    readonly program: ExternalHandler,
-    readonly tables: () => readonly TableInfo[],
-    readonly statements: Program['statements'],
-  ) {}
+  constructor(program: ExternalHandler, tables: () => readonly TableInfo[], statements: Program['statements']) {
+    this.program = program;
+    this.tables = tables;
+    this.statements = statements;
+  }
 
   beginRecord(record: DeliveredRecord, event: string | null): void {
     this.#values = recordValues(record, event);

@@ -49,6 +49,10 @@ export async function replayListing(
 }
 
 class ListingReplay implements ReplayedIteration {
+  readonly delivery: Delivery | undefined;
+  readonly operations: readonly OperationDone[];
+  readonly start: number;
+  readonly world: WorldState;
   readonly instructions: (Instruction | null)[] = [];
   next: Instruction | null = null;
   endsInError = false;
@@ -57,12 +61,11 @@ class ListingReplay implements ReplayedIteration {
   #current: Instruction | null = null;
   #hasFailed = false;
 
-  constructor(
-    readonly delivery: Delivery | undefined,
-    readonly operations: readonly OperationDone[],
-    readonly start: number,
-    readonly world: WorldState,
-  ) {
+  constructor(delivery: Delivery | undefined, operations: readonly OperationDone[], start: number, world: WorldState) {
+    this.delivery = delivery;
+    this.operations = operations;
+    this.start = start;
+    this.world = world;
     this.#statements = new StatementMatcher(delivery === undefined);
   }
 

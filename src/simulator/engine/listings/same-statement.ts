@@ -3,11 +3,14 @@ import { withoutComments } from '../../scenario/sql-summary.js';
 
 /** Compares the statements of one unit of work with those of a listing, ignoring layout and how values are passed. */
 export class StatementMatcher {
+  readonly hasUnknownRequest: boolean;
   /** The values that the statements so far have given to the fields of an unknown request. */
   readonly requestFields = new Map<string, string>();
 
   /** An actor's request is not recorded. With `hasUnknownRequest`, a `:name` stands for any one value. */
-  constructor(readonly hasUnknownRequest: boolean) {}
+  constructor(hasUnknownRequest: boolean) {
+    this.hasUnknownRequest = hasUnknownRequest;
+  }
 
   matches(listed: SentSql, sent: SentSql): boolean {
     const listedWords = normalize(listed);

@@ -39,16 +39,18 @@ export async function traceCode(
 }
 
 class ParticipantTracer {
+  readonly listing: Listing | undefined;
+  readonly positions: Map<number | ProcessChanged, CodePosition>;
+  readonly world: WorldState;
   readonly #routines: readonly Code[];
   /** By record: the operations of an iteration that a script left at an error, to handle it after a later fetch. */
   readonly #postponedIterations = new Map<string, readonly OperationDone[]>();
   #lastUnit = 0;
 
-  constructor(
-    readonly listing: Listing | undefined,
-    readonly positions: Map<number | ProcessChanged, CodePosition>,
-    readonly world: WorldState,
-  ) {
+  constructor(listing: Listing | undefined, positions: Map<number | ProcessChanged, CodePosition>, world: WorldState) {
+    this.listing = listing;
+    this.positions = positions;
+    this.world = world;
     this.#routines = listing ? parseRoutines(listing) : [];
   }
 

@@ -31,6 +31,11 @@ export function commitOne(consumer: ConsumerSession, partitionOffset: PartitionO
 
 /** Fetches the next records. The consumer's positions advance only when it receives the reply. */
 export class FetchCall extends KafkaCall {
+  readonly consumer: ConsumerSession;
+  readonly maxRecords: number;
+  readonly selection: Omit<PartitionSelection, 'actor'>;
+  /** An actor gets a list. A program gets one record, with the log start offset from the fetch response. */
+  readonly shape: 'one' | 'many';
   readonly name = 'fetch';
   /** The trace's view of a record that comes from the last poll; null if it shows a request. */
   #fromBatch: Pick<OperationResult & { kind: 'record' }, 'isFromBatch' | 'batch'> | null = null;
@@ -54,13 +59,16 @@ export class FetchCall extends KafkaCall {
   };
 
   constructor(
-    readonly consumer: ConsumerSession,
-    readonly maxRecords: number,
-    readonly selection: Omit<PartitionSelection, 'actor'>,
-    /** An actor gets a list. A program gets one record, with the log start offset from the fetch response. */
-    readonly shape: 'one' | 'many',
+    consumer: ConsumerSession,
+    maxRecords: number,
+    selection: Omit<PartitionSelection, 'actor'>,
+    shape: 'one' | 'many',
   ) {
     super(consumer.world);
+    this.consumer = consumer;
+    this.maxRecords = maxRecords;
+    this.selection = selection;
+    this.shape = shape;
   }
 
   execute(): ServerResult {
@@ -173,6 +181,9 @@ function isRoundRobin(records: readonly RecordRef[]): boolean {
 
 /** Overwrites the group's committed offset. */
 export class CommitOffsetCall extends KafkaCall {
+  readonly consumer: ConsumerSession;
+  readonly partitionOffset: PartitionOffset;
+  readonly options: { readonly metadata: string; readonly async: boolean };
   readonly name = 'commit-offset';
   #sent: SentCommit | null = null;
   /**
@@ -189,11 +200,14 @@ export class CommitOffsetCall extends KafkaCall {
   });
 
   constructor(
-    readonly consumer: ConsumerSession,
-    readonly partitionOffset: PartitionOffset,
-    readonly options: { readonly metadata: string; readonly async: boolean },
+    consumer: ConsumerSession,
+    partitionOffset: PartitionOffset,
+    options: { readonly metadata: string; readonly async: boolean },
   ) {
     super(consumer.world);
+    this.consumer = consumer;
+    this.partitionOffset = partitionOffset;
+    this.options = options;
   }
 
   get retryPolicy(): RetryPolicy | undefined {
@@ -251,11 +265,13 @@ export class CommitOffsetCall extends KafkaCall {
 
 /** Joins the group. The assignment arrives with a later poll, once all members have joined. */
 export class JoinCall extends KafkaCall {
+  readonly consumer: ConsumerSession;
   readonly name = 'join';
   override readonly client = silentKafkaClient;
 
-  constructor(readonly consumer: ConsumerSession) {
+  constructor(consumer: ConsumerSession) {
     super(consumer.world);
+    this.consumer = consumer;
   }
 
   execute(): ServerResult {
@@ -283,12 +299,14 @@ export class JoinCall extends KafkaCall {
 
 /** Leaves the group, which reassigns the partitions to the remaining members. */
 export class LeaveCall extends KafkaCall {
+  readonly consumer: ConsumerSession;
   readonly name = 'leave';
   override readonly client = silentKafkaClient;
   #arrived = false;
 
-  constructor(readonly consumer: ConsumerSession) {
+  constructor(consumer: ConsumerSession) {
     super(consumer.world);
+    this.consumer = consumer;
   }
 
   execute(): ServerResult {

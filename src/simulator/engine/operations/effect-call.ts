@@ -8,16 +8,27 @@ import { failureResult, type ServerCall, type ServerResult, successResult } from
  * rolled back.
  */
 export class EffectCall implements ServerCall {
+  readonly world: { readonly recorder: Recorder };
+  readonly actor: string;
+  readonly effect: string;
+  readonly event: string | null;
+  readonly key: string | null;
   readonly name = 'effect';
   readonly client = effectClient;
 
   constructor(
-    readonly world: { readonly recorder: Recorder },
-    readonly actor: string,
-    readonly effect: string,
-    readonly event: string | null,
-    readonly key: string | null = null,
-  ) {}
+    world: { readonly recorder: Recorder },
+    actor: string,
+    effect: string,
+    event: string | null,
+    key: string | null = null,
+  ) {
+    this.world = world;
+    this.actor = actor;
+    this.effect = effect;
+    this.event = event;
+    this.key = key;
+  }
 
   get subject(): string {
     return this.event === null ? this.effect : `${this.effect} ${this.event}`;

@@ -9,11 +9,14 @@ import { type ClientLibrary, type Failure, failureResult, type ServerCall, type 
  * lost connection rolls nothing back.
  */
 export abstract class KafkaCall implements ServerCall {
+  readonly world: KafkaWorld;
   abstract readonly name: KafkaOperation | TransactionOperation;
   readonly subject: string | null = null;
   readonly client: ClientLibrary = kafkaClient;
 
-  constructor(readonly world: KafkaWorld) {}
+  constructor(world: KafkaWorld) {
+    this.world = world;
+  }
 
   abstract execute(): ServerResult | Promise<ServerResult>;
 

@@ -14,6 +14,10 @@ const unknownOffset = -1;
 
 /** Sends one record to the broker. */
 export class ProduceCall extends KafkaCall {
+  readonly producer: ProducerSession;
+  readonly eventId: string | null;
+  /** Enqueues the record, or returns one that is already in the producer's buffer. */
+  readonly enqueue: () => EnqueuedRecord;
   readonly name = 'produce';
   override readonly subject: string | null;
   /** Whether an unacknowledged record stays in the buffer for a retry. Otherwise the producer drops it. */
@@ -28,13 +32,15 @@ export class ProduceCall extends KafkaCall {
 
   constructor(
     world: KafkaWorld,
-    readonly producer: ProducerSession,
-    readonly eventId: string | null,
-    /** Enqueues the record, or returns one that is already in the producer's buffer. */
-    readonly enqueue: () => EnqueuedRecord,
+    producer: ProducerSession,
+    eventId: string | null,
+    enqueue: () => EnqueuedRecord,
     { staysQueued = false } = {},
   ) {
     super(world);
+    this.producer = producer;
+    this.eventId = eventId;
+    this.enqueue = enqueue;
     this.subject = eventId;
     this.#staysQueued = staysQueued;
     // An `ack` step is a single attempt.

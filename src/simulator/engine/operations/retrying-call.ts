@@ -52,6 +52,9 @@ async function failCall(
 
 /** A real client tries again after each backoff. This one tries whenever something has changed, and takes no time. */
 class RetryingCall implements WaitingCall {
+  readonly operation: PendingOperation;
+  readonly policy: RetryPolicy;
+  isDelayed: boolean;
   readonly #deadline: Instant;
   #retriesLeft: number;
   /** What the server did with the latest attempt; null if none has reached it. */
@@ -59,12 +62,10 @@ class RetryingCall implements WaitingCall {
   /** When the client stops waiting for the reply to that attempt; null if it expects none. */
   #requestDeadline: Instant | null = null;
 
-  constructor(
-    readonly operation: PendingOperation,
-    readonly policy: RetryPolicy,
-    result: ServerResult | null,
-    public isDelayed = false,
-  ) {
+  constructor(operation: PendingOperation, policy: RetryPolicy, result: ServerResult | null, isDelayed = false) {
+    this.operation = operation;
+    this.policy = policy;
+    this.isDelayed = isDelayed;
     this.#deadline = operation.sentAt + policy.callTimeout;
     this.#retriesLeft = policy.retries;
     this.#result = result;

@@ -11,15 +11,18 @@ interface SlotWorld {
 
 /** A request on a replication connection. */
 abstract class SlotCall implements ServerCall {
+  readonly world: SlotWorld;
+  readonly owner: string;
+  readonly stream: SlotStream;
   abstract readonly name: SlotOperation;
   readonly subject = null;
   readonly client = replicationDriver;
 
-  constructor(
-    readonly world: SlotWorld,
-    readonly owner: string,
-    readonly stream: SlotStream,
-  ) {}
+  constructor(world: SlotWorld, owner: string, stream: SlotStream) {
+    this.world = world;
+    this.owner = owner;
+    this.stream = stream;
+  }
 
   abstract execute(slot: Slot): ServerResult;
 
@@ -49,6 +52,7 @@ abstract class SlotCall implements ServerCall {
 }
 
 export class ReadChangesCall extends SlotCall {
+  readonly maxRows: number;
   readonly name = 'read-changes';
   override readonly client: ClientLibrary = {
     ...replicationDriver,
@@ -58,13 +62,9 @@ export class ReadChangesCall extends SlotCall {
     },
   };
 
-  constructor(
-    world: SlotWorld,
-    owner: string,
-    stream: SlotStream,
-    readonly maxRows: number,
-  ) {
+  constructor(world: SlotWorld, owner: string, stream: SlotStream, maxRows: number) {
     super(world, owner, stream);
+    this.maxRows = maxRows;
   }
 
   execute({ database }: Slot): ServerResult {
@@ -76,15 +76,12 @@ export class ReadChangesCall extends SlotCall {
 
 /** Confirms a position, so that the slot can discard everything up to it. The position never moves back. */
 export class ConfirmCall extends SlotCall {
+  readonly position: number;
   readonly name = 'confirm';
 
-  constructor(
-    world: SlotWorld,
-    owner: string,
-    stream: SlotStream,
-    readonly position: number,
-  ) {
+  constructor(world: SlotWorld, owner: string, stream: SlotStream, position: number) {
     super(world, owner, stream);
+    this.position = position;
   }
 
   execute(slot: Slot): ServerResult {

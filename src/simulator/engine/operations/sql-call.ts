@@ -49,16 +49,18 @@ export interface SqlWorld extends OperationWorld {
 }
 
 export class SqlCall implements ServerCall {
+  readonly world: SqlWorld;
+  readonly connection: Connection;
+  readonly request: SqlRequest;
   readonly name: SqlOperation;
   readonly client: ClientLibrary;
   /** Set for an autocommit statement whose commit is a separate operation; see participants/implicit-commit.ts. */
   defersCommit = false;
 
-  constructor(
-    readonly world: SqlWorld,
-    readonly connection: Connection,
-    readonly request: SqlRequest,
-  ) {
+  constructor(world: SqlWorld, connection: Connection, request: SqlRequest) {
+    this.world = world;
+    this.connection = connection;
+    this.request = request;
     this.name = request.name;
     // An actor gets the tag of a COMMIT unchanged.
     const isProgramCommit = request.name === 'commit' && request.source === null;

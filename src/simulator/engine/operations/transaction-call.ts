@@ -9,6 +9,8 @@ import { type ClientLibrary, type RetryPolicy, type ServerResult, successResult 
 
 /** A transactional producer's blocking call to a coordinator. */
 export class TransactionCall extends KafkaCall {
+  readonly producer: ProducerSession;
+  readonly call: Call;
   readonly name: TransactionOperation;
   #request: TransactionRequest | null = null;
   override readonly client: ClientLibrary = {
@@ -22,11 +24,10 @@ export class TransactionCall extends KafkaCall {
     },
   };
 
-  constructor(
-    readonly producer: ProducerSession,
-    readonly call: Call,
-  ) {
+  constructor(producer: ProducerSession, call: Call) {
     super(producer.world);
+    this.producer = producer;
+    this.call = call;
     this.name = call.name;
   }
 

@@ -58,13 +58,16 @@ type Requests = Iterator<ActorRequest | null, void>;
  * requests. This class sends them and handles the modifiers `each`, `as`, `concludes`, `writes` and `reads`.
  */
 export class Actor extends Participant<ActorIncarnation> {
+  readonly spec: ActorSpec;
+
   constructor(
     world: ParticipantWorld,
-    readonly spec: ActorSpec,
+    spec: ActorSpec,
     databases: ReadonlyMap<string, Database>,
     group: GroupSpec | null,
   ) {
     super(world, spec, databases, group);
+    this.spec = spec;
   }
 
   protected createIncarnation({ consumer, connections, gate }: Incarnation): ActorIncarnation {

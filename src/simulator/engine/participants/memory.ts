@@ -30,14 +30,15 @@ export type MemoryValue =
 
 /** An expression refers to something missing, such as a row of an empty result or an unknown column. */
 export class NoValue extends Error {
+  readonly expression: string;
+  readonly shape: ValueShape | null;
   override readonly name = 'NoValue';
 
   /** `expression` is the scenario's text. `shape` describes the value stored under its name. */
-  constructor(
-    readonly expression: string,
-    readonly shape: ValueShape | null = null,
-  ) {
+  constructor(expression: string, shape: ValueShape | null = null) {
     super(`${expression} has no value`);
+    this.expression = expression;
+    this.shape = shape;
   }
 
   /** The trace event for this error. Stored traces call the shape `holds`. */

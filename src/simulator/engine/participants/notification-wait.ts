@@ -11,16 +11,18 @@ import { type ServerCall, type ServerResult, successResult } from '../operations
  * notification arrives, its connection breaks, or the timeout passes.
  */
 export class NotificationWait {
+  readonly world: OperationWorld;
+  readonly connections: Connections;
   /** Infinite for a wait without a timeout; null if a notification has ended the last wait. */
   #wakesAt: Instant | null = null;
   #watchedConnection: Connection | null = null;
   /** The connection with notifications that no wait has taken yet. */
   #notifiedConnection: Connection | null = null;
 
-  constructor(
-    readonly world: OperationWorld,
-    readonly connections: Connections,
-  ) {}
+  constructor(world: OperationWorld, connections: Connections) {
+    this.world = world;
+    this.connections = connections;
+  }
 
   get isAsleep(): boolean {
     return this.#wakesAt !== null && this.world.now() < this.#wakesAt && !isBroken(this.#watchedConnection);

@@ -28,6 +28,10 @@ export interface Incarnation {
  * `Connections`.
  */
 export abstract class Participant<State extends Incarnation> {
+  readonly world: ParticipantWorld;
+  /** The database of each session. */
+  readonly databases: ReadonlyMap<string, Database>;
+  readonly group: GroupSpec | null;
   readonly name: string;
   /** Set from SIGTERM, or from the beginning, until a step starts it. Nothing else restarts it meanwhile. */
   isShutDown = false;
@@ -36,12 +40,14 @@ export abstract class Participant<State extends Incarnation> {
   #crashedAt: Instant | null = null;
 
   constructor(
-    readonly world: ParticipantWorld,
+    world: ParticipantWorld,
     spec: ActorSpec | ProcessSpec,
-    /** The database of each session. */
-    readonly databases: ReadonlyMap<string, Database>,
-    readonly group: GroupSpec | null,
+    databases: ReadonlyMap<string, Database>,
+    group: GroupSpec | null,
   ) {
+    this.world = world;
+    this.databases = databases;
+    this.group = group;
     this.name = spec.name;
     this.#consumerSpec = spec.consumer;
   }

@@ -7,9 +7,12 @@ export type Pause = Exclude<StopCondition, 'idle'> | 'next' | 'next-or-implicit-
 
 /** Counts a program's operations until it reaches a pause. */
 export class PauseCounter {
+  readonly until: Pause;
   #occurrences = 0;
 
-  constructor(readonly until: Pause) {}
+  constructor(until: Pause) {
+    this.until = until;
+  }
 
   get awaitsImplicitCommit(): boolean {
     const { until } = this;

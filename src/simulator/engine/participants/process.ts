@@ -62,6 +62,11 @@ const defaultSession = '';
 
 /** A participant that runs a program, one unit of work at a time. */
 export class Process extends Participant<ProcessIncarnation> {
+  override readonly world: ProcessWorld & {
+    readonly options: { readonly scenario: Scenario; readonly branch: BranchSpec };
+  };
+  readonly spec: ProcessSpec;
+  readonly program: ResolvedVariant;
   /** The lines of inline code that the program has reached, including those that send nothing. */
   readonly reachedLines = new Set<number>();
   /** Set while a `start` step waits for the group. A module loads afterwards, so that an entry joins with its partitions. */
@@ -73,15 +78,18 @@ export class Process extends Participant<ProcessIncarnation> {
   readonly #errorSources = new WeakMap<object, number>();
 
   constructor(
-    override readonly world: ProcessWorld & {
+    world: ProcessWorld & {
       readonly options: { readonly scenario: Scenario; readonly branch: BranchSpec };
     },
-    readonly spec: ProcessSpec,
-    readonly program: ResolvedVariant,
+    spec: ProcessSpec,
+    program: ResolvedVariant,
     group: GroupSpec | null,
     database: Database | null,
   ) {
     super(world, spec, new Map(database ? [[defaultSession, database]] : []), group);
+    this.world = world;
+    this.spec = spec;
+    this.program = program;
   }
 
   protected createIncarnation({ consumer, connections, gate }: Incarnation): ProcessIncarnation {

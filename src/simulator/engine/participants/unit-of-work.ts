@@ -19,13 +19,12 @@ export type ProgramSignal =
  * request from `next()` and decides when to settle that promise.
  */
 export class UnitOfWork {
+  readonly number: number;
   readonly #signals: ProgramSignal[] = [];
   #wake: (() => void) | null = null;
 
-  constructor(
-    readonly number: number,
-    start: (send: (call: ServerCall) => Promise<unknown>) => Promise<WorkResult>,
-  ) {
+  constructor(number: number, start: (send: (call: ServerCall) => Promise<unknown>) => Promise<WorkResult>) {
+    this.number = number;
     start((call) => this.#send(call)).then(
       (end) => this.#push({ kind: 'ended', end }),
       (error: unknown) => this.#push({ kind: 'failed', error }),

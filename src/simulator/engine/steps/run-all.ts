@@ -19,13 +19,15 @@ export function runAllUntilIdle(world: World): Promise<void> {
 
 /** Gives each process a turn in the order of the scenario, and another one whenever it may have got new work. */
 class Turns {
+  readonly world: World;
   readonly #due: Set<Process>;
   /** The processes whose last turn ended at a limit. Another process may still unblock them. */
   readonly #stuck = new Set<Process>();
   readonly #maxUnits: number;
   #units = 0;
 
-  constructor(readonly world: World) {
+  constructor(world: World) {
+    this.world = world;
     const { base, perItem } = limits.unitsOfAll;
     this.#due = new Set(world.processes.values());
     this.#maxUnits = base + perItem * countRowsAndRecords(world.recorder.monitor.world);

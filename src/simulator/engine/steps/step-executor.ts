@@ -20,10 +20,13 @@ const emptyScope: Scope = { memory: new ActorMemory({}), item: null, lastFetched
 
 /** Dispatches a step to its function in world-steps.ts or actor-steps.ts. `StepRunner` and the explorer both use it. */
 export class StepExecutor {
-  constructor(
-    readonly world: World,
-    readonly checker: ExpectationChecker,
-  ) {}
+  readonly world: World;
+  readonly checker: ExpectationChecker;
+
+  constructor(world: World, checker: ExpectationChecker) {
+    this.world = world;
+    this.checker = checker;
+  }
 
   async execute(step: Step, plan: FaultPlan): Promise<void> {
     const { world, checker } = this;

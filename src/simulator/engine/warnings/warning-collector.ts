@@ -21,6 +21,7 @@ import { UnreadRecords } from './unread-records.js';
 
 /** Shows each step of a run to the watchers, and keeps the first warning of each kind for a written step. */
 export class WarningCollector {
+  readonly world: World;
   /** The `effectKey` of each step that had an effect. */
   readonly effectiveSteps = new Set<string>();
   readonly #warnings = new Map<string, RunWarning>();
@@ -43,7 +44,8 @@ export class WarningCollector {
   #current: WatchedStep | null = null;
   #seenEvents: number;
 
-  constructor(readonly world: World) {
+  constructor(world: World) {
+    this.world = world;
     this.#seenEvents = world.recorder.events.length;
   }
 

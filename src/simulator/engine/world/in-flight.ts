@@ -13,9 +13,12 @@ interface Message {
 
 /** Delayed requests, late replies and connection losses that the server has yet to notice, in order of sending. */
 export class InFlightMessages {
+  readonly afterArrival: () => Promise<void>;
   #messages: Message[] = [];
 
-  constructor(readonly afterArrival: () => Promise<void>) {}
+  constructor(afterArrival: () => Promise<void>) {
+    this.afterArrival = afterArrival;
+  }
 
   add(sender: string, arrival: Arrival, now: Instant, arrive: () => Promise<void>, content?: unknown): void {
     const instant = arrival.at === 'after' ? now + arrival.milliseconds : null;

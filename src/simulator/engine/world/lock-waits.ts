@@ -16,11 +16,14 @@ export interface Waiter {
  * that released the lock. Their senders continue later, once the current step has done its work.
  */
 export class LockWaits {
+  private readonly now: () => Instant;
   readonly #waiters = new Map<Session, Waiter>();
   #resumed: ResumedStatement[] = [];
   #continuations: (() => Promise<void>)[] = [];
 
-  constructor(private readonly now: () => Instant) {}
+  constructor(now: () => Instant) {
+    this.now = now;
+  }
 
   addWaiter(waiter: Waiter): void {
     this.#waiters.set(waiter.session, waiter);

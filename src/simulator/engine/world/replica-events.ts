@@ -17,12 +17,14 @@ interface TouchedPartition {
  * but the trace needs every log end offset.
  */
 export class ReplicaEvents {
+  readonly broker: Broker;
+  readonly world: WorldState;
   readonly #touched = new Map<string, TouchedPartition>();
 
-  constructor(
-    readonly broker: Broker,
-    readonly world: WorldState,
-  ) {}
+  constructor(broker: Broker, world: WorldState) {
+    this.broker = broker;
+    this.world = world;
+  }
 
   /** Call it with every event, in order. */
   track(event: BrokerEvent): ReplicasChanged[] {

@@ -13,14 +13,16 @@ interface Standby {
 
 /** Decides when each PostgreSQL replica replays the commits of its primary. */
 export class Replication {
+  readonly now: () => Instant;
+  readonly onReplayed: (committed: RowsCommitted) => void;
   /** The commit times of each primary, starting with its definition. */
   readonly #commits = new Map<string, Instant[]>();
   readonly #standbys = new Map<string, Standby>();
 
-  constructor(
-    readonly now: () => Instant,
-    readonly onReplayed: (committed: RowsCommitted) => void,
-  ) {}
+  constructor(now: () => Instant, onReplayed: (committed: RowsCommitted) => void) {
+    this.now = now;
+    this.onReplayed = onReplayed;
+  }
 
   add(replica: Replica, spec: ReplicaSpec): void {
     if (!this.#commits.has(spec.of)) this.#commits.set(spec.of, [this.now()]);

@@ -25,11 +25,14 @@ const outboxTable = 'outbox';
  * database is its position.
  */
 export class Slots {
+  readonly recorder: Recorder;
   readonly #slots = new Map<string, Slot>();
   readonly #commits = new Map<string, RowsCommitted[]>();
   #scannedEvents = 0;
 
-  constructor(readonly recorder: Recorder) {}
+  constructor(recorder: Recorder) {
+    this.recorder = recorder;
+  }
 
   /** The initial slot predates the seed rows, so it streams them too. */
   create(owner: string, database: string): void {

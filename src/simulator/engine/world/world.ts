@@ -32,13 +32,14 @@ export interface WorldOptions {
 
 /** Everything that steps act on: the servers, and the participants of a scenario. */
 export class World extends Servers {
+  readonly options: WorldOptions;
   readonly processes = new Map<string, Process>();
   /** Null if no process runs a module. */
   modules: ModuleRuntime | null = null;
   chooseFault: FaultChooser | null = null;
   readonly #actors = new Map<string, Actor>();
 
-  private constructor(readonly options: WorldOptions) {
+  private constructor(options: WorldOptions) {
     const { scenario, branch, variant, server, recorder } = options;
     const { broker, topics } = scenario;
     const clients = describeParticipants(scenario, variant);
@@ -52,6 +53,7 @@ export class World extends Servers {
       clients,
       observed: OBSERVATIONS,
     });
+    this.options = options;
   }
 
   /** @throws ScenarioFailed if PostgreSQL rejects a database definition. */

@@ -57,6 +57,7 @@ const maxSums = 65_536;
 
 /** The sums for one key of the counter. */
 class Tally {
+  readonly key: string;
   initialValue = 0n;
   actual = 0n;
   step = 0;
@@ -68,7 +69,9 @@ class Tally {
   /** The amounts of the events in a dead-letter topic, which are not in `events`. */
   readonly deadLettered: bigint[] = [];
 
-  constructor(readonly key: string) {}
+  constructor(key: string) {
+    this.key = key;
+  }
 
   get expected(): bigint {
     return this.events.reduce((sum, { amount }) => sum + amount, this.initialValue);

@@ -62,15 +62,18 @@ interface FailedAttempt {
 }
 
 class CastSearch {
+  private readonly statement: BoundStatement;
+  private readonly traits: readonly ValueTraits[];
+  private readonly describer: Describer;
   /** The first attempt that got each error. */
   readonly #failedAttempts = new Map<string, FailedAttempt>();
   #attemptCount = 0;
 
-  constructor(
-    private readonly statement: BoundStatement,
-    private readonly traits: readonly ValueTraits[],
-    private readonly describer: Describer,
-  ) {}
+  constructor(statement: BoundStatement, traits: readonly ValueTraits[], describer: Describer) {
+    this.statement = statement;
+    this.traits = traits;
+    this.describer = describer;
+  }
 
   async run(): Promise<Casts> {
     const casts = await this.#resolveErrors(this.traits.map(() => null));

@@ -52,11 +52,13 @@ export interface Code {
 
 /** An error in program code. `line` is 1-based. */
 export class CodeProblem extends Error {
-  constructor(
-    readonly line: number,
-    readonly why: LocalText,
-  ) {
+  readonly line: number;
+  readonly why: LocalText;
+
+  constructor(line: number, why: LocalText) {
     super(why.en);
+    this.line = line;
+    this.why = why;
   }
 }
 

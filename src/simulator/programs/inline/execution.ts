@@ -59,6 +59,8 @@ interface Iteration {
 }
 
 export class CodeExecution {
+  private readonly ports: CodePorts;
+  private readonly trigger: Trigger;
   /** The rows changed and the records sent in this pass. */
   readonly sideEffects: unknown[] = [];
   /** The topics that have acknowledged a record. */
@@ -84,10 +86,10 @@ export class CodeExecution {
   /** The main code and the running `on` section; null before an error. */
   #recoveringCode: Code | null = null;
 
-  constructor(
-    private readonly ports: CodePorts,
-    private readonly trigger: Trigger,
-  ) {}
+  constructor(ports: CodePorts, trigger: Trigger) {
+    this.ports = ports;
+    this.trigger = trigger;
+  }
 
   /**
    * Runs the code. An error stops it, rolls back its transaction and runs the matching `on` section. A section that

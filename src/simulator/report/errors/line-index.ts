@@ -6,9 +6,11 @@ export interface LineAndColumn {
 
 /** Converts offsets in a text to lines and columns. */
 export class LineIndex {
+  readonly text: string;
   readonly #starts: readonly number[];
 
-  constructor(readonly text: string) {
+  constructor(text: string) {
+    this.text = text;
     const starts = [0];
     for (const newline of text.matchAll(/\n/g)) starts.push(newline.index + 1);
     this.#starts = starts;

@@ -26,6 +26,8 @@ export interface NarratedStep extends StepEvents {
 
 /** Converts a run's steps, in order, into moments. Every report format takes its text from these moments. */
 export class Narrator {
+  readonly scenario: Scenario;
+  readonly sessions: SessionHistory | undefined;
   readonly #hidesAuthorTexts: boolean;
   #alwaysShowsQuestions = false;
   /** After a failure, the answers of a quiz may no longer be true. */
@@ -39,12 +41,9 @@ export class Narrator {
   #unusedTopics: ReadonlySet<string> = new Set();
 
   /** With `sessions`, a sentence names the session that sends a statement instead of its owner. */
-  constructor(
-    readonly scenario: Scenario,
-    variant: string | null,
-    readonly sessions?: SessionHistory,
-    lookahead?: Lookahead,
-  ) {
+  constructor(scenario: Scenario, variant: string | null, sessions?: SessionHistory, lookahead?: Lookahead) {
+    this.scenario = scenario;
+    this.sessions = sessions;
     this.setLookahead(lookahead);
     this.#hidesAuthorTexts = !showsAuthorTexts(scenario, variant);
   }

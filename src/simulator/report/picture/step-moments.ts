@@ -35,6 +35,9 @@ interface Draft extends Pick<PictureMoment, 'actor' | 'label' | 'message' | 'out
 
 /** Attaches state changes to a step's moments, and merges moments that belong in the same frame of the picture. */
 export class StepMoments {
+  readonly step: NarratedStep;
+  readonly heading: LocalText;
+  readonly state: RunState;
   readonly #drafts: Draft[] = [];
   /** Changes buffered until their operation's moment, because they precede the operation in the trace. */
   #pendingChanges: PictureChange[] = [];
@@ -42,11 +45,11 @@ export class StepMoments {
   #clockBefore = 0;
   #hasGroupChanged = false;
 
-  constructor(
-    readonly step: NarratedStep,
-    readonly heading: LocalText,
-    readonly state: RunState,
-  ) {}
+  constructor(step: NarratedStep, heading: LocalText, state: RunState) {
+    this.step = step;
+    this.heading = heading;
+    this.state = state;
+  }
 
   /** Applies the step's events to the run's state, and returns each moment with the event that began it. */
   build(): { readonly moment: PictureMoment; readonly event: TraceEvent }[] {

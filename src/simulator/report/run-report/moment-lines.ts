@@ -99,6 +99,9 @@ export function operationLines(operation: OperationDone, world: WorldState, form
 
 /** Packs the successes of a unit of work into one line, and prints everything else on separate lines. */
 class MomentWriter {
+  readonly stepActor: string | null;
+  readonly headingEvents: ReadonlySet<TraceEvent>;
+  readonly format: Formatter;
   readonly #lines: string[] = [];
   #successes: string[] = [];
   /** The unit of work or the actor that the current line belongs to. */
@@ -108,11 +111,11 @@ class MomentWriter {
   readonly #backgroundCounts = new Map<TraceEvent['kind'], number>();
   #omittedCount = 0;
 
-  constructor(
-    readonly stepActor: string | null,
-    readonly headingEvents: ReadonlySet<TraceEvent>,
-    readonly format: Formatter,
-  ) {}
+  constructor(stepActor: string | null, headingEvents: ReadonlySet<TraceEvent>, format: Formatter) {
+    this.stepActor = stepActor;
+    this.headingEvents = headingEvents;
+    this.format = format;
+  }
 
   add({ kind, event, actor, brief, notes, request }: Moment, unit: string | null): void {
     const { format } = this;

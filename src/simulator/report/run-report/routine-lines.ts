@@ -7,11 +7,14 @@ import type { Lookahead } from '../narration/violation.js';
 
 /** Collects the steps of a routine, and renders them under one heading. */
 export class RoutineLines {
+  readonly format: Formatter;
   readonly #summaries: string[] = [];
   readonly #stateLines: string[] = [];
   #hasShownHint = false;
 
-  constructor(readonly format: Formatter) {}
+  constructor(format: Formatter) {
+    this.format = format;
+  }
 
   /** Returns the routine that contains `step`, unless the reader asked for details or `--predict` asks about it. */
   find(step: number, lookahead: Lookahead | undefined): Routine | undefined {

@@ -45,6 +45,8 @@ const emptyStep: StepText = ['', '', ''];
  * `header` once; then `beginBranch`, `addEvent` and `branchEnd` for each branch; then `comparison` and `closing`.
  */
 export class RunReport {
+  readonly scenario: Scenario;
+  readonly options: ReportOptions;
   readonly format: Formatter;
   readonly #steps = new StepCollector();
   #narrator: Narrator;
@@ -62,11 +64,9 @@ export class RunReport {
   #unusedNames: ReadonlySet<string> = new Set();
   #hasExplainedRetry = false;
 
-  constructor(
-    readonly scenario: Scenario,
-    readonly options: ReportOptions,
-    textOptions: TextOptions,
-  ) {
+  constructor(scenario: Scenario, options: ReportOptions, textOptions: TextOptions) {
+    this.scenario = scenario;
+    this.options = options;
     this.format = new Formatter(options.lang, textOptions);
     this.#narrator = new Narrator(scenario, options.variant);
     this.#termHints = textOptions.offersTerms ? new TermHints(scenario, this.format) : null;

@@ -50,16 +50,15 @@ function termsIntroducedBefore(id: string): GlossaryTerm[] {
 
 /** Collects the glossary terms that a lesson's report uses, for one `explain` hint at its end. */
 export class TermHints {
+  readonly format: Formatter;
   readonly #knownTerms: Set<GlossaryTerm>;
   /** Names that must not be mistaken for terms: a participant may be called `publisher` or `consumer`. */
   readonly #names: ReadonlySet<string>;
   /** In order of first appearance. */
   readonly #newTerms: GlossaryTerm[] = [];
 
-  constructor(
-    { id, processes, actors }: Scenario,
-    readonly format: Formatter,
-  ) {
+  constructor({ id, processes, actors }: Scenario, format: Formatter) {
+    this.format = format;
     this.#knownTerms = new Set([...everydayTerms, ...termsIntroducedBefore(id)]);
     this.#names = new Set([...processes, ...actors].map(({ name }) => name));
   }

@@ -22,10 +22,13 @@ const texts = {
 
 /** Prints each warning once: at its step, or at the end if the report does not show that step. */
 export class WarningLines {
+  readonly format: Formatter;
   /** The step numbers of the printed warnings, by `warningKey`. */
   readonly #printed = new Map<string, number>();
 
-  constructor(readonly format: Formatter) {}
+  constructor(format: Formatter) {
+    this.format = format;
+  }
 
   atStep(step: number, warnings: readonly RunWarning[] = []): string[] {
     // The steps of a replay are generated, so their author cannot answer a warning.

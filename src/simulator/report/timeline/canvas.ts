@@ -21,6 +21,7 @@ export interface Span {
 
 /** Collects a drawing from left to right. */
 export class Canvas {
+  readonly laneGap: number;
   column: Column = { at: 0, left: 0, middle: 14, right: 28, shapes: [] };
   readonly columns = [this.column];
   readonly spans: Span[] = [];
@@ -28,7 +29,9 @@ export class Canvas {
   /** The first column of each stroke and mark. */
   readonly firstUse = new Map<Stroke | Mark, number>();
 
-  constructor(readonly laneGap: number) {}
+  constructor(laneGap: number) {
+    this.laneGap = laneGap;
+  }
 
   addColumn(width: number): void {
     const { at, right: left } = this.column;

@@ -29,9 +29,12 @@ import { childOf, newList, newMap, newScalar, textOf } from './nodes.js';
 
 /** Limits how much text expansion can add, because a few nested definitions can expand to billions of steps. */
 export class ExpansionBudget {
+  readonly reader: Reader;
   #remainingCharacters: number = limits.scenarioBytes;
 
-  constructor(readonly reader: Reader) {}
+  constructor(reader: Reader) {
+    this.reader = reader;
+  }
 
   get isSpent(): boolean {
     return this.#remainingCharacters < 0;
@@ -63,20 +66,34 @@ interface Scope {
 
 /** Replaces each `do` with the plain steps of its definition. */
 export class StepExpander {
+  readonly definitions: ReadonlyMap<string, readonly Node[]>;
+  /** The variant being expanded; null for the scenario as written. */
+  readonly variant: string | null;
+  /**
+   * The `do` steps in the scenario as written. The default expander fills this set, and the variants' expanders read
+   * it.
+   */
+  readonly defaultUses: Set<Node>;
+  /** The names of the declared processes and actors. */
+  readonly participants: ReadonlySet<string>;
+  readonly budget: ExpansionBudget;
+  readonly reader: Reader;
+
   constructor(
-    readonly definitions: ReadonlyMap<string, readonly Node[]>,
-    /** The variant being expanded; null for the scenario as written. */
-    readonly variant: string | null,
-    /**
-     * The `do` steps in the scenario as written. The default expander fills this set, and the variants' expanders read
-     * it.
-     */
-    readonly defaultUses: Set<Node>,
-    /** The names of the declared processes and actors. */
-    readonly participants: ReadonlySet<string>,
-    readonly budget: ExpansionBudget,
-    readonly reader: Reader,
-  ) {}
+    definitions: ReadonlyMap<string, readonly Node[]>,
+    variant: string | null,
+    defaultUses: Set<Node>,
+    participants: ReadonlySet<string>,
+    budget: ExpansionBudget,
+    reader: Reader,
+  ) {
+    this.definitions = definitions;
+    this.variant = variant;
+    this.defaultUses = defaultUses;
+    this.participants = participants;
+    this.budget = budget;
+    this.reader = reader;
+  }
 
   /** Expands a step list. Each new step gets the source position of the `do` step that produced it. */
   expand(list: Node): Node {

@@ -88,8 +88,11 @@ function errorNode(errors: readonly string[], document: Document<Node>): Node {
 }
 
 class RequestLiteral {
+  readonly text: string;
+
   /** The text may come from a replay token, so it must not be able to add YAML of its own. */
-  constructor(readonly text: string) {
+  constructor(text: string) {
+    this.text = text;
     assert(/^[\w.+-]+$/.test(text), 'a request literal is not a number or a boolean');
   }
 }

@@ -3,11 +3,14 @@ import type { Reader } from '../../../common/yaml/reader.js';
 
 /** Shared steps are linked once per branch. This finds their errors that arise in only some branches. */
 export class BranchErrors {
+  readonly reader: Reader;
   readonly #branches = new Set<string>();
   /** The branch in which each error arose, if the error lies outside the branch's own text. */
   readonly #sharedErrors = new Map<Diagnostic, string>();
 
-  constructor(readonly reader: Reader) {}
+  constructor(reader: Reader) {
+    this.reader = reader;
+  }
 
   record<T>(branch: string, ownText: Span, link: () => T): T {
     const { diagnostics } = this.reader;

@@ -9,12 +9,15 @@ import type { SymbolTable } from './symbol-table.js';
  * names here, because a restart may bring them back.
  */
 export class ActorVariables {
+  readonly symbols: SymbolTable;
   readonly #names = new Map<string, Set<string>>();
 
   /** The `as` names of invalid steps. */
   readonly #brokenNames = new Set<string>();
 
-  constructor(readonly symbols: SymbolTable) {}
+  constructor(symbols: SymbolTable) {
+    this.symbols = symbols;
+  }
 
   add(actor: string, name: string): void {
     this.#namesOf(actor).add(name);

@@ -40,17 +40,19 @@ type ParsedInvariant = NonNullable<ParsedBranch['invariants']>[number];
 
 /** Turns the grammar's output into a `Scenario`: resolves names and applies defaults. Errors go to `reader`. */
 export class Linker {
+  readonly expanded: ExpandedScenario;
+  readonly reader: Reader;
+  readonly readFile: ReadFile;
   readonly symbols: SymbolTable;
   readonly parsed: ParsedScenario;
   #stepCount = 0;
   readonly #branchErrors: BranchErrors;
   readonly #branchSchemaFiles: string[] = [];
 
-  constructor(
-    readonly expanded: ExpandedScenario,
-    readonly reader: Reader,
-    readonly readFile: ReadFile,
-  ) {
+  constructor(expanded: ExpandedScenario, reader: Reader, readFile: ReadFile) {
+    this.expanded = expanded;
+    this.reader = reader;
+    this.readFile = readFile;
     this.parsed = expanded.parsed;
     this.symbols = new SymbolTable(reader);
     this.#branchErrors = new BranchErrors(reader);

@@ -48,6 +48,7 @@ interface LinkedAction {
  * action, and this class adds the modifiers.
  */
 export class StepLinker {
+  readonly symbols: SymbolTable;
   readonly #reader: Reader;
   readonly #variables: ActorVariables;
   /** The step index of each label. */
@@ -55,7 +56,8 @@ export class StepLinker {
   #elapsedMilliseconds = 0;
   #sentRecords = 0;
 
-  constructor(readonly symbols: SymbolTable) {
+  constructor(symbols: SymbolTable) {
+    this.symbols = symbols;
     this.#reader = symbols.reader;
     this.#variables = new ActorVariables(symbols);
   }

@@ -24,6 +24,7 @@ export interface DatabaseSymbol extends TableNames {
  * error if the name is unknown; one that takes a string does not.
  */
 export class SymbolTable {
+  readonly reader: Reader;
   topics: readonly TopicSpec[] = [];
   broker: ConfigValues = {};
   databases: readonly DatabaseSymbol[] = [];
@@ -38,7 +39,9 @@ export class SymbolTable {
   invariantsAreValid = true;
   readonly #raisedPartitionCounts = new Map<string, number>();
 
-  constructor(readonly reader: Reader) {}
+  constructor(reader: Reader) {
+    this.reader = reader;
+  }
 
   /** A copy that one branch may change without affecting the others. */
   forBranch(): SymbolTable {

@@ -18,10 +18,12 @@ interface LogEvidence {
 }
 
 export class AttemptLogs {
+  private readonly evidence: LogEvidence;
   readonly tables: readonly string[];
   readonly jobTables: readonly string[];
 
-  constructor(private readonly evidence: LogEvidence) {
+  constructor(evidence: LogEvidence) {
+    this.evidence = evidence;
     const { tables } = evidence.observed;
     this.jobTables = tables.flatMap(({ name }) => (this.holdsJobs(name) ? name : []));
     this.tables = tables.flatMap((table) =>

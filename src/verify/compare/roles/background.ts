@@ -14,11 +14,13 @@ export function changedColumns({ before, after }: RowChange): number[] {
  * have both.
  */
 export class BackgroundWrites {
+  private readonly observed: BaselineAnalysis;
   /** The row changes from commits that resemble no background commit. */
   private readonly inputChanges: readonly RowChange[];
   private readonly idleChanges: readonly RowChange[];
 
-  constructor(private readonly observed: BaselineAnalysis) {
+  constructor(observed: BaselineAnalysis) {
+    this.observed = observed;
     const { commits, idleCommits } = observed.observations;
     const commitSignature = (commit: Commit) =>
       JSON.stringify([...new Set(commit.map((row) => `${row.table} ${row.kind} ${changedColumns(row)}`))].sort());

@@ -52,6 +52,9 @@ export interface NewRow {
 
 /** Indexes the baseline observations for role inference. */
 export class BaselineAnalysis {
+  readonly observations: Observations;
+  readonly seed: Seed;
+  readonly knownValues: KnownValues;
   /** For each run, every version of each row that is not in the seed, and the records and calls. */
   readonly entries: readonly (readonly Entry[])[];
   /** The tables at the end of the first run. */
@@ -64,11 +67,10 @@ export class BaselineAnalysis {
   private readonly values = new Map<string, Leaf[]>();
   private readonly intermediateValues = new Set<string>();
 
-  constructor(
-    readonly observations: Observations,
-    readonly seed: Seed,
-    readonly knownValues: KnownValues,
-  ) {
+  constructor(observations: Observations, seed: Seed, knownValues: KnownValues) {
+    this.observations = observations;
+    this.seed = seed;
+    this.knownValues = knownValues;
     const [first = []] = observations.runs;
     this.entries = observations.runs.map((run) => distinctEntries(run, seed));
     this.tables = first.at(-1)?.tables ?? [];

@@ -10,13 +10,15 @@ const callShape = (entry: Entry): string =>
 
 /** The kinds of call that the baseline makes, at startup and for its inputs. */
 export class BaselineCalls {
+  private readonly evidence: RoleEvidence;
   /** Null until the baseline has run. */
   private readonly signatures: ReadonlySet<string> | null;
   private readonly startupCallsByShape: ReadonlyMap<string, readonly Entry[]>;
   /** The shapes of the startup calls that also follow an input. */
   private readonly sharedShapes: ReadonlySet<string>;
 
-  constructor(private readonly evidence: RoleEvidence) {
+  constructor(evidence: RoleEvidence) {
+    this.evidence = evidence;
     const { entries, observations } = evidence.observed;
     const calls = entries.flat().filter(({ call }) => call !== null);
     this.signatures = entries.length > 0 ? new Set(calls.map(callSignature)) : null;

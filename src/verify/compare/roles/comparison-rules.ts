@@ -27,10 +27,12 @@ export function ignoreEntriesFor(difference: Difference): string[] {
  * them.
  */
 export class ComparisonRules {
+  private readonly entries: readonly string[];
   private readonly usedEntries = new Set<string>();
   private readonly hasValueRules: boolean;
 
-  constructor(private readonly entries: readonly string[]) {
+  constructor(entries: readonly string[]) {
+    this.entries = entries;
     this.hasValueRules = entries.some((entry) => entry.includes('='));
   }
 

@@ -10,12 +10,11 @@ const entryKey = ({ sink, item }: Entry): string => JSON.stringify([sink.name, i
 
 /** Tracks which of its own records the service had fetched when it inserted each row. Empty with a single database. */
 export class ConsumedRecords {
+  private readonly observed: BaselineAnalysis;
   private readonly byRow = new Map<Entry, ReadonlySet<Entry>>();
 
-  constructor(
-    private readonly observed: BaselineAnalysis,
-    sent: readonly Entry[],
-  ) {
+  constructor(observed: BaselineAnalysis, sent: readonly Entry[]) {
+    this.observed = observed;
     const { commits, fetchedBefore, runs } = observed.observations;
     if (!fetchedBefore) return;
     const byKey = new Map(sent.map((entry) => [entryKey(entry), entry]));

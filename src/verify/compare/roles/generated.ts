@@ -35,6 +35,8 @@ const isEnumWord = (word: string): boolean => ENUM_SPELLING.test(word) && !/\d/.
 
 /** Detects generated ids and times in a value, from their format and from what varies between the baseline runs. */
 export class GeneratedValues {
+  private readonly observed: BaselineAnalysis;
+  private readonly clock: () => number;
   readonly sequences: Sequences;
   /** The kind learned for each slot (a word position in a field) that cannot be classified by format alone. */
   private readonly kindBySlot = new Map<string, 'id' | 'varies'>();
@@ -47,10 +49,9 @@ export class GeneratedValues {
   private readonly fixedTimes = new Set<string>();
   private readonly startedAt: number;
 
-  constructor(
-    private readonly observed: BaselineAnalysis,
-    private readonly clock: () => number,
-  ) {
+  constructor(observed: BaselineAnalysis, clock: () => number) {
+    this.observed = observed;
+    this.clock = clock;
     this.startedAt = clock();
     this.sequences = new Sequences(observed);
     if (observed.entries.length < 2) return;

@@ -34,13 +34,15 @@ interface Payload {
 }
 
 export class MessageTables {
+  private readonly observed: BaselineAnalysis;
+  private readonly generated: GeneratedValues;
+  private readonly messages: MessageIndex;
   readonly tables = new Map<string, MessageTable>();
 
-  constructor(
-    private readonly observed: BaselineAnalysis,
-    private readonly generated: GeneratedValues,
-    private readonly messages: MessageIndex,
-  ) {
+  constructor(observed: BaselineAnalysis, generated: GeneratedValues, messages: MessageIndex) {
+    this.observed = observed;
+    this.generated = generated;
+    this.messages = messages;
     const candidates = observed.tables.flatMap((table) => {
       const rows = observed.newRows.get(table.name) ?? [];
       return rows.length > 0 ? [{ table, rows }] : [];

@@ -17,6 +17,8 @@ const MAX_CANDIDATES = 50;
 
 /** The messages of the first baseline run, and the values that link them to rows. */
 export class MessageIndex {
+  private readonly observed: BaselineAnalysis;
+  private readonly generated: GeneratedValues;
   /** The records that the service produced and the calls that it made. */
   readonly sent: readonly Entry[];
   readonly consumed: ConsumedRecords;
@@ -27,10 +29,9 @@ export class MessageIndex {
   private readonly inputIds: ReadonlySet<string>;
   private readonly links = new WeakMap<Leaf, string[]>();
 
-  constructor(
-    private readonly observed: BaselineAnalysis,
-    private readonly generated: GeneratedValues,
-  ) {
+  constructor(observed: BaselineAnalysis, generated: GeneratedValues) {
+    this.observed = observed;
+    this.generated = generated;
     const { knownValues, entries, observations } = observed;
     this.sent = (entries[0] ?? []).filter(({ table }) => table === null);
     this.consumed = new ConsumedRecords(observed, this.sent);

@@ -21,10 +21,12 @@ interface Evidence {
  * must hold only whole inputs that change no other table or topic, while another input does some work.
  */
 export class RejectedInputs {
+  private readonly evidence: Evidence;
   /** For each dead-letter table or topic, the contents of the inputs in it. */
   private readonly contentsBySink = new Map<string, (readonly Leaf[])[]>();
 
-  constructor(private readonly evidence: Evidence) {
+  constructor(evidence: Evidence) {
+    this.evidence = evidence;
     const { observed } = evidence;
     const namedEntries = (observed.entries[0] ?? []).filter(
       ({ call, sink }) => !call && isDeadLetterName(observed.unqualifiedName(sink)),

@@ -14,6 +14,7 @@ import { RejectedInputs } from './rejected-inputs.js';
  * generated id or an input value.
  */
 export class RoleEvidence {
+  readonly observed: BaselineAnalysis;
   readonly generated: GeneratedValues;
   readonly messages: MessageIndex;
   readonly messageTables: MessageTables;
@@ -24,10 +25,8 @@ export class RoleEvidence {
   private readonly entriesByLink = new Map<string, Entry[]>();
   private readonly rowKeys = new Set<string>();
 
-  constructor(
-    readonly observed: BaselineAnalysis,
-    clock: () => number,
-  ) {
+  constructor(observed: BaselineAnalysis, clock: () => number) {
+    this.observed = observed;
     this.generated = new GeneratedValues(observed, clock);
     this.messages = new MessageIndex(observed, this.generated);
     this.messageTables = new MessageTables(observed, this.generated, this.messages);

@@ -41,6 +41,7 @@ const ruleNames = (entry: Entry): string[] =>
  * inspects names.
  */
 export class Roles {
+  private readonly observed: BaselineAnalysis;
   readonly evidence: RoleEvidence;
   readonly unrelatedRows: UnrelatedRows;
   private readonly baselineCalls: BaselineCalls;
@@ -51,13 +52,14 @@ export class Roles {
   private readonly callRoles = new Map<string, DuplicatesRole>();
 
   constructor(
-    private readonly observed: BaselineAnalysis,
+    observed: BaselineAnalysis,
     lists: {
       readonly ignore: readonly string[];
       readonly compare: readonly string[];
     },
     clock: () => number,
   ) {
+    this.observed = observed;
     this.evidence = new RoleEvidence(observed, clock);
     this.baselineCalls = new BaselineCalls(this.evidence);
     this.ignore = new ComparisonRules(lists.ignore);

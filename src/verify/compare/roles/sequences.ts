@@ -71,13 +71,15 @@ function explainValue(
 
 /** Finds the integers that come from sequences and offsets. */
 export class Sequences {
+  private readonly observed: BaselineAnalysis;
   /** Whether the service generates a numeric key that was not affected by shifting the sequences. */
   readonly hasUnshiftedKeys: boolean;
   private readonly examples = new Map<string, ShiftSample[]>();
   /** Maps a `table.column` key to its sequence, or to a placeholder name if its source is unknown. */
   private readonly unshiftedKeys = new Map<string, string>();
 
-  constructor(private readonly observed: BaselineAnalysis) {
+  constructor(observed: BaselineAnalysis) {
+    this.observed = observed;
     const { shifted } = observed.observations;
     if (shifted) this.learnOrigins(extractIntegers(distinctEntries(shifted.run, observed.seed)), shifted.shift);
     const keyNames = observed.tables.flatMap((table) => this.findUnshiftedKey(table) ?? []);

@@ -18,14 +18,16 @@ interface TableRoles {
  * the baseline leaves empty, has no input data, and refers to no business row.
  */
 export class UnrelatedRows {
+  private readonly roles: TableRoles;
+  private readonly compare: ComparisonRules;
   /** By a hash of the table and the business keys. Parsing these rows at every poll could take longer than the poll. */
   private readonly indexesByContent = new Map<string, ReadonlySet<number>>();
   private readonly indexesByTable = new WeakMap<Table, ReadonlySet<number>>();
 
-  constructor(
-    private readonly roles: TableRoles,
-    private readonly compare: ComparisonRules,
-  ) {}
+  constructor(roles: TableRoles, compare: ComparisonRules) {
+    this.roles = roles;
+    this.compare = compare;
+  }
 
   existIn(state: State): boolean {
     return state.tables.some((table) => this.findIndexes(table, state).size > 0);

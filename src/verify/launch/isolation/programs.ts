@@ -20,8 +20,11 @@ export type IsolationProblem =
   | { readonly reason: 'refused'; readonly detail: string };
 
 export class CannotIsolate extends Error {
-  constructor(readonly problem: IsolationProblem) {
+  readonly problem: IsolationProblem;
+
+  constructor(problem: IsolationProblem) {
     super(problem.reason === 'refused' ? problem.detail : problem.reason);
+    this.problem = problem;
   }
 }
 

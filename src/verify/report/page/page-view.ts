@@ -20,14 +20,12 @@ const maxTargetLength = 200;
 
 /** One verification in one language. */
 export class PageView extends ReportView {
+  readonly results: Results;
   readonly page: VerifyPageWording;
 
-  constructor(
-    subject: ReportSubject,
-    lang: Language,
-    readonly results: Results,
-  ) {
+  constructor(subject: ReportSubject, lang: Language, results: Results) {
     super(subject, lang, noWrapOptions);
+    this.results = results;
     this.page = pageWordings[lang];
   }
 

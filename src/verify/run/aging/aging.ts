@@ -16,6 +16,8 @@ const versionId = (time: WaitingTime) => `${timeId(time)} ${time.writtenAt}`;
 
 /** Ages the timestamps that a stalled service's abandoned work waits on, and restores them when the work is done. */
 export class Aging {
+  private readonly expectedState: ExpectedState;
+  readonly lastFaultAt: () => number;
   /** Every time that was aged, including those that were restored since. */
   readonly agedTimes: AgedTime[] = [];
   /** The observed time of the last aging. */
@@ -28,10 +30,9 @@ export class Aging {
   #waitingTimes: readonly WaitingTime[] = [];
   #inspectedState: State | null = null;
 
-  constructor(
-    private readonly expectedState: ExpectedState,
-    readonly lastFaultAt: () => number,
-  ) {
+  constructor(expectedState: ExpectedState, lastFaultAt: () => number) {
+    this.expectedState = expectedState;
+    this.lastFaultAt = lastFaultAt;
     this.#baselineValues = collectBaselineValues(expectedState.baseline.runs[0]);
   }
 

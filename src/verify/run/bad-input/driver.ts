@@ -30,6 +30,7 @@ const isDamaged = ({ lacking, duplicates }: Damage): boolean => lacking.length +
 
 /** Sends the inputs one at a time, past one that cannot succeed. The service must finish the others. */
 export class BadInputDriver extends ScheduleDriver {
+  readonly workload: BadInputWorkload;
   readonly #fault: PoisonFault;
   /** The inputs that were sent after the bad one. */
   readonly #laterInputs: number[] = [];
@@ -37,13 +38,9 @@ export class BadInputDriver extends ScheduleDriver {
   /** The expected state of the input that was sent last. */
   #expectedState: ExpectedState;
 
-  constructor(
-    harness: Harness,
-    schedule: Schedule,
-    context: DriverContext,
-    readonly workload: BadInputWorkload,
-  ) {
+  constructor(harness: Harness, schedule: Schedule, context: DriverContext, workload: BadInputWorkload) {
     super(harness, schedule, context);
+    this.workload = workload;
     this.#fault = assertDefined(schedule.faults.find(isPoison), 'fault');
     this.#expectedState = new ExpectedState(harness, context.baseline, this.#fault.input);
   }

@@ -28,16 +28,16 @@ export interface SideEffectAction {
 }
 
 export class SideEffectInjection extends Injection {
+  readonly fault: SideEffectFault;
+  readonly action: SideEffectAction;
   #occurrences = 0;
   /** The side effect that the rule last matched. */
   #lastMatched: SideEffect;
 
-  constructor(
-    readonly fault: SideEffectFault,
-    context: InjectionContext,
-    readonly action: SideEffectAction,
-  ) {
+  constructor(fault: SideEffectFault, context: InjectionContext, action: SideEffectAction) {
     super(context);
+    this.fault = fault;
+    this.action = action;
     const { servers, journal } = context.harness;
     const { change } = fault.faultPoint;
     const times = action.isPersistent ? Number.POSITIVE_INFINITY : 1;

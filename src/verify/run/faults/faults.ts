@@ -3,13 +3,20 @@ import type { Injection, InjectionContext } from './injection.js';
 
 /** The faults of one run. Each is armed when the previous one fires. */
 export class FaultSequence {
+  readonly faults: readonly Fault[];
+  readonly inject: (fault: Fault, context: InjectionContext) => Injection;
+  readonly context: InjectionContext;
   readonly #armed: Injection[] = [];
 
   constructor(
-    readonly faults: readonly Fault[],
-    readonly inject: (fault: Fault, context: InjectionContext) => Injection,
-    readonly context: InjectionContext,
-  ) {}
+    faults: readonly Fault[],
+    inject: (fault: Fault, context: InjectionContext) => Injection,
+    context: InjectionContext,
+  ) {
+    this.faults = faults;
+    this.inject = inject;
+    this.context = context;
+  }
 
   get isArmed(): boolean {
     return this.#armed.length > 0;

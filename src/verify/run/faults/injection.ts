@@ -20,12 +20,15 @@ export interface InjectionContext {
 
 /** One armed fault of a schedule. */
 export abstract class Injection {
+  readonly context: InjectionContext;
   hasFired = false;
   lastHitAt = 0;
   /** While this is set, the fault is still in progress and the state must not be checked. */
   isBusy = false;
 
-  constructor(readonly context: InjectionContext) {}
+  constructor(context: InjectionContext) {
+    this.context = context;
+  }
 
   /** Resolves when the fault's input can be sent. */
   async prepare(): Promise<void> {}

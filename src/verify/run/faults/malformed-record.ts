@@ -8,11 +8,11 @@ export const malformedRecord = { key: 'inbox-sim', value: '?not a message' };
 const oddValues: Readonly<Record<OddContent, string | null>> = { tombstone: null, empty: '{}' };
 
 export class MalformedRecordInjection extends Injection {
-  constructor(
-    context: InjectionContext,
-    readonly fault: GarbageFault,
-  ) {
+  readonly fault: GarbageFault;
+
+  constructor(context: InjectionContext, fault: GarbageFault) {
     super(context);
+    this.fault = fault;
   }
 
   /**

@@ -17,15 +17,14 @@ const always = Number.POSITIVE_INFINITY;
 
 /** Rejects one input's write, call or record every time. A rejection is not activity, because it may never end. */
 export class PermanentErrorInjection extends Injection {
+  readonly fault: PermanentErrorFault;
   #errorCount = 0;
   /** The call or the records of the first refused request. */
   #firstRequest: readonly SentTexts[] | null = null;
 
-  constructor(
-    context: InjectionContext,
-    readonly fault: PermanentErrorFault,
-  ) {
+  constructor(context: InjectionContext, fault: PermanentErrorFault) {
     super(context);
+    this.fault = fault;
     if ('shape' in fault) this.#refuseWrite(fault);
     else if (fault.send.kind === 'call') this.#refuseCall(fault);
     else this.#refuseRecords(fault);

@@ -42,10 +42,13 @@ export async function runPacedControl(harness: Harness, baseline: Baseline): Pro
 }
 
 class PacedSender {
+  readonly expectedState: ExpectedState;
   readonly #sideEffects: RecordedSideEffect[] = [];
   #writtenRows = 0;
 
-  constructor(readonly expectedState: ExpectedState) {}
+  constructor(expectedState: ExpectedState) {
+    this.expectedState = expectedState;
+  }
 
   async run(): Promise<PacedStep> {
     const { harness, baseline, input } = this.expectedState;

@@ -21,15 +21,18 @@ export function asModule(code: Code, role: CodeRole): Programs[string] {
 
 /** The work for one record, request or poll. */
 class Iteration {
+  readonly context: ProgramContext;
+  readonly fields: Fields;
+  readonly record: IncomingRecord | undefined;
   #transaction: pg.PoolClient | null = null;
   #result: Pick<pg.QueryResult, 'rows' | 'rowCount'> = { rows: [], rowCount: 0 };
   #columns: Fields = {};
 
-  constructor(
-    readonly context: ProgramContext,
-    readonly fields: Fields,
-    readonly record?: IncomingRecord,
-  ) {}
+  constructor(context: ProgramContext, fields: Fields, record?: IncomingRecord) {
+    this.context = context;
+    this.fields = fields;
+    this.record = record;
+  }
 
   async run(code: Code): Promise<undefined> {
     try {

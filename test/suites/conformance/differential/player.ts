@@ -40,12 +40,15 @@ interface Stage {
 
 /** Runs schedules on one engine, one after another. */
 export class Player {
+  readonly server: DatabaseServer;
   #stage: Stage | null = null;
   #played = 0;
   /** Statements that may have changed the tables since they were last restored. */
   #written = '';
 
-  constructor(readonly server: DatabaseServer) {}
+  constructor(server: DatabaseServer) {
+    this.server = server;
+  }
 
   async play(schedule: Schedule): Promise<Played> {
     const { database, sessions: all } = await this.#begin(schedule);

@@ -35,14 +35,17 @@ export function byPartition(deliveries: readonly Delivery[]): Delivery[] {
 
 /** A running client program, as described in programs/README.md. */
 export class Client extends Running {
+  readonly id: string;
+
   constructor(
     command: readonly string[],
     brokers: string,
-    readonly id: string,
+    id: string,
     feature: Feature | 'plain' = 'plain',
     env: NodeJS.ProcessEnv = {},
   ) {
     super(id, [...command, brokers, id, feature], env);
+    this.id = id;
   }
 
   /** Sends a command, and returns the line of its answer. */

@@ -22,16 +22,21 @@ export const partitions = [0, 1, 2];
 
 /** One test's broker, with a new topic of three partitions, and an admin client that looks at its state. */
 export class Stage {
+  readonly brokers: string;
+  /** Null if the clients talk to a real Kafka directly. */
+  readonly serve: Running | null;
+  readonly admin: Admin;
+  readonly topic: string;
+  readonly group: string;
   readonly #ends = partitions.map(() => 0);
 
-  private constructor(
-    readonly brokers: string,
-    /** Null if the clients talk to a real Kafka directly. */
-    readonly serve: Running | null,
-    readonly admin: Admin,
-    readonly topic: string,
-    readonly group: string,
-  ) {}
+  private constructor(brokers: string, serve: Running | null, admin: Admin, topic: string, group: string) {
+    this.brokers = brokers;
+    this.serve = serve;
+    this.admin = admin;
+    this.topic = topic;
+    this.group = group;
+  }
 
   static async open(broker: Broker, ...flags: readonly string[]): Promise<Stage> {
     const command = [process.execPath, bin, 'serve', '--lang', 'en', ...flags];

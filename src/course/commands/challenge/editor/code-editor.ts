@@ -60,16 +60,17 @@ const commands: Readonly<Record<string, (buffer: TextBuffer) => void>> = {
 
 /** A full-screen text editor for one part of a challenge, with notes below the text. */
 export class CodeEditor {
+  private readonly context: GameContext;
+  private readonly task: EditTask;
   readonly #buffer: TextBuffer;
   readonly #fullScreen = new FullScreen((columns, rows) => this.#render(columns, rows));
   #codeHeight = 0;
   #scrolledRows = 0;
   #tabCount = 0;
 
-  constructor(
-    private readonly context: GameContext,
-    private readonly task: EditTask,
-  ) {
+  constructor(context: GameContext, task: EditTask) {
+    this.context = context;
+    this.task = task;
     const row = (task.listMarkedLines()[0] ?? 1) - 1;
     this.#buffer = new TextBuffer(splitLines(task.text), row, task.part.kind === 'code' ? reindent : (lines) => lines);
   }

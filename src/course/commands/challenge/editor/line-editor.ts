@@ -11,12 +11,13 @@ type LineChoice = number | 'append' | 'done' | 'explain';
 
 /** Edits one part of a challenge through numbered menus, for screen readers and piped answers. */
 export class LineEditor {
+  private readonly context: GameContext;
+  private readonly task: EditTask;
   #lines: readonly string[];
 
-  constructor(
-    private readonly context: GameContext,
-    private readonly task: EditTask,
-  ) {
+  constructor(context: GameContext, task: EditTask) {
+    this.context = context;
+    this.task = task;
     this.#lines = splitLines(task.text);
   }
 

@@ -14,6 +14,8 @@ const indentationOf = (line: string) => line.slice(0, line.length - line.trimSta
 
 /** The text of the full-screen editor, and its editing commands. */
 export class TextBuffer {
+  /** Changes only the indentation. */
+  private readonly reindent: (lines: readonly string[]) => readonly string[];
   state: TextState;
   readonly #history: TextState[] = [];
   #cutLines: string[] = [];
@@ -23,12 +25,8 @@ export class TextBuffer {
   #afterRowMove: { readonly state: TextState; readonly column: number } | null = null;
   #afterRejectedEdit: TextState | null = null;
 
-  constructor(
-    lines: readonly string[],
-    row: number,
-    /** Changes only the indentation. */
-    private readonly reindent: (lines: readonly string[]) => readonly string[],
-  ) {
+  constructor(lines: readonly string[], row: number, reindent: (lines: readonly string[]) => readonly string[]) {
+    this.reindent = reindent;
     // The empty last line lets the student type or paste below the text.
     this.state = { lines: [...lines, ''], row: 0, column: 0 };
     this.moveTo(row, indentationOf(lines[row] ?? '').length);

@@ -48,6 +48,8 @@ export interface Election {
  * Running followers replicate immediately, so only the others need their own log end offset.
  */
 export class ReplicaSet {
+  readonly log: LeaderLog;
+  readonly nodeStates: ReadonlyMap<number, NodeState>;
   /** The replicas, in order of leader preference. */
   readonly all: readonly Replica[];
   #leader: Replica | null;
@@ -55,12 +57,9 @@ export class ReplicaSet {
   #epochStart = 0;
 
   /** Preferred leaders are assigned round-robin across a topic's partitions. */
-  constructor(
-    readonly log: LeaderLog,
-    nodes: readonly number[],
-    readonly nodeStates: ReadonlyMap<number, NodeState>,
-    now: Instant,
-  ) {
+  constructor(log: LeaderLog, nodes: readonly number[], nodeStates: ReadonlyMap<number, NodeState>, now: Instant) {
+    this.log = log;
+    this.nodeStates = nodeStates;
     const leaderIndex = log.partition % nodes.length;
     this.all = [...nodes.slice(leaderIndex), ...nodes.slice(0, leaderIndex)].map((node) => {
       const state = nodeStates.get(node) ?? 'running';

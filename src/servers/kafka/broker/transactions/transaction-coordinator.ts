@@ -22,15 +22,18 @@ interface TransactionEnd {
 
 /** Manages transactional ids and their transactions (`TransactionCoordinator`). It also allocates all producer ids. */
 export class TransactionCoordinator {
+  readonly offsets: OffsetStore;
+  readonly memory: MemoryBudget;
+  readonly emit: EmitEvent;
   readonly #producers = new Map<string, TransactionMetadata>();
   #lastProducerId = 0;
   #lastTransaction = 0;
 
-  constructor(
-    readonly offsets: OffsetStore,
-    readonly memory: MemoryBudget,
-    readonly emit: EmitEvent,
-  ) {}
+  constructor(offsets: OffsetStore, memory: MemoryBudget, emit: EmitEvent) {
+    this.offsets = offsets;
+    this.memory = memory;
+    this.emit = emit;
+  }
 
   newProducerId(): number {
     return ++this.#lastProducerId;

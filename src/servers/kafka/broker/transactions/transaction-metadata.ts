@@ -17,6 +17,10 @@ export const lastUsableEpoch = 2 ** 15 - 2;
 
 /** The coordinator's state for one transactional id, named after Kafka's class. */
 export class TransactionMetadata {
+  readonly transactionalId: string;
+  clientId: string;
+  producerId: number;
+  updatedAt: Instant;
   state: TransactionState = 'Empty';
   /** -1 until InitProducerId has succeeded. */
   epoch = -1;
@@ -41,12 +45,12 @@ export class TransactionMetadata {
    */
   readonly firstAttempts = new Map<PartitionLog, { readonly epoch: number; readonly sequence: number }>();
 
-  constructor(
-    readonly transactionalId: string,
-    public clientId: string,
-    public producerId: number,
-    public updatedAt: Instant,
-  ) {}
+  constructor(transactionalId: string, clientId: string, producerId: number, updatedAt: Instant) {
+    this.transactionalId = transactionalId;
+    this.clientId = clientId;
+    this.producerId = producerId;
+    this.updatedAt = updatedAt;
+  }
 
   get transactionRef(): TransactionName {
     return { transactionalId: this.transactionalId, transaction: this.transaction };

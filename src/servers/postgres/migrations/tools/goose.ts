@@ -67,6 +67,8 @@ const endsWithSemicolon = (line: string) =>
     .endsWith(';');
 
 class SectionReader {
+  private readonly text: string;
+  private readonly dialect: Dialect;
   /** The queries of the up sections, each with the comments before it. */
   readonly #queries: { start: number; end: number }[] = [];
   #section: string | null = null;
@@ -75,10 +77,10 @@ class SectionReader {
   #queryStart = 0;
   #commitsEach = false;
 
-  constructor(
-    private readonly text: string,
-    private readonly dialect: Dialect,
-  ) {}
+  constructor(text: string, dialect: Dialect) {
+    this.text = text;
+    this.dialect = dialect;
+  }
 
   read(): string {
     const { name, prefix, directive, allowsPreamble } = this.dialect;

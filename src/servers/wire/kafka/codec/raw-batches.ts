@@ -14,7 +14,11 @@ import { decodeRecords } from './records.js';
 
 /** The raw bytes of a batch that `decodeBatches` accepted. */
 class RawBatch implements EncodedBatch {
-  constructor(readonly bytes: Uint8Array) {}
+  readonly bytes: Uint8Array;
+
+  constructor(bytes: Uint8Array) {
+    this.bytes = bytes;
+  }
 
   readRecords(): readonly BatchRecord[] {
     return splitBatches(this.bytes).flatMap(({ attributes, count, baseTimestamp, bytes }) => {

@@ -6,14 +6,13 @@ const uuidBytes = 16;
 
 /** In flexible versions, a length is an unsigned varint that holds the length plus one, so that 0 means null. */
 export class StructReader extends ByteReader {
+  readonly maxItems: number;
   #itemCount = 0;
 
   /** `maxItems` limits the total number of items across all arrays. */
-  constructor(
-    bytes: Uint8Array,
-    readonly maxItems: number,
-  ) {
+  constructor(bytes: Uint8Array, maxItems: number) {
     super(bytes);
+    this.maxItems = maxItems;
   }
 
   struct({ isFlexible, regularFields, taggedFields, defaults }: Layout): Struct {

@@ -15,12 +15,13 @@ export function addressText({ host, port }: Address): string {
 type FailureKind = 'unreachable' | 'closed' | 'not-kafka' | 'dropped';
 
 export class SocketFailure extends ConnectionLost {
-  constructor(
-    readonly kind: FailureKind,
-    readonly address: Address,
-    message: string,
-  ) {
+  readonly kind: FailureKind;
+  readonly address: Address;
+
+  constructor(kind: FailureKind, address: Address, message: string) {
     super(message);
+    this.kind = kind;
+    this.address = address;
   }
 }
 
@@ -31,6 +32,8 @@ interface Waiter {
 
 /** One connection to a real broker. It sends only requests encoded by our codec, never raw client bytes. */
 export class BrokerSocket {
+  readonly address: Address;
+  readonly onEnd: (failure: SocketFailure) => void;
   readonly #socket: Socket;
   readonly #waiters: Waiter[] = [];
   readonly #splitter = new FrameSplitter(
@@ -40,10 +43,9 @@ export class BrokerSocket {
   #correlationId = 0;
   #failure: SocketFailure | null = null;
 
-  constructor(
-    readonly address: Address,
-    readonly onEnd: (failure: SocketFailure) => void,
-  ) {
+  constructor(address: Address, onEnd: (failure: SocketFailure) => void) {
+    this.address = address;
+    this.onEnd = onEnd;
     let isConnected = false;
     const { host, port } = address;
     this.#socket = connect({ host, port, noDelay: true, timeout: forwardLimits.answerMilliseconds })

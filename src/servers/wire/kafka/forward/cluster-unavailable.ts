@@ -9,15 +9,17 @@ export type UnavailableReason = 'unreachable' | 'tls' | 'sasl' | 'not-kafka' | '
 
 /** The cluster cannot be proxied. */
 export class ClusterUnavailable extends Error {
+  readonly reason: UnavailableReason;
+  /** The failing broker as HOST:PORT. It may differ from the broker that the user specified. */
+  readonly address: string;
+  /** Node's error message, or the request name and Kafka's error. Not localized. */
+  readonly detail: string;
   override readonly name = 'ClusterUnavailable';
 
-  constructor(
-    readonly reason: UnavailableReason,
-    /** The failing broker as HOST:PORT. It may differ from the broker that the user specified. */
-    readonly address: string,
-    /** Node's error message, or the request name and Kafka's error. Not localized. */
-    readonly detail: string,
-  ) {
+  constructor(reason: UnavailableReason, address: string, detail: string) {
     super(`${address}: ${reason}: ${detail}`);
+    this.reason = reason;
+    this.address = address;
+    this.detail = detail;
   }
 }

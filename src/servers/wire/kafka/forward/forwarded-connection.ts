@@ -21,16 +21,20 @@ const handlers: Handlers<ClusterApi> = {
 
 /** Forwards one client connection over a dedicated connection to a real broker. */
 export class ForwardedConnection implements ClusterConnection {
+  readonly forwarding: ForwardingState;
+  readonly host: PortHost;
+  readonly nodeId: number | null;
+  readonly disconnect: () => void;
   #socket: BrokerSocket | null = null;
   #inFlightApi: ApiName | null = null;
   #isClosed = false;
 
-  constructor(
-    readonly forwarding: ForwardingState,
-    readonly host: PortHost,
-    readonly nodeId: number | null,
-    readonly disconnect: () => void,
-  ) {}
+  constructor(forwarding: ForwardingState, host: PortHost, nodeId: number | null, disconnect: () => void) {
+    this.forwarding = forwarding;
+    this.host = host;
+    this.nodeId = nodeId;
+    this.disconnect = disconnect;
+  }
 
   async send(request: WireRequest): Promise<Draft<ReplyBody<ApiName>>> {
     if (this.#isClosed) throw new ConnectionLost('the connection is closed');

@@ -18,10 +18,13 @@ const noBytes = new Uint8Array();
  * when the expired member's request is rejected.
  */
 export class GroupEvents {
+  readonly emit: EmitChange;
   readonly #groups = new Map<string, Group>();
   readonly #offsets = new Map<string, Map<string, number>>();
 
-  constructor(readonly emit: EmitChange) {}
+  constructor(emit: EmitChange) {
+    this.emit = emit;
+  }
 
   members(): GroupMember[] {
     return [...this.#groups.values()].flatMap(({ group, members }) =>

@@ -17,12 +17,15 @@ const rememberedBatches = 50_000;
 
 /** Infers partition events from the cluster's replies. */
 export class LogEvents {
+  readonly emit: EmitChange;
   /** Recent batch keys in two generations, so that the older one can be dropped as a whole. */
   #newerBatches = new Set<string>();
   #olderBatches = new Set<string>();
   readonly #logStarts = new Map<string, number>();
 
-  constructor(readonly emit: EmitChange) {}
+  constructor(emit: EmitChange) {
+    this.emit = emit;
+  }
 
   /** Handles a Produce reply. A broker sends the same reply for a duplicate batch as for the original. */
   onProduce(

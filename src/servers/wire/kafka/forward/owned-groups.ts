@@ -31,17 +31,17 @@ export type GroupInspection =
  * anyone else.
  */
 export class OwnedGroups {
+  readonly brokers: Brokers;
+  readonly topics: OwnedTopics;
   /** Groups that the run wrote to but can no longer prove that it owns. */
   readonly unprovableNames = new Set<string>();
   readonly #ownedGroups = new Map<string, OwnedGroup>();
   readonly #foreignNames: Set<string>;
   readonly #inspections = new Map<string, Promise<GroupInspection>>();
 
-  constructor(
-    readonly brokers: Brokers,
-    readonly topics: OwnedTopics,
-    existingGroups: readonly string[],
-  ) {
+  constructor(brokers: Brokers, topics: OwnedTopics, existingGroups: readonly string[]) {
+    this.brokers = brokers;
+    this.topics = topics;
     this.#foreignNames = new Set(existingGroups);
   }
 

@@ -40,6 +40,8 @@ export const byName = (name: string): TopicName => ({ name, topicId: noUuid });
 
 /** Tracks which topics this run owns: those whose id the cluster returned in reply to our CreateTopics. */
 export class OwnedTopics {
+  readonly brokers: Brokers;
+  readonly emit: EmitChange;
   /** The owned topics that still exist, keyed by id. */
   readonly #liveTopics = new Map<string, OwnedTopic>();
   readonly #byName = new Map<string, OwnedTopic>();
@@ -51,11 +53,9 @@ export class OwnedTopics {
   readonly #unconfirmedNames = new Set<string>();
   #lastOperation: Promise<unknown> = Promise.resolve();
 
-  constructor(
-    readonly brokers: Brokers,
-    readonly emit: EmitChange,
-    existingTopics: readonly TopicMetadata[],
-  ) {
+  constructor(brokers: Brokers, emit: EmitChange, existingTopics: readonly TopicMetadata[]) {
+    this.brokers = brokers;
+    this.emit = emit;
     for (const topic of existingTopics) this.#recordMetadata(topic);
   }
 

@@ -29,14 +29,16 @@ interface Producer {
  * so each id is sent to the cluster with a prefix unique to this run.
  */
 export class OwnedTransactions {
+  readonly brokers: Brokers;
+  readonly emit: EmitChange;
   readonly #prefix = `inbox-sim-${randomBytes(8).toString('hex')}-`;
   readonly #producers = new Map<string, Producer>();
   #transactionCount = 0;
 
-  constructor(
-    readonly brokers: Brokers,
-    readonly emit: EmitChange,
-  ) {}
+  constructor(brokers: Brokers, emit: EmitChange) {
+    this.brokers = brokers;
+    this.emit = emit;
+  }
 
   addPrefix(transactionalId: string): string {
     return this.#prefix + transactionalId;

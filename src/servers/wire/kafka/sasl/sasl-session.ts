@@ -22,9 +22,12 @@ const mechanisms = ['PLAIN', ...scramHashes.keys()];
 
 /** The authentication of one connection. It is optional, but a client that begins it must finish it. */
 export class SaslSession {
+  private readonly credentials: Credentials;
   #exchange: { readonly name: string; readonly isBare: boolean; readonly mechanism: Mechanism } | null = null;
 
-  constructor(private readonly credentials: Credentials) {}
+  constructor(credentials: Credentials) {
+    this.credentials = credentials;
+  }
 
   /** After SaslHandshake v0, the messages of the mechanism are frames of their own, without a request header. */
   get expectsBareMessage(): boolean {

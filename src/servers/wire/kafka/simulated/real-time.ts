@@ -12,16 +12,18 @@ const tickPause = { factor: 10, min: 2, max: 100 };
  * ticks are throttled rather than run for every request. Timers may therefore fire slightly late, as on a real broker.
  */
 export class RealTimeTicker {
+  readonly broker: Pick<Broker, 'tick' | 'nextInstant'>;
+  /** Called after anything that may have made the broker emit events. */
+  readonly afterWork: () => void;
   #timer: NodeJS.Timeout | undefined;
   /** Measured on the monotonic `performance` clock. */
   #pausedUntil = 0;
   #wakesAt = Number.POSITIVE_INFINITY;
 
-  constructor(
-    readonly broker: Pick<Broker, 'tick' | 'nextInstant'>,
-    /** Called after anything that may have made the broker emit events. */
-    readonly afterWork: () => void,
-  ) {}
+  constructor(broker: Pick<Broker, 'tick' | 'nextInstant'>, afterWork: () => void) {
+    this.broker = broker;
+    this.afterWork = afterWork;
+  }
 
   start(): void {
     this.#scheduleWakeUp(0);

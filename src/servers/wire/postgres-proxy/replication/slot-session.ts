@@ -47,6 +47,9 @@ const pollIntervalMilliseconds = 2;
 
 /** Tracks one session's use of slots, through the replication protocol or the functions in slot-sql.ts. */
 export class SlotSession {
+  private readonly host: SlotHost;
+  private readonly session: SessionControl;
+  private readonly isReplication: boolean;
   readonly #prefix: string;
   #command: SlotCommand | null = null;
   #streamingSlot: Slot | undefined;
@@ -56,11 +59,10 @@ export class SlotSession {
   #advanceCall: { readonly ticket: string; readonly slot: Slot | null; readonly rule: ConfirmRule | null } | null =
     null;
 
-  constructor(
-    private readonly host: SlotHost,
-    private readonly session: SessionControl,
-    private readonly isReplication: boolean,
-  ) {
+  constructor(host: SlotHost, session: SessionControl, isReplication: boolean) {
+    this.host = host;
+    this.session = session;
+    this.isReplication = isReplication;
     this.#prefix = slotPrefix(host.upstream.slotNamespace ?? host.upstream.database);
   }
 

@@ -38,6 +38,10 @@ const pgoutput = { beginBytes: 21, commitBytes: 26, commitLsnOffset: 2 };
 
 /** Tracks one slot's transactions. Each is identified by the lowest LSN that confirms it. */
 export class Slot {
+  readonly id: string;
+  readonly name: string;
+  source: string;
+  publishedChanges: PublishedChanges;
   /** The number of active streams. A new stream may start before the proxy sees the previous one end. */
   streamCount = 0;
   #unsentPositions: bigint[] = [];
@@ -48,12 +52,12 @@ export class Slot {
   /** The number of changes in the transaction being sent; null between transactions. */
   #changeCount: number | null = null;
 
-  constructor(
-    readonly id: string,
-    readonly name: string,
-    public source: string,
-    public publishedChanges: PublishedChanges,
-  ) {}
+  constructor(id: string, name: string, source: string, publishedChanges: PublishedChanges) {
+    this.id = id;
+    this.name = name;
+    this.source = source;
+    this.publishedChanges = publishedChanges;
+  }
 
   get state(): SlotState {
     const { id, name, source } = this;

@@ -28,14 +28,18 @@ const publishedSql = (names: readonly string[]) => `SELECT ${tableNameSql('root'
 
 /** The slots of one database that a client has read. Every asynchronous method may throw `ServerUnavailable`. */
 export class Slots {
+  private readonly upstream: Upstream;
+  private readonly gatekeeper: Gatekeeper;
+  private readonly report: (event: ProxyEvent) => void;
+  readonly faults: ConfirmFaults;
   readonly #slots = new Map<string, Slot>();
 
-  constructor(
-    private readonly upstream: Upstream,
-    private readonly gatekeeper: Gatekeeper,
-    private readonly report: (event: ProxyEvent) => void,
-    readonly faults: ConfirmFaults,
-  ) {}
+  constructor(upstream: Upstream, gatekeeper: Gatekeeper, report: (event: ProxyEvent) => void, faults: ConfirmFaults) {
+    this.upstream = upstream;
+    this.gatekeeper = gatekeeper;
+    this.report = report;
+    this.faults = faults;
+  }
 
   get(name: string): Slot | undefined {
     return this.#slots.get(name);

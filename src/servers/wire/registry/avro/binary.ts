@@ -41,13 +41,15 @@ const toFields = (values: readonly unknown[]): Fields =>
   Object.fromEntries(values.map((value, index) => [`f${index}`, value]));
 
 export class BinaryCodec {
+  private readonly type: AvroType;
   readonly #counter = new ItemCounter({ type: 'null' });
   /** The generated names of the records and unions. */
   readonly #names = new Map<AvroType, string>();
   #nameCount = 0;
   readonly #avscType: avsc.Type;
 
-  constructor(private readonly type: AvroType) {
+  constructor(type: AvroType) {
+    this.type = type;
     this.#avscType = avsc.Type.forSchema(this.#toSchema(type) as avsc.Schema, { wrapUnions: 'always' });
   }
 

@@ -8,12 +8,16 @@ import { type AvroType, avroLimits, branchName, type Datum, type RecordType } fr
 
 /** A value that does not fit its type. */
 export class Mismatch {
-  constructor(
-    /** The field names, map keys and list indexes that lead to it. */
-    readonly path: readonly (string | number)[],
-    readonly expected: LocalText,
-    readonly found?: string,
-  ) {}
+  /** The field names, map keys and list indexes that lead to it. */
+  readonly path: readonly (string | number)[];
+  readonly expected: LocalText;
+  readonly found: string | undefined;
+
+  constructor(path: readonly (string | number)[], expected: LocalText, found?: string) {
+    this.path = path;
+    this.expected = expected;
+    this.found = found;
+  }
 
   /** The path as in `items[0].price`. */
   get field(): string {

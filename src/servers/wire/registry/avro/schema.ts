@@ -16,8 +16,11 @@ import {
 type JsonObject = Readonly<Record<string, unknown>>;
 
 export class InvalidSchema extends Error {
-  constructor(readonly problem: LocalText) {
+  readonly problem: LocalText;
+
+  constructor(problem: LocalText) {
     super(problem.en);
+    this.problem = problem;
   }
 }
 

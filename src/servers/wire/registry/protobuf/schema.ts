@@ -37,6 +37,7 @@ export function parseProtobufSchema(texts: readonly string[]): ProtobufSchema | 
 }
 
 export class ProtobufSchema {
+  readonly texts: readonly string[];
   readonly #messages = new Map<string, MessageType>();
   readonly #enums = new Map<string, EnumDescriptor>();
   /** The schema's own file, in which every type has its full name. */
@@ -45,7 +46,8 @@ export class ProtobufSchema {
   /** The types that fields have, as they are written, but that no file defines. */
   readonly unknownTypes = new Set<string>();
 
-  constructor(readonly texts: readonly string[]) {
+  constructor(texts: readonly string[]) {
+    this.texts = texts;
     const ownFiles = texts.map((text) => (isSerialized(text) ? parseSerialized(text) : parseProtoFile(text)));
     const files = [...listWellKnownFiles(), ...ownFiles];
     for (const file of files) this.#addFile(file);

@@ -75,12 +75,14 @@ const zeroOf = (field: FieldDescriptor): WireValue => {
 };
 
 class Converter {
+  private readonly schema: ProtobufSchema;
+  private readonly knownSchemas: readonly ProtobufSchema[];
   hasUnknownFields = false;
 
-  constructor(
-    private readonly schema: ProtobufSchema,
-    private readonly knownSchemas: readonly ProtobufSchema[],
-  ) {}
+  constructor(schema: ProtobufSchema, knownSchemas: readonly ProtobufSchema[]) {
+    this.schema = schema;
+    this.knownSchemas = knownSchemas;
+  }
 
   convertMessage(
     bytes: Buffer,

@@ -48,6 +48,9 @@ export function readSchema(sql: string | null): Schema {
 }
 
 export class Source {
+  readonly text: string;
+  readonly context: CodeContext;
+  readonly schema: Schema;
   /** Without comments. */
   readonly tokens: readonly Token[];
   /** The text with spaces for its comments, and underscores inside its quotes. */
@@ -56,11 +59,10 @@ export class Source {
   /** The names that `:name` can have. */
   readonly parameters: readonly string[];
 
-  constructor(
-    readonly text: string,
-    readonly context: CodeContext,
-    readonly schema: Schema,
-  ) {
+  constructor(text: string, context: CodeContext, schema: Schema) {
+    this.text = text;
+    this.context = context;
+    this.schema = schema;
     const tokens = tokenize(text);
     this.tokens = tokens.filter(({ kind }) => kind !== 'comment');
     this.masked = tokens

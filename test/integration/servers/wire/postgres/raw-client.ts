@@ -43,12 +43,14 @@ export function bind({ portal = '', statement = '', formats = [], values = [], r
 }
 
 export class RawClient {
+  readonly socket: Socket;
   /** The body of BackendKeyData. */
   key: Buffer = Buffer.alloc(0);
   private input = Buffer.alloc(0);
   private readonly chunks: AsyncIterator<Buffer>;
 
-  constructor(readonly socket: Socket) {
+  constructor(socket: Socket) {
+    this.socket = socket;
     this.chunks = socket[Symbol.asyncIterator]();
   }
 

@@ -8,12 +8,14 @@ const minute = 60_000;
 
 /** A compacted topic whose segments end only where `round` says so. */
 class Compacted {
+  readonly broker: Interview;
+  readonly topic: Topic;
   #rounds = 0;
 
-  private constructor(
-    readonly broker: Interview,
-    readonly topic: Topic,
-  ) {}
+  private constructor(broker: Interview, topic: Topic) {
+    this.broker = broker;
+    this.topic = topic;
+  }
 
   static async create(broker: Interview, name: string, settings: Record<string, string> = {}): Promise<Compacted> {
     const eager = { 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0', 'delete.retention.ms': '0' };

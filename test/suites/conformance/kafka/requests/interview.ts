@@ -38,14 +38,17 @@ const endsTransactions: readonly ApiName[] = ['EndTxn', 'InitProducerId'];
 
 /** Sends individual requests to a broker, and records each reply as a deterministic line. */
 export class Interview {
+  readonly address: Address;
+  readonly client: Client;
+  readonly isReal: boolean;
   readonly answers = new Map<string, string>();
   readonly #aliases = new Map<unknown, string>();
 
-  constructor(
-    readonly address: Address,
-    readonly client: Client,
-    readonly isReal: boolean,
-  ) {}
+  constructor(address: Address, client: Client, isReal: boolean) {
+    this.address = address;
+    this.client = client;
+    this.isReal = isReal;
+  }
 
   /** Sends a setup request without recording it. */
   async send<A extends ApiName>(api: A, body: Question<A>, version?: number): Promise<ReplyBody<A>> {
