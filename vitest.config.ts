@@ -4,7 +4,7 @@ import { convertPathToPattern } from 'tinyglobby';
 import { configDefaults, defineConfig, mergeConfig, type TestUserConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { buildInputs } from './scripts/build-stamp.mjs';
-import { projectConfig, rootOptions } from './test/support/base-config.js';
+import { projectConfig, rootOptions } from './test/support/base-config.ts';
 
 const root = convertPathToPattern(fileURLToPath(new URL('.', import.meta.url)));
 

@@ -1,13 +1,13 @@
 // The public API. What only some callers need is loaded on demand, to keep the import fast.
 
-import type { ExplorationResult, ExploreOptions } from './explore/api/exploration-types.js';
-import { checkAndRun } from './simulator/api/run-scenario.js';
-import type { ScenarioOptions, ScenarioResult, ScenarioSource } from './simulator/api/scenario-types.js';
-import type { ValidateOptions, ValidationResult } from './simulator/api/validation-types.js';
-import type { VerificationResult, VerifyOptions } from './verify/api/verification-types.js';
+import type { ExplorationResult, ExploreOptions } from './explore/api/exploration-types.ts';
+import { checkAndRun } from './simulator/api/run-scenario.ts';
+import type { ScenarioOptions, ScenarioResult, ScenarioSource } from './simulator/api/scenario-types.ts';
+import type { ValidateOptions, ValidationResult } from './simulator/api/validation-types.ts';
+import type { VerificationResult, VerifyOptions } from './verify/api/verification-types.ts';
 
-export { ScenarioError, ServiceError } from './common/api/errors.js';
-export type { InvariantVerdict, Outcome } from './common/model/names.js';
+export { ScenarioError, ServiceError } from './common/api/errors.ts';
+export type { InvariantVerdict, Outcome } from './common/model/names.ts';
 export type {
   Endpoint,
   EndpointResponse,
@@ -17,7 +17,7 @@ export type {
   Poller,
   ProgramContext,
   Programs,
-} from './javascript/program-types.js';
+} from './javascript/program-types.ts';
 export type {
   BranchDocument,
   ChangesDocument,
@@ -36,10 +36,10 @@ export type {
   RowDocument,
   StepDocument,
   TraceDocument,
-} from './simulator/json-trace/document.js';
-export type { KafkaChangesDocument, KafkaFinalDocument } from './simulator/json-trace/kafka-document.js';
-export type { Picture } from './simulator/picture/picture.js';
-export type { ClientView, ServerView } from './simulator/trace/event.js';
+} from './simulator/json-trace/document.ts';
+export type { KafkaChangesDocument, KafkaFinalDocument } from './simulator/json-trace/kafka-document.ts';
+export type { Picture } from './simulator/picture/picture.ts';
+export type { ClientView, ServerView } from './simulator/trace/event.ts';
 export type {
   ExplorationResult,
   ExploreOptions,
@@ -93,7 +93,7 @@ export async function exploreScenario(
   scenario: ScenarioSource,
   options: ExploreOptions = {},
 ): Promise<ExplorationResult> {
-  const { checkAndExplore } = await import('./explore/api/explore-scenario.js');
+  const { checkAndExplore } = await import('./explore/api/explore-scenario.ts');
   return checkAndExplore(scenario, options);
 }
 
@@ -107,7 +107,7 @@ export async function validateScenario(
   scenario: ScenarioSource,
   options: ValidateOptions = {},
 ): Promise<ValidationResult> {
-  const { checkAndValidate } = await import('./simulator/api/validate-scenario.js');
+  const { checkAndValidate } = await import('./simulator/api/validate-scenario.ts');
   return checkAndValidate(scenario, options);
 }
 
@@ -124,6 +124,6 @@ export async function verifyService(
   serviceFile: string | URL,
   options: VerifyOptions = {},
 ): Promise<VerificationResult> {
-  const { checkAndVerify } = await import('./verify/api/verify-service.js');
+  const { checkAndVerify } = await import('./verify/api/verify-service.ts');
   return checkAndVerify(serviceFile, options);
 }

@@ -1,7 +1,7 @@
 // The entry point `inbox-sim/servers`.
 
-import { createKafkaServer } from './serve/api/kafka-server.js';
-import type { KafkaOptions, KafkaServer, PostgresOptions, PostgresServer } from './serve/server-types.js';
+import { createKafkaServer } from './serve/api/kafka-server.ts';
+import type { KafkaOptions, KafkaServer, PostgresOptions, PostgresServer } from './serve/server-types.ts';
 
 export type {
   Fault,
@@ -17,7 +17,7 @@ export type {
   SqlRewrite,
   TopicOptions,
   WaitOptions,
-} from './serve/server-types.js';
+} from './serve/server-types.ts';
 
 /**
  * Starts a simulated Kafka broker in this process, and resolves once it accepts clients on 127.0.0.1.
@@ -33,6 +33,6 @@ export function startKafka(options: KafkaOptions = {}): Promise<KafkaServer> {
  */
 export async function startPostgres(options: PostgresOptions = {}): Promise<PostgresServer> {
   // A test that needs only Kafka does not load the PostgreSQL driver.
-  const { createPostgresServer } = await import('./serve/api/postgres-server.js');
+  const { createPostgresServer } = await import('./serve/api/postgres-server.ts');
   return createPostgresServer(options);
 }

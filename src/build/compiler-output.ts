@@ -26,7 +26,7 @@ export function copyDeclarations(): void {
 function copyReachable(entries: readonly string[], format: 'esm' | 'cjs'): void {
   const files = new Set(entries);
   for (const file of files) {
-    const text = readFileSync(packagePath(`out/${file}`), 'utf8');
+    const text = readFileSync(packagePath(`out/${file}`), 'utf8').replaceAll(/\.ts(?=['"])/g, '.js');
     const target = packagePath(`dist/types/${file}`);
     mkdirSync(dirname(target), { recursive: true });
     if (format === 'esm') writeFileSync(target, text);

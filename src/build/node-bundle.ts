@@ -4,8 +4,8 @@ import { appendFileSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { type BuildOptions, build, type Metafile } from 'esbuild';
 import { platform } from '#platform';
-import { assert } from '../common/base/assert.js';
-import { collectLicenses } from './page-bundles.js';
+import { assert } from '../common/base/assert.ts';
+import { collectLicenses } from './page-bundles.ts';
 
 const { packagePath } = platform.files;
 

@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
-import { assertDefined } from '../common/base/assert.js';
+import { assertDefined } from '../common/base/assert.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const playgroundFolder = 'dist/lab/assets';

@@ -2,11 +2,11 @@
 
 import { deepStrictEqual } from 'node:assert';
 import { parentPort } from 'node:worker_threads';
-import { assertDefined } from '../common/base/assert.js';
-import { compilePostgres } from '../servers/postgres/backends/load-pglite.js';
-import { readArchive, startCluster } from '../servers/postgres/pglite/archive.js';
-import { Connection } from '../servers/postgres/pglite/connection.js';
-import { queries } from '../servers/postgres/pglite/exchange.js';
+import { assertDefined } from '../common/base/assert.ts';
+import { compilePostgres } from '../servers/postgres/backends/load-pglite.ts';
+import { readArchive, startCluster } from '../servers/postgres/pglite/archive.ts';
+import { Connection } from '../servers/postgres/pglite/connection.ts';
+import { queries } from '../servers/postgres/pglite/exchange.ts';
 
 async function probe<Result>(assumption: string, check: () => Result): Promise<Result> {
   parentPort?.postMessage(assumption);

@@ -1,9 +1,9 @@
 import { type Command, Option } from 'commander';
-import { addSchema, addValidate } from '../simulator/commands/add-file-commands.js';
-import { cliMessages } from './messages/cli-messages.js';
-import type { NewFlags } from './new/new.js';
-import { TEMPLATES } from './new/templates/template.js';
-import { languageOption } from './shared-options.js';
+import { addSchema, addValidate } from '../simulator/commands/add-file-commands.ts';
+import { cliMessages } from './messages/cli-messages.ts';
+import type { NewFlags } from './new/new.ts';
+import { TEMPLATES } from './new/templates/template.ts';
+import { languageOption } from './shared-options.ts';
 
 /** Defines `validate`, `new` and `schema`. */
 export function addAuthoringCommands(program: Command, setExitCode: (code: number) => void): void {
@@ -19,7 +19,7 @@ export function addAuthoringCommands(program: Command, setExitCode: (code: numbe
     .addOption(languageOption())
     .option('--no-input', help.new.noInput)
     .action(async (id: string | undefined, flags: NewFlags) =>
-      setExitCode(await (await import('./new/new.js')).newScenario(id, flags)),
+      setExitCode(await (await import('./new/new.ts')).newScenario(id, flags)),
     );
 
   addSchema(program, setExitCode);

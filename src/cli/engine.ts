@@ -1,11 +1,11 @@
-import { assertDefined } from '../common/base/assert.js';
-import { UsageError } from '../common/model/errors.js';
-import { postponeOptimization } from '../common/platform/node/compiler-flags.js';
-import { type EngineOptions, openEngine, type PostgresEngine } from '../servers/engine.js';
-import { localServer } from '../servers/local-postgres/option.js';
-import { onInterrupt } from './interrupt.js';
-import { cliMessages } from './messages/cli-messages.js';
-import { writeStderr } from './stderr.js';
+import { assertDefined } from '../common/base/assert.ts';
+import { UsageError } from '../common/model/errors.ts';
+import { postponeOptimization } from '../common/platform/node/compiler-flags.ts';
+import { type EngineOptions, openEngine, type PostgresEngine } from '../servers/engine.ts';
+import { localServer } from '../servers/local-postgres/option.ts';
+import { onInterrupt } from './interrupt.ts';
+import { cliMessages } from './messages/cli-messages.ts';
+import { writeStderr } from './stderr.ts';
 
 /** Starts PostgreSQL in the background. The caller must close the engine if it is a server. */
 export function startEngine(flags: EngineOptions): Promise<PostgresEngine> {
@@ -27,8 +27,8 @@ export function startEngines(flags: EngineOptions, workers: number): Promise<Pos
 }
 
 async function startLocalEngines(flags: EngineOptions, workers: number): Promise<PostgresEngine[]> {
-  const { openLocalEngines } = await import('../servers/local-postgres/local-engines.js');
-  const { withStartupStatus } = await import('./startup-status.js');
+  const { openLocalEngines } = await import('../servers/local-postgres/local-engines.ts');
+  const { withStartupStatus } = await import('./startup-status.ts');
   return withStartupStatus(localServer, openLocalEngines(flags, workers));
 }
 

@@ -1,4 +1,4 @@
-import type { CaseStatus } from '../simulator/suite/case-status.js';
+import type { CaseStatus } from '../simulator/suite/case-status.ts';
 
 export const exitCodes = {
   success: 0,

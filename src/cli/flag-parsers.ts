@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from 'commander';
-import { formatDuration, parseDuration } from '../common/base/time.js';
-import { limitRanges } from '../servers/postgres/limit-options.js';
-import { cliMessages } from './messages/cli-messages.js';
+import { formatDuration, parseDuration } from '../common/base/time.ts';
+import { limitRanges } from '../servers/postgres/limit-options.ts';
+import { cliMessages } from './messages/cli-messages.ts';
 
 /** Parses a wall-clock duration into milliseconds. @throws InvalidArgumentError */
 export function parseTimeout(text: string): number {

@@ -1,9 +1,9 @@
 import { type Command, Help } from 'commander';
-import { UsageError } from '../common/model/errors.js';
-import { LANGUAGES, type Language } from '../common/model/text.js';
-import { cliMessages } from './messages/cli-messages.js';
-import type { Translation } from './messages/usage.en.js';
-import { resolveLanguage } from './terminal/terminal.js';
+import { UsageError } from '../common/model/errors.ts';
+import { LANGUAGES, type Language } from '../common/model/text.ts';
+import { cliMessages } from './messages/cli-messages.ts';
+import type { Translation } from './messages/usage.en.ts';
+import { resolveLanguage } from './terminal/terminal.ts';
 
 /**
  * Commander prints help and usage errors while it parses, so their language has to come from the raw arguments.

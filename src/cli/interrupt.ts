@@ -1,8 +1,8 @@
 // Handles Ctrl-C and other termination signals. By default a signal runs the registered cleanups and exits.
 
-import { enableYielding } from '../common/base/event-loop.js';
-import { nodeHost } from '../common/platform/node/host.js';
-import { exitCodes } from './exit-codes.js';
+import { enableYielding } from '../common/base/event-loop.ts';
+import { nodeHost } from '../common/platform/node/host.ts';
+import { exitCodes } from './exit-codes.ts';
 
 /** By convention, the exit code is 128 plus the signal number. */
 const signalExitCodes = { SIGINT: exitCodes.interrupted, SIGTERM: 143, SIGHUP: 129 } as const;

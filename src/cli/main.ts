@@ -1,5 +1,5 @@
-import { watchInterrupts } from './interrupt.js';
-import { runCommand } from './run-command.js';
+import { watchInterrupts } from './interrupt.ts';
+import { runCommand } from './run-command.ts';
 
 /** Waits until the pending writes are done or the pipe is closed. */
 function flush(stream: NodeJS.WriteStream): Promise<void> {

@@ -1,13 +1,13 @@
 // Keep the imports of this file light: every mistyped command loads it.
 
-import { launchCommand } from '../common/api/launcher.js';
-import { UsageError } from '../common/model/errors.js';
-import { quoteArgument } from '../common/text/shell.js';
-import { escapeControlChars } from '../common/text/visible.js';
-import { findSimilarNames } from '../common/yaml/nearest.js';
-import { catalog } from '../simulator/catalog/catalog.js';
-import { isYaml } from './files/yaml-name.js';
-import { cliMessages } from './messages/cli-messages.js';
+import { launchCommand } from '../common/api/launcher.ts';
+import { UsageError } from '../common/model/errors.ts';
+import { quoteArgument } from '../common/text/shell.ts';
+import { escapeControlChars } from '../common/text/visible.ts';
+import { findSimilarNames } from '../common/yaml/nearest.ts';
+import { catalog } from '../simulator/catalog/catalog.ts';
+import { isYaml } from './files/yaml-name.ts';
+import { cliMessages } from './messages/cli-messages.ts';
 
 /** Suggests the full command if the first argument is a lesson id or a file. Returns null otherwise. */
 export async function suggestMissingCommand([target = '', ...rest]: readonly string[]): Promise<string | null> {
@@ -20,8 +20,8 @@ export async function suggestMissingCommand([target = '', ...rest]: readonly str
 }
 
 async function commandForFile(path: string): Promise<string[]> {
-  const { readText } = await import('../simulator/load/scenario-files.js');
-  const { detectFileKind } = await import('../simulator/scenario/expand/definitions.js');
+  const { readText } = await import('../simulator/load/scenario-files.ts');
+  const { detectFileKind } = await import('../simulator/scenario/expand/definitions.ts');
   const kind = unlessUsageError(() => detectFileKind(readText(path, path)));
   if (kind === 'course') return ['list', '--course', path];
   if (kind === 'compose') return ['new', '--template', 'service', '--from', path];
@@ -41,8 +41,8 @@ async function customLessonIds(options: readonly string[]): Promise<string[]> {
   const args = options.flatMap((arg) => arg.split(equalsAfterCourseFlag));
   const path = args.find((_, index) => args[index - 1] === '--course');
   if (path === undefined) return [];
-  const { loadCourseOrFail } = await import('../course/course-file/load-course.js');
-  const { detectDiagnosticLayout } = await import('./terminal/terminal.js');
+  const { loadCourseOrFail } = await import('../course/course-file/load-course.ts');
+  const { detectDiagnosticLayout } = await import('./terminal/terminal.ts');
   const course = unlessUsageError(() => loadCourseOrFail(path, detectDiagnosticLayout(process.stderr, process.env)));
   return [...(course?.lessonPaths.keys() ?? [])];
 }

@@ -13,10 +13,10 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
-import { commonMessages, fileErrorText } from '../common/messages/common-messages.js';
-import { UsageError } from '../common/model/errors.js';
-import { escapeCiCommands, escapeControlChars } from '../common/text/visible.js';
-import { cliMessages } from './messages/cli-messages.js';
+import { commonMessages, fileErrorText } from '../common/messages/common-messages.ts';
+import { UsageError } from '../common/model/errors.ts';
+import { escapeCiCommands, escapeControlChars } from '../common/text/visible.ts';
+import { cliMessages } from './messages/cli-messages.ts';
 
 /** The destination of a command's result: stdout or a file. */
 export interface Output<Chunk = string> {

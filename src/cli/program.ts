@@ -1,8 +1,8 @@
 import { Command } from 'commander';
-import { launchCommand, withLauncher } from '../common/api/launcher.js';
-import { setLanguage } from '../common/messages/language.js';
-import { addMenu } from '../course/commands/add-menu.js';
-import { type CheckFlags, defineCheck } from '../course/commands/check/check-flags.js';
+import { launchCommand, withLauncher } from '../common/api/launcher.ts';
+import { setLanguage } from '../common/messages/language.ts';
+import { addMenu } from '../course/commands/add-menu.ts';
+import { type CheckFlags, defineCheck } from '../course/commands/check/check-flags.ts';
 import {
   addCourseOption,
   defineList,
@@ -10,24 +10,24 @@ import {
   type ListFlags,
   type ResultsFlags,
   useCourse,
-} from '../course/commands/course-flags.js';
-import { defineOpen, defineSite, type OpenFlags, type SiteFlags } from '../course/commands/pages/page-flags.js';
-import { addExplain } from '../explain/commands/add-explain.js';
-import { addExplore } from '../explore/commands/add-explore.js';
-import { defineServe, type ServeFlags } from '../serve/commands/serve-flags.js';
-import { addShow } from '../simulator/commands/add-file-commands.js';
-import { addCompare } from '../simulator/commands/compare/add-compare.js';
-import type { PlayFlags } from '../simulator/commands/play/play.js';
-import { definePlay } from '../simulator/commands/play/play-flags.js';
-import { addRun } from '../simulator/commands/run/add-run.js';
-import { addTest } from '../simulator/commands/test/add-test.js';
-import { defineVerify, type VerifyFlags } from '../verify/commands/verify-flags.js';
-import { addAuthoringCommands } from './authoring-commands.js';
-import { exitCodesHelp, setUpHelp } from './help.js';
-import { cliMessages } from './messages/cli-messages.js';
-import { writeStderr } from './stderr.js';
-import { resolveLanguage } from './terminal/terminal.js';
-import { version } from './version.js';
+} from '../course/commands/course-flags.ts';
+import { defineOpen, defineSite, type OpenFlags, type SiteFlags } from '../course/commands/pages/page-flags.ts';
+import { addExplain } from '../explain/commands/add-explain.ts';
+import { addExplore } from '../explore/commands/add-explore.ts';
+import { defineServe, type ServeFlags } from '../serve/commands/serve-flags.ts';
+import { addShow } from '../simulator/commands/add-file-commands.ts';
+import { addCompare } from '../simulator/commands/compare/add-compare.ts';
+import type { PlayFlags } from '../simulator/commands/play/play.ts';
+import { definePlay } from '../simulator/commands/play/play-flags.ts';
+import { addRun } from '../simulator/commands/run/add-run.ts';
+import { addTest } from '../simulator/commands/test/add-test.ts';
+import { defineVerify, type VerifyFlags } from '../verify/commands/verify-flags.ts';
+import { addAuthoringCommands } from './authoring-commands.ts';
+import { exitCodesHelp, setUpHelp } from './help.ts';
+import { cliMessages } from './messages/cli-messages.ts';
+import { writeStderr } from './stderr.ts';
+import { resolveLanguage } from './terminal/terminal.ts';
+import { version } from './version.ts';
 
 /** Defines all commands and options. Each command imports its code on demand, so that help stays fast. */
 export function createCommandLine(setExitCode: (code: number) => void): Command {
@@ -56,22 +56,22 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
 
   program.commandsGroup(help.program.groups.teach);
   defineSite(program).action(async (folder: string, flags: SiteFlags) =>
-    setExitCode(await (await import('../course/commands/pages/site.js')).site(folder, flags)),
+    setExitCode(await (await import('../course/commands/pages/site.ts')).site(folder, flags)),
   );
   defineResults(program).action(async (paths: string[], flags: ResultsFlags) =>
-    setExitCode(await (await import('../course/commands/results.js')).results(paths, flags)),
+    setExitCode(await (await import('../course/commands/results.ts')).results(paths, flags)),
   );
   addAuthoringCommands(program, setExitCode);
 
   program.commandsGroup(help.program.groups.test);
   defineCheck(program).action(async (command: string, lessons: string[], flags: CheckFlags) =>
-    setExitCode(await (await import('../course/commands/check/check.js')).check(command, lessons, flags)),
+    setExitCode(await (await import('../course/commands/check/check.ts')).check(command, lessons, flags)),
   );
   defineVerify(program).action(async (_: string, flags: VerifyFlags, { args }: Command) =>
-    setExitCode(await (await import('../verify/commands/verify.js')).verify(args, flags)),
+    setExitCode(await (await import('../verify/commands/verify.ts')).verify(args, flags)),
   );
   defineServe(program).action(async (scenario: string | undefined, flags: ServeFlags) =>
-    setExitCode(await (await import('../serve/commands/serve.js')).serve(scenario, flags)),
+    setExitCode(await (await import('../serve/commands/serve.ts')).serve(scenario, flags)),
   );
   addExplore(program, setExitCode);
   addTest(program, setExitCode);
@@ -83,17 +83,17 @@ function addLearningCommands(program: Command, setExitCode: (code: number) => vo
   addMenu(program, setExitCode);
   addRun(program, setExitCode);
   defineOpen(program).action(async (target: string | undefined, flags: OpenFlags) =>
-    setExitCode(await (await import('../course/commands/pages/open.js')).open(target, flags)),
+    setExitCode(await (await import('../course/commands/pages/open.ts')).open(target, flags)),
   );
 
   defineList(program).action(async (chapter: string | undefined, flags: ListFlags) =>
-    setExitCode(await (await import('../course/commands/list.js')).list(chapter, flags)),
+    setExitCode(await (await import('../course/commands/list.ts')).list(chapter, flags)),
   );
 
   addShow(program, setExitCode);
   addExplain(program, setExitCode);
   addCompare(program, setExitCode);
   definePlay(program).action(async (scenario: string | undefined, flags: PlayFlags) =>
-    setExitCode(await (await import('../simulator/commands/play/play.js')).play(scenario, flags)),
+    setExitCode(await (await import('../simulator/commands/play/play.ts')).play(scenario, flags)),
   );
 }

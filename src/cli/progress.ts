@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { decodeText } from '../common/base/encoding.js';
-import { LANGUAGES, type Language } from '../common/model/text.js';
-import { type CourseProgress, isObject, toProgress } from '../course/progress.js';
-import { bundledCourseId } from '../simulator/catalog/course.js';
-import { statePath, tryStateChange, writeState } from './files/state-folder.js';
-import { cliMessages } from './messages/cli-messages.js';
-import { writeStderr } from './stderr.js';
+import { decodeText } from '../common/base/encoding.ts';
+import { LANGUAGES, type Language } from '../common/model/text.ts';
+import { type CourseProgress, isObject, toProgress } from '../course/progress.ts';
+import { bundledCourseId } from '../simulator/catalog/course.ts';
+import { statePath, tryStateChange, writeState } from './files/state-folder.ts';
+import { cliMessages } from './messages/cli-messages.ts';
+import { writeStderr } from './stderr.ts';
 
 export interface TerminalProgress extends CourseProgress {
   /** The id of the lesson that was last chosen in the menu. */

@@ -1,14 +1,14 @@
 import { CommanderError } from 'commander';
-import { setLanguage } from '../common/messages/language.js';
-import { ModuleStopped, SetupAborted, UsageError } from '../common/model/errors.js';
-import { LANGUAGES } from '../common/model/text.js';
-import { setCustomCourse } from '../simulator/catalog/current-course.js';
-import { exitCodes } from './exit-codes.js';
-import { helpLanguage } from './help.js';
-import { resetInterrupts } from './interrupt.js';
-import { createCommandLine } from './program.js';
-import { writeStderr } from './stderr.js';
-import { bugText } from './version.js';
+import { setLanguage } from '../common/messages/language.ts';
+import { ModuleStopped, SetupAborted, UsageError } from '../common/model/errors.ts';
+import { LANGUAGES } from '../common/model/text.ts';
+import { setCustomCourse } from '../simulator/catalog/current-course.ts';
+import { exitCodes } from './exit-codes.ts';
+import { helpLanguage } from './help.ts';
+import { resetInterrupts } from './interrupt.ts';
+import { createCommandLine } from './program.ts';
+import { writeStderr } from './stderr.ts';
+import { bugText } from './version.ts';
 
 const menuOptionPattern = /^--(?:no-progress|plain|(?:lang|course)(?:=.*)?)$/;
 
@@ -28,7 +28,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
     return code;
   } catch (error) {
     if (error instanceof CommanderError && error.code === 'commander.unknownCommand') {
-      const { suggestMissingCommand } = await import('./missing-command.js');
+      const { suggestMissingCommand } = await import('./missing-command.ts');
       writeStderr((await suggestMissingCommand(program.args)) ?? '');
     }
     return reportError(error);

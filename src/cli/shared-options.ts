@@ -1,8 +1,8 @@
 import { type Command, Option } from 'commander';
-import { LANGUAGES } from '../common/model/text.js';
-import { courseMessages } from '../course/messages/course-messages.js';
-import { parseMaxRows, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
-import { cliMessages } from './messages/cli-messages.js';
+import { LANGUAGES } from '../common/model/text.ts';
+import { courseMessages } from '../course/messages/course-messages.ts';
+import { parseMaxRows, parseMemoryLimit, parseTimeout } from './flag-parsers.ts';
+import { cliMessages } from './messages/cli-messages.ts';
 
 export function addEngineOptions(command: Command): Command {
   const { help } = cliMessages();

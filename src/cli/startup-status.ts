@@ -1,6 +1,6 @@
-import { localServer } from '../servers/local-postgres/option.js';
-import { serverMessages } from '../servers/messages/server-messages.js';
-import { StatusLine } from './terminal/status-line.js';
+import { localServer } from '../servers/local-postgres/option.ts';
+import { serverMessages } from '../servers/messages/server-messages.ts';
+import { StatusLine } from './terminal/status-line.ts';
 
 /** Shows progress until `starting` settles, if `postgres` asks for a temporary server. */
 export function withStartupStatus<T>(postgres: string, starting: Promise<T>): Promise<T> {

@@ -1,6 +1,6 @@
-import { launchCommand, withLauncher } from '../common/api/launcher.js';
-import { widthOf } from '../common/text/layout.js';
-import { escapeCiCommands, escapeMultiline } from '../common/text/visible.js';
+import { launchCommand, withLauncher } from '../common/api/launcher.ts';
+import { widthOf } from '../common/text/layout.ts';
+import { escapeCiCommands, escapeMultiline } from '../common/text/visible.ts';
 
 /** A word, or a phrase in double quotes with the punctuation around it. */
 const wordPattern = /(?:"[^"]*"|\S)+/g;

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { platform } from '#platform';
-import { cliMessages } from './messages/cli-messages.js';
+import { cliMessages } from './messages/cli-messages.ts';
 
 export function version(): string {
   const manifest = readFileSync(platform.files.packagePath('package.json'), 'utf8');

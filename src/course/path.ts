@@ -1,6 +1,6 @@
 // A student's position on the learning path. The browser page also imports this file, so it must not use `platform`.
 
-import type { CourseProgress } from './progress.js';
+import type { CourseProgress } from './progress.ts';
 
 interface EntryRef {
   readonly id: string;

@@ -1,6 +1,6 @@
 // A student's progress in one course. The CLI and the browser page store it in the same format.
 
-import type { CourseQuestion } from '../simulator/catalog/questions.js';
+import type { CourseQuestion } from '../simulator/catalog/questions.ts';
 
 export interface CourseProgress {
   /** The ids of the finished lessons, in order of completion. */

@@ -1,6 +1,6 @@
-import { type Language, toOneLine } from '../common/model/text.js';
-import { wrapParagraph } from '../common/text/layout.js';
-import type { RecapRule } from '../simulator/catalog/course.js';
+import { type Language, toOneLine } from '../common/model/text.ts';
+import { wrapParagraph } from '../common/text/layout.ts';
+import type { RecapRule } from '../simulator/catalog/course.ts';
 
 /** Lays out the rules as a numbered list. The linker measures the same lines that `list recap` prints. */
 export function wrapRecap(rules: readonly RecapRule[], language: Language, columns: number): string[] {

@@ -1,6 +1,6 @@
-import type { InvariantName, Outcome } from '../common/model/names.js';
-import type { Identifier } from './messages/identifiers.en.js';
-import type { Word } from './messages/words.en.js';
+import type { InvariantName, Outcome } from '../common/model/names.ts';
+import type { Identifier } from './messages/identifiers.en.ts';
+import type { Word } from './messages/words.en.ts';
 
 /**
  * Extra search names for terms, in both languages: synonyms, other spellings, and names that a term's text explains.

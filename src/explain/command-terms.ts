@@ -1,7 +1,7 @@
-import type { Language, LocalText } from '../common/model/text.js';
-import { type CommandName, commands, firstWordOf } from '../simulator/programs/inline/commands.js';
-import { toSentence } from './program-terms.js';
-import { plainTerm, type Term } from './term.js';
+import type { Language, LocalText } from '../common/model/text.ts';
+import { type CommandName, commands, firstWordOf } from '../simulator/programs/inline/commands.ts';
+import { toSentence } from './program-terms.ts';
+import { plainTerm, type Term } from './term.ts';
 
 const mark = 'INSERT INTO inbox VALUES (:event_id)';
 const pay = 'INSERT INTO payments VALUES (:event_id, :amount)';

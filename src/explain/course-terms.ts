@@ -1,9 +1,9 @@
-import type { Language } from '../common/model/text.js';
-import { courseFileGrammar } from '../course/course-file/grammar.js';
-import { grammarKeys } from './grammar-keys.js';
-import { courseKeys } from './messages/course-keys.ru.js';
-import { plainTerm, type Term } from './term.js';
-import { explainWordings } from './terms.js';
+import type { Language } from '../common/model/text.ts';
+import { courseFileGrammar } from '../course/course-file/grammar.ts';
+import { grammarKeys } from './grammar-keys.ts';
+import { courseKeys } from './messages/course-keys.ru.ts';
+import { plainTerm, type Term } from './term.ts';
+import { explainWordings } from './terms.ts';
 
 const courseDescription = {
   en: 'Lessons in reading order. Your own course is a YAML file, usually course.yaml, with a title and chapters. Pass it to list, menu, run, show, open, site, test, check or results as --course FILE. "inbox-sim new --template course" writes one.',

@@ -1,4 +1,4 @@
-import type { DiagnosticCode } from '../common/model/diagnostic.js';
+import type { DiagnosticCode } from '../common/model/diagnostic.ts';
 
 /**
  * An invalid example and its fixed version, each as a few top-level keys of a scenario or service file. A test checks

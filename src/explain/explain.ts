@@ -1,10 +1,10 @@
-import type { Language } from '../common/model/text.js';
-import { padEnd, widthOf, wrapParagraph } from '../common/text/layout.js';
-import type { CatalogEntry } from '../simulator/catalog/course.js';
-import { allMeanings } from './meanings.js';
-import type { Term } from './term.js';
-import { TERM_KINDS, type TermKind } from './term-kinds.js';
-import { explainWordings } from './terms.js';
+import type { Language } from '../common/model/text.ts';
+import { padEnd, widthOf, wrapParagraph } from '../common/text/layout.ts';
+import type { CatalogEntry } from '../simulator/catalog/course.ts';
+import { allMeanings } from './meanings.ts';
+import type { Term } from './term.ts';
+import { TERM_KINDS, type TermKind } from './term-kinds.ts';
+import { explainWordings } from './terms.ts';
 
 /** Term kinds that are omitted from the term list because they have too many entries. */
 const unlistedKinds: readonly TermKind[] = [

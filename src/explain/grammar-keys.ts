@@ -1,8 +1,8 @@
-import type { JsonSchema } from '../common/yaml/rules.js';
-import { allOperations } from '../simulator/programs/operations.js';
-import { definedStep } from '../simulator/scenario/grammar/definitions.js';
-import { scenario } from '../simulator/scenario/grammar/scenario.js';
-import { step } from '../simulator/scenario/grammar/step.js';
+import type { JsonSchema } from '../common/yaml/rules.ts';
+import { allOperations } from '../simulator/programs/operations.ts';
+import { definedStep } from '../simulator/scenario/grammar/definitions.ts';
+import { scenario } from '../simulator/scenario/grammar/scenario.ts';
+import { step } from '../simulator/scenario/grammar/step.ts';
 
 /** Keys from the top of the file down. A part such as `<name>` stands for a key that the author chooses. */
 type Path = readonly string[];

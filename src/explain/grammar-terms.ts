@@ -1,15 +1,15 @@
-import { DELAY_KINDS, FAULT_KINDS } from '../common/model/fault.js';
-import { ACTOR_STEPS, INVARIANTS, OUTCOMES, RESET_POLICIES, WORLD_STEPS } from '../common/model/names.js';
-import { DATA_INVARIANTS } from '../simulator/invariants/data/spec.js';
-import { allOperations, programOperations } from '../simulator/programs/operations.js';
-import { programs } from '../simulator/programs/registry.js';
-import { builtInSchemas } from '../simulator/programs/schemas.js';
-import { oneWordStatements } from '../simulator/scenario/grammar/step.js';
-import { type GrammarKey, grammarKeys } from './grammar-keys.js';
-import type { ExplainWording } from './messages/explain.en.js';
-import { stepExamples } from './step-examples.js';
-import { plainTerm, type Term } from './term.js';
-import type { TermKind } from './term-kinds.js';
+import { DELAY_KINDS, FAULT_KINDS } from '../common/model/fault.ts';
+import { ACTOR_STEPS, INVARIANTS, OUTCOMES, RESET_POLICIES, WORLD_STEPS } from '../common/model/names.ts';
+import { DATA_INVARIANTS } from '../simulator/invariants/data/spec.ts';
+import { allOperations, programOperations } from '../simulator/programs/operations.ts';
+import { programs } from '../simulator/programs/registry.ts';
+import { builtInSchemas } from '../simulator/programs/schemas.ts';
+import { oneWordStatements } from '../simulator/scenario/grammar/step.ts';
+import { type GrammarKey, grammarKeys } from './grammar-keys.ts';
+import type { ExplainWording } from './messages/explain.en.ts';
+import { stepExamples } from './step-examples.ts';
+import { plainTerm, type Term } from './term.ts';
+import type { TermKind } from './term-kinds.ts';
 
 /** Fallback parents. A key with no description under its own parent uses the description under one of these. */
 const fallbackParents: Readonly<Record<string, string | readonly string[]>> = {

@@ -1,6 +1,6 @@
-import type { Outcome } from '../common/model/names.js';
-import type { Identifier } from './messages/identifiers.en.js';
-import type { Word } from './messages/words.en.js';
+import type { Outcome } from '../common/model/names.ts';
+import type { Identifier } from './messages/identifiers.en.ts';
+import type { Word } from './messages/words.en.ts';
 
 /** The lesson that demonstrates each term. Most terms that are specific to the simulator have none. */
 export const lessonByTerm: Readonly<

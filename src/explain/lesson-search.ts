@@ -1,7 +1,7 @@
-import { LANGUAGES, type LocalText } from '../common/model/text.js';
-import { wordEndings } from '../simulator/messages/term-finder.js';
-import type { Scenario } from '../simulator/scenario/scenario.js';
-import { findTerms } from './terms.js';
+import { LANGUAGES, type LocalText } from '../common/model/text.ts';
+import { wordEndings } from '../simulator/messages/term-finder.ts';
+import type { Scenario } from '../simulator/scenario/scenario.ts';
+import { findTerms } from './terms.ts';
 
 export interface SearchedLesson {
   readonly id: string;

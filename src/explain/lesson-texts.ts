@@ -1,10 +1,10 @@
 import { platform } from '#platform';
-import { currentLanguage } from '../common/messages/language.js';
-import { courseLessons } from '../simulator/catalog/course.js';
-import { currentCourse, customCourse } from '../simulator/catalog/current-course.js';
-import { loadFile } from '../simulator/load/load.js';
-import { readScenario } from '../simulator/load/scenario-files.js';
-import { collectLessonTexts, type SearchedLesson } from './lesson-search.js';
+import { currentLanguage } from '../common/messages/language.ts';
+import { courseLessons } from '../simulator/catalog/course.ts';
+import { currentCourse, customCourse } from '../simulator/catalog/current-course.ts';
+import { loadFile } from '../simulator/load/load.ts';
+import { readScenario } from '../simulator/load/scenario-files.ts';
+import { collectLessonTexts, type SearchedLesson } from './lesson-search.ts';
 
 const { files } = platform;
 

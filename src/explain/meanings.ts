@@ -1,15 +1,15 @@
-import type { Language } from '../common/model/text.js';
-import { commandTerms } from './command-terms.js';
-import { courseTerms } from './course-terms.js';
-import { grammarTerms } from './grammar-terms.js';
-import { programValueTerms } from './program-terms.js';
-import { serviceTerms } from './service-terms.js';
-import { settingTerms } from './setting-terms.js';
-import { sqlStateClassTerms, sqlStateTerms } from './sqlstate-terms.js';
-import type { Term } from './term.js';
-import { TERM_KINDS } from './term-kinds.js';
-import { explainWordings, findTerms, knownNames, normalizeName, termsIn } from './terms.js';
-import { verifyTerms } from './verify-terms.js';
+import type { Language } from '../common/model/text.ts';
+import { commandTerms } from './command-terms.ts';
+import { courseTerms } from './course-terms.ts';
+import { grammarTerms } from './grammar-terms.ts';
+import { programValueTerms } from './program-terms.ts';
+import { serviceTerms } from './service-terms.ts';
+import { settingTerms } from './setting-terms.ts';
+import { sqlStateClassTerms, sqlStateTerms } from './sqlstate-terms.ts';
+import type { Term } from './term.ts';
+import { TERM_KINDS } from './term-kinds.ts';
+import { explainWordings, findTerms, knownNames, normalizeName, termsIn } from './terms.ts';
+import { verifyTerms } from './verify-terms.ts';
 
 const meaningsByLanguage: Partial<Record<Language, readonly Term[]>> = {};
 

@@ -1,8 +1,8 @@
-import type { Language } from '../common/model/text.js';
-import { wordings } from '../simulator/messages/wordings.js';
-import type { ProgramOption } from '../simulator/programs/option.js';
-import { programs } from '../simulator/programs/registry.js';
-import { plainTerm, type Term } from './term.js';
+import type { Language } from '../common/model/text.ts';
+import { wordings } from '../simulator/messages/wordings.ts';
+import type { ProgramOption } from '../simulator/programs/option.ts';
+import { programs } from '../simulator/programs/registry.ts';
+import { plainTerm, type Term } from './term.ts';
 
 /** The terms for programs and their options. */
 export function programTerms(language: Language): readonly Term[] {

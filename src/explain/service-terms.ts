@@ -1,8 +1,8 @@
-import { serviceFileGrammar } from '../verify/service-file/grammar.js';
-import { KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS } from '../verify/service-file/template.js';
-import { grammarKeys } from './grammar-keys.js';
-import type { ExplainWording } from './messages/explain.en.js';
-import { plainTerm, type Term } from './term.js';
+import { serviceFileGrammar } from '../verify/service-file/grammar.ts';
+import { KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS } from '../verify/service-file/template.ts';
+import { grammarKeys } from './grammar-keys.ts';
+import type { ExplainWording } from './messages/explain.en.ts';
+import { plainTerm, type Term } from './term.ts';
 
 const example = `setup: [./migrations]
 processes:

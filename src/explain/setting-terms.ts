@@ -1,12 +1,12 @@
-import { formatDuration } from '../common/base/time.js';
-import type { NotSimulatedReason } from '../common/model/kafka-setting.js';
-import type { Language } from '../common/model/text.js';
-import { brokerSettings, topicSettings } from '../servers/kafka/config/broker-config.js';
-import { consumerSettings, producerSettings } from '../servers/kafka/config/client-config.js';
-import type { Setting, Settings } from '../servers/kafka/config/settings.js';
-import { diagnosticWordings } from '../simulator/report/errors/diagnostics.js';
-import { plainTerm, type Term } from './term.js';
-import { explainWordings } from './terms.js';
+import { formatDuration } from '../common/base/time.ts';
+import type { NotSimulatedReason } from '../common/model/kafka-setting.ts';
+import type { Language } from '../common/model/text.ts';
+import { brokerSettings, topicSettings } from '../servers/kafka/config/broker-config.ts';
+import { consumerSettings, producerSettings } from '../servers/kafka/config/client-config.ts';
+import type { Setting, Settings } from '../servers/kafka/config/settings.ts';
+import { diagnosticWordings } from '../simulator/report/errors/diagnostics.ts';
+import { plainTerm, type Term } from './term.ts';
+import { explainWordings } from './terms.ts';
 
 /** Each family of settings, and the key paths under which a scenario sets them. */
 const settingFamilies: readonly { readonly settings: Settings; readonly parents: readonly string[] }[] = [

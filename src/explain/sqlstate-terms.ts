@@ -1,6 +1,6 @@
-import { conditionNames } from '../simulator/report/narration/sql.js';
-import type { ExplainWording } from './messages/explain.en.js';
-import { plainTerm, type Term } from './term.js';
+import { conditionNames } from '../simulator/report/narration/sql.ts';
+import type { ExplainWording } from './messages/explain.en.ts';
+import { plainTerm, type Term } from './term.ts';
 
 const lessonByCode: Readonly<Record<string, string>> = {
   '08006': 'commit-lost-in-network',

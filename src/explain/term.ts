@@ -1,4 +1,4 @@
-import type { TermKind } from './term-kinds.js';
+import type { TermKind } from './term-kinds.ts';
 
 /** An entry that `explain` can print. */
 export interface Term {

@@ -1,4 +1,4 @@
-import type { UnsupportedSqlCode } from '../common/model/unsupported-sql.js';
+import type { UnsupportedSqlCode } from '../common/model/unsupported-sql.ts';
 
 /** An example statement for each code of unsupported SQL. A test checks every example. */
 export const unsupportedSqlExamples: Readonly<Record<UnsupportedSqlCode, string>> = {

@@ -1,9 +1,9 @@
-import { verify as en, type VerifyWording } from '../verify/messages/verify.en.js';
-import { verify as ru } from '../verify/messages/verify.ru.js';
-import type { OutcomeName } from '../verify/verdict/severity.js';
-import type { ExplainWording } from './messages/explain.en.js';
-import { plainTerm, type Term } from './term.js';
-import type { TermKind } from './term-kinds.js';
+import { verify as en, type VerifyWording } from '../verify/messages/verify.en.ts';
+import { verify as ru } from '../verify/messages/verify.ru.ts';
+import type { OutcomeName } from '../verify/verdict/severity.ts';
+import type { ExplainWording } from './messages/explain.en.ts';
+import { plainTerm, type Term } from './term.ts';
+import type { TermKind } from './term-kinds.ts';
 
 type Texts = Readonly<Record<string, string>>;
 

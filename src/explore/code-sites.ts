@@ -1,12 +1,12 @@
-import { labelSite } from '../common/model/program-module.js';
-import type { Instruction } from '../simulator/programs/inline/code.js';
-import { listProcessInstructions } from '../simulator/programs/inline/programs.js';
-import { groupInstances } from '../simulator/scenario/generate/instances.js';
-import { type Scenario, withBranchCode } from '../simulator/scenario/scenario.js';
-import { summarizeSql } from '../simulator/scenario/sql-summary.js';
-import type { Move } from './free-run/move.js';
-import { type RunSetup, selectedBranch } from './free-run/setup.js';
-import type { CallSite } from './search/state-graph.js';
+import { labelSite } from '../common/model/program-module.ts';
+import type { Instruction } from '../simulator/programs/inline/code.ts';
+import { listProcessInstructions } from '../simulator/programs/inline/programs.ts';
+import { groupInstances } from '../simulator/scenario/generate/instances.ts';
+import { type Scenario, withBranchCode } from '../simulator/scenario/scenario.ts';
+import { summarizeSql } from '../simulator/scenario/sql-summary.ts';
+import type { Move } from './free-run/move.ts';
+import { type RunSetup, selectedBranch } from './free-run/setup.ts';
+import type { CallSite } from './search/state-graph.ts';
 
 /** An instruction of inline code. The instances of a program share it. */
 export interface CodeSite {

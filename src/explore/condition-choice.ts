@@ -1,8 +1,8 @@
 // Decides which conditions `explore` tests.
 
-import { CONDITIONS, type Condition, listConditions } from '../common/model/survives.js';
-import type { Scenario } from '../simulator/scenario/scenario.js';
-import type { ChoiceSource } from './report/checked.js';
+import { CONDITIONS, type Condition, listConditions } from '../common/model/survives.ts';
+import type { Scenario } from '../simulator/scenario/scenario.ts';
+import type { ChoiceSource } from './report/checked.ts';
 
 export interface ChoiceOptions {
   readonly thorough?: boolean | undefined;

@@ -1,15 +1,15 @@
 // What a search tested, so that a pass does not promise more.
-import { assertDefined } from '../common/base/assert.js';
-import type { CheckTime } from '../simulator/invariants/custom-invariant.js';
-import { type Doubt, InvariantMonitor, invariantTraits } from '../simulator/invariants/registry.js';
-import { programOf } from '../simulator/programs/registry.js';
-import { groupInstances, isScalable } from '../simulator/scenario/generate/instances.js';
-import { listInvariants } from '../simulator/scenario/scenario.js';
-import type { CodeSite } from './code-sites.js';
-import { type RunSetup, selectedBranch } from './free-run/setup.js';
-import type { WorkLog } from './free-run/work-log.js';
-import type { State } from './search/state-graph.js';
-import { findUntestedLines, findUntestedModuleSites, ranNoWrite, type UntestedLine } from './untested-lines.js';
+import { assertDefined } from '../common/base/assert.ts';
+import type { CheckTime } from '../simulator/invariants/custom-invariant.ts';
+import { type Doubt, InvariantMonitor, invariantTraits } from '../simulator/invariants/registry.ts';
+import { programOf } from '../simulator/programs/registry.ts';
+import { groupInstances, isScalable } from '../simulator/scenario/generate/instances.ts';
+import { listInvariants } from '../simulator/scenario/scenario.ts';
+import type { CodeSite } from './code-sites.ts';
+import { type RunSetup, selectedBranch } from './free-run/setup.ts';
+import type { WorkLog } from './free-run/work-log.ts';
+import type { State } from './search/state-graph.ts';
+import { findUntestedLines, findUntestedModuleSites, ranNoWrite, type UntestedLine } from './untested-lines.ts';
 
 interface CoveredProgram {
   /** The name of its first process, as the scenario declares it. */

@@ -1,12 +1,12 @@
-import { ModuleStopped, UsageError } from '../common/model/errors.js';
-import { isReplayable, ModuleFailed } from '../common/model/program-module.js';
-import type { Language } from '../common/model/text.js';
-import { diagnosticSentence } from '../simulator/report/errors/diagnostics.js';
-import { unsupportedSentence } from '../simulator/report/errors/failures.js';
-import { explainError, explainModuleFailure } from '../simulator/run/error-texts.js';
-import { exploreWordings } from './messages/explore-wordings.js';
-import { describeEarlierFaults } from './report/uncaught.js';
-import type { ManualRunFailure } from './stepping/manual-run.js';
+import { ModuleStopped, UsageError } from '../common/model/errors.ts';
+import { isReplayable, ModuleFailed } from '../common/model/program-module.ts';
+import type { Language } from '../common/model/text.ts';
+import { diagnosticSentence } from '../simulator/report/errors/diagnostics.ts';
+import { unsupportedSentence } from '../simulator/report/errors/failures.ts';
+import { explainError, explainModuleFailure } from '../simulator/run/error-texts.ts';
+import { exploreWordings } from './messages/explore-wordings.ts';
+import { describeEarlierFaults } from './report/uncaught.ts';
+import type { ManualRunFailure } from './stepping/manual-run.ts';
 
 /** Explains an error that has stopped the search of a module, with the way to repeat it. Returns any other unchanged. */
 export function explainStoppedSearch(

@@ -1,25 +1,25 @@
 // The options and the result of a search.
 
-import type { SearchFault } from '../common/model/fault.js';
-import type { InvariantName } from '../common/model/names.js';
-import type { UnsupportedKey } from '../servers/postgres/database.js';
-import type { NamedVerdict } from '../simulator/invariants/registry.js';
-import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
-import type { BranchSpec, Scenario, Step } from '../simulator/scenario/scenario.js';
-import type { CodeSite } from './code-sites.js';
-import type { Counterexample } from './counterexample/counterexample.js';
-import type { ErrorExample } from './counterexample/find-errors.js';
-import type { SearchCoverage } from './coverage.js';
-import type { ExploredActor } from './explored-actors.js';
-import type { SetupOptions } from './free-run/setup.js';
-import type { WorkLog } from './free-run/work-log.js';
-import type { SharedReplies } from './reply-cache/shared-replies.js';
-import type { FaultBound } from './search/bound.js';
-import type { Chooser } from './search/chooser.js';
-import type { LimitOptions, SearchLimiter } from './search/search-limits.js';
-import type { CallSiteCell, Cell, ScheduleCount, State, UnavoidableViolations } from './search/state-graph.js';
-import type { Divergence } from './stateless/divergence.js';
-import type { WrittenResult } from './written-steps.js';
+import type { SearchFault } from '../common/model/fault.ts';
+import type { InvariantName } from '../common/model/names.ts';
+import type { UnsupportedKey } from '../servers/postgres/database.ts';
+import type { NamedVerdict } from '../simulator/invariants/registry.ts';
+import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.ts';
+import type { BranchSpec, Scenario, Step } from '../simulator/scenario/scenario.ts';
+import type { CodeSite } from './code-sites.ts';
+import type { Counterexample } from './counterexample/counterexample.ts';
+import type { ErrorExample } from './counterexample/find-errors.ts';
+import type { SearchCoverage } from './coverage.ts';
+import type { ExploredActor } from './explored-actors.ts';
+import type { SetupOptions } from './free-run/setup.ts';
+import type { WorkLog } from './free-run/work-log.ts';
+import type { SharedReplies } from './reply-cache/shared-replies.ts';
+import type { FaultBound } from './search/bound.ts';
+import type { Chooser } from './search/chooser.ts';
+import type { LimitOptions, SearchLimiter } from './search/search-limits.ts';
+import type { CallSiteCell, Cell, ScheduleCount, State, UnavoidableViolations } from './search/state-graph.ts';
+import type { Divergence } from './stateless/divergence.ts';
+import type { WrittenResult } from './written-steps.ts';
 
 export interface Progress {
   /** The number of schedules actually run. */

@@ -1,30 +1,30 @@
 // Tests the conditions together with the ordinary search. Only a search that needs them loads this file.
 
-import { findInstanceSpec } from '../common/model/instance-name.js';
-import { listUncaughtErrors, ModuleFailed, setSetupChecks } from '../common/model/program-module.js';
-import type { Condition } from '../common/model/survives.js';
-import type { Language, LocalText } from '../common/model/text.js';
-import type { DatabaseServer } from '../servers/postgres/database.js';
-import { hasOnlyClientTimers } from '../simulator/scenario/clock-use.js';
-import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
-import { type ChoiceOptions, type ConditionChoice, chooseConditions } from './condition-choice.js';
-import { ConditionChecker, type ConditionResult, type DepthChooser } from './conditions/checklist.js';
-import type { SubtestDelegate, SubtestDepths } from './conditions/delegation.js';
-import { readWorkload } from './conditions/inputs.js';
-import { listPartitionPins } from './conditions/partition-split.js';
-import { inSearchOrder, planConditions, withinDepth } from './conditions/plan.js';
-import { listViolated } from './conditions/search-subtest.js';
-import { checkTies } from './counterexample/clock-ties.js';
-import { listUncaughtExamples } from './counterexample/failed-module.js';
-import { reviewSettings } from './counterexample/settings.js';
-import type { Exploration, ExploreOptions, Progress } from './exploration.js';
-import { type FinishedWork, WorkLog } from './free-run/work-log.js';
-import { exploreWordings } from './messages/explore-wordings.js';
-import { encodeReplayToken } from './replay.js';
-import type { CheckedCondition, CheckedExploration } from './report/checked.js';
-import { type Exclusion, exclusionTexts } from './report/checklist.js';
-import { createSubtestSearch, type SubtestSearchOptions } from './subtest-search.js';
-import { reviewUntestedLines } from './untested-lines.js';
+import { findInstanceSpec } from '../common/model/instance-name.ts';
+import { listUncaughtErrors, ModuleFailed, setSetupChecks } from '../common/model/program-module.ts';
+import type { Condition } from '../common/model/survives.ts';
+import type { Language, LocalText } from '../common/model/text.ts';
+import type { DatabaseServer } from '../servers/postgres/database.ts';
+import { hasOnlyClientTimers } from '../simulator/scenario/clock-use.ts';
+import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.ts';
+import { type ChoiceOptions, type ConditionChoice, chooseConditions } from './condition-choice.ts';
+import { ConditionChecker, type ConditionResult, type DepthChooser } from './conditions/checklist.ts';
+import type { SubtestDelegate, SubtestDepths } from './conditions/delegation.ts';
+import { readWorkload } from './conditions/inputs.ts';
+import { listPartitionPins } from './conditions/partition-split.ts';
+import { inSearchOrder, planConditions, withinDepth } from './conditions/plan.ts';
+import { listViolated } from './conditions/search-subtest.ts';
+import { checkTies } from './counterexample/clock-ties.ts';
+import { listUncaughtExamples } from './counterexample/failed-module.ts';
+import { reviewSettings } from './counterexample/settings.ts';
+import type { Exploration, ExploreOptions, Progress } from './exploration.ts';
+import { type FinishedWork, WorkLog } from './free-run/work-log.ts';
+import { exploreWordings } from './messages/explore-wordings.ts';
+import { encodeReplayToken } from './replay.ts';
+import type { CheckedCondition, CheckedExploration } from './report/checked.ts';
+import { type Exclusion, exclusionTexts } from './report/checklist.ts';
+import { createSubtestSearch, type SubtestSearchOptions } from './subtest-search.ts';
+import { reviewUntestedLines } from './untested-lines.ts';
 
 /** `number` counts from 1 to `count` within the condition. */
 export interface SubtestProgress {
@@ -257,7 +257,7 @@ class ChecklistRun {
     const token = counterexample
       ? encodeReplayToken(base, counterexample, programs.size > 0)
       : (uncaught[0]?.schedule?.token ?? null);
-    const cause = counterexample && (await import('./cause/find-cause.js')).findCause(counterexample.run, ordinary);
+    const cause = counterexample && (await import('./cause/find-cause.ts')).findCause(counterexample.run, ordinary);
     const { split } = base.origin?.derivation ?? {};
     const partitionPins = split ? listPartitionPins(readWorkload(ordinary.base), split) : [];
     const { condition } = result;

@@ -2,25 +2,25 @@
 // from those moves, `reply-cache` answers most queries without PostgreSQL, and `counterexample` turns a violating path
 // into a short scenario.
 
-import { limits } from '../common/base/limits.js';
-import type { DatabaseServer } from '../servers/postgres/database.js';
-import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
-import { type Counterexample, confirm, toScenario } from './counterexample/counterexample.js';
-import { withFailedSchedule } from './counterexample/failed-module.js';
-import { avoidTies, findCounterexample, recordFirstViolation } from './counterexample/find-counterexample.js';
-import { findErrors } from './counterexample/find-errors.js';
-import { findStall } from './counterexample/find-stall.js';
-import { recordSteps } from './counterexample/schedule-recorder.js';
-import type { Exploration, ExploreOptions } from './exploration.js';
-import { prepareSetup, withOptions } from './free-run/setup.js';
-import { summarizeGraph } from './graph-summary.js';
-import { planRecovery } from './plan-recovery.js';
-import { CachingServer } from './reply-cache/caching-server.js';
-import { findUnusedSurrogateKeys } from './reply-cache/surrogate-keys.js';
-import { watchSqlTraits } from './reply-cache/trait-watcher.js';
-import { Explorer } from './search/explorer.js';
-import { SearchLimiter } from './search/search-limits.js';
-import { type Cell, countSchedules, postOrder } from './search/state-graph.js';
+import { limits } from '../common/base/limits.ts';
+import type { DatabaseServer } from '../servers/postgres/database.ts';
+import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.ts';
+import { type Counterexample, confirm, toScenario } from './counterexample/counterexample.ts';
+import { withFailedSchedule } from './counterexample/failed-module.ts';
+import { avoidTies, findCounterexample, recordFirstViolation } from './counterexample/find-counterexample.ts';
+import { findErrors } from './counterexample/find-errors.ts';
+import { findStall } from './counterexample/find-stall.ts';
+import { recordSteps } from './counterexample/schedule-recorder.ts';
+import type { Exploration, ExploreOptions } from './exploration.ts';
+import { prepareSetup, withOptions } from './free-run/setup.ts';
+import { summarizeGraph } from './graph-summary.ts';
+import { planRecovery } from './plan-recovery.ts';
+import { CachingServer } from './reply-cache/caching-server.ts';
+import { findUnusedSurrogateKeys } from './reply-cache/surrogate-keys.ts';
+import { watchSqlTraits } from './reply-cache/trait-watcher.ts';
+import { Explorer } from './search/explorer.ts';
+import { SearchLimiter } from './search/search-limits.ts';
+import { type Cell, countSchedules, postOrder } from './search/state-graph.ts';
 
 /** Explores the schedules within the bound in order of depth, until the caller or the limit on states stops the search. */
 export async function explore(

@@ -1,9 +1,9 @@
-import { assertDefined } from '../common/base/assert.js';
-import type { Step } from '../simulator/scenario/scenario.js';
-import { type ActorRole, commitsFixedOffset } from './free-run/actor-plan.js';
-import { type RunSetup, selectedBranch } from './free-run/setup.js';
-import { faultableOperation, ignoresConflict, sqlWords, stepTable } from './free-run/step-facts.js';
-import type { CallSite } from './search/state-graph.js';
+import { assertDefined } from '../common/base/assert.ts';
+import type { Step } from '../simulator/scenario/scenario.ts';
+import { type ActorRole, commitsFixedOffset } from './free-run/actor-plan.ts';
+import { type RunSetup, selectedBranch } from './free-run/setup.ts';
+import { faultableOperation, ignoresConflict, sqlWords, stepTable } from './free-run/step-facts.ts';
+import type { CallSite } from './search/state-graph.ts';
 
 /** How the search treated an actor. */
 export interface ExploredActor {

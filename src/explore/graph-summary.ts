@@ -1,12 +1,12 @@
-import { findCodeRow, findModuleRow, listCodeSites } from './code-sites.js';
-import type { Counterexample } from './counterexample/counterexample.js';
-import { measureCoverage } from './coverage.js';
-import type { Exploration } from './exploration.js';
-import { actorCallSites, exploredActors } from './explored-actors.js';
-import { notGuaranteedBy, type RunSetup, runsBuggyVariant, selectedBranch } from './free-run/setup.js';
-import type { WorkLog } from './free-run/work-log.js';
-import type { FaultBound } from './search/bound.js';
-import { buildFaultMatrix, collectUnavoidable, type ScheduleCount, type State } from './search/state-graph.js';
+import { findCodeRow, findModuleRow, listCodeSites } from './code-sites.ts';
+import type { Counterexample } from './counterexample/counterexample.ts';
+import { measureCoverage } from './coverage.ts';
+import type { Exploration } from './exploration.ts';
+import { actorCallSites, exploredActors } from './explored-actors.ts';
+import { notGuaranteedBy, type RunSetup, runsBuggyVariant, selectedBranch } from './free-run/setup.ts';
+import type { WorkLog } from './free-run/work-log.ts';
+import type { FaultBound } from './search/bound.ts';
+import { buildFaultMatrix, collectUnavoidable, type ScheduleCount, type State } from './search/state-graph.ts';
 
 /** The part of the result that does not depend on how the graph was searched. */
 export function summarizeGraph(

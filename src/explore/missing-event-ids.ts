@@ -1,18 +1,18 @@
 // An invariant that finds no event ids would report every event as lost, or would check nothing.
 
-import { defaultEventIdPath, locateEventId } from '../common/model/event-id.js';
-import { sourceEventOf } from '../common/model/sql.js';
-import type { DatabaseServer } from '../servers/postgres/database.js';
-import { type Run, runBranch } from '../simulator/engine/run.js';
-import { StepRefused } from '../simulator/engine/step-runner.js';
-import { findMissingIds, listTopicContents, type MissingIds } from '../simulator/invariants/missing-ids.js';
-import { invariantTraits } from '../simulator/invariants/registry.js';
-import { withExternalHandlers } from '../simulator/scenario/external-handlers.js';
-import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
-import { eventsOf } from '../simulator/trace/steps.js';
-import { selectedBranch } from './free-run/setup.js';
-import { createTimeCheck, RunOverdue } from './search/search-limits.js';
-import { untilAborted, type WrittenOptions, withoutExcludedFaults } from './written-steps.js';
+import { defaultEventIdPath, locateEventId } from '../common/model/event-id.ts';
+import { sourceEventOf } from '../common/model/sql.ts';
+import type { DatabaseServer } from '../servers/postgres/database.ts';
+import { type Run, runBranch } from '../simulator/engine/run.ts';
+import { StepRefused } from '../simulator/engine/step-runner.ts';
+import { findMissingIds, listTopicContents, type MissingIds } from '../simulator/invariants/missing-ids.ts';
+import { invariantTraits } from '../simulator/invariants/registry.ts';
+import { withExternalHandlers } from '../simulator/scenario/external-handlers.ts';
+import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.ts';
+import { eventsOf } from '../simulator/trace/steps.ts';
+import { selectedBranch } from './free-run/setup.ts';
+import { createTimeCheck, RunOverdue } from './search/search-limits.ts';
+import { untilAborted, type WrittenOptions, withoutExcludedFaults } from './written-steps.ts';
 
 /**
  * Runs the steps without their faults, and returns the topics in which an invariant then finds no event id. An id that

@@ -1,15 +1,15 @@
-import { limits } from '../common/base/limits.js';
-import { ModuleFailed } from '../common/model/program-module.js';
-import type { DatabaseServer } from '../servers/postgres/database.js';
-import { mayRecover } from '../simulator/engine/recovery.js';
-import { runBranch } from '../simulator/engine/run.js';
-import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
-import { StepRefused } from '../simulator/engine/step-runner.js';
-import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
-import type { BranchSpec } from '../simulator/scenario/scenario.js';
-import { eventsOf } from '../simulator/trace/steps.js';
-import { selectedBranch } from './free-run/setup.js';
-import { createTimeCheck, type LimitOptions, RunOverdue } from './search/search-limits.js';
+import { limits } from '../common/base/limits.ts';
+import { ModuleFailed } from '../common/model/program-module.ts';
+import type { DatabaseServer } from '../servers/postgres/database.ts';
+import { mayRecover } from '../simulator/engine/recovery.ts';
+import { runBranch } from '../simulator/engine/run.ts';
+import { ScenarioFailed } from '../simulator/engine/scenario-failed.ts';
+import { StepRefused } from '../simulator/engine/step-runner.ts';
+import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.ts';
+import type { BranchSpec } from '../simulator/scenario/scenario.ts';
+import { eventsOf } from '../simulator/trace/steps.ts';
+import { selectedBranch } from './free-run/setup.ts';
+import { createTimeCheck, type LimitOptions, RunOverdue } from './search/search-limits.ts';
 
 /** Decides how long the work that is missing at the end of a schedule may take, and which queries wait for it. */
 export async function planRecovery(

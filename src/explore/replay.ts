@@ -1,14 +1,14 @@
 import { platform } from '#platform';
-import { limits } from '../common/base/limits.js';
-import { setSetupChecks } from '../common/model/program-module.js';
-import type { Derivation } from '../simulator/scenario/generate/derivation.js';
-import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
-import type { Schedule } from '../simulator/scenario/generate/schedule.js';
-import { computeReplayHash } from '../simulator/scenario/replay-hash.js';
-import type { Scenario } from '../simulator/scenario/scenario.js';
-import { deriveScenario } from './conditions/derive.js';
-import type { Counterexample } from './counterexample/counterexample.js';
-import { scheduleToYaml } from './counterexample/schedule-yaml.js';
+import { limits } from '../common/base/limits.ts';
+import { setSetupChecks } from '../common/model/program-module.ts';
+import type { Derivation } from '../simulator/scenario/generate/derivation.ts';
+import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.ts';
+import type { Schedule } from '../simulator/scenario/generate/schedule.ts';
+import { computeReplayHash } from '../simulator/scenario/replay-hash.ts';
+import type { Scenario } from '../simulator/scenario/scenario.ts';
+import { deriveScenario } from './conditions/derive.ts';
+import type { Counterexample } from './counterexample/counterexample.ts';
+import { scheduleToYaml } from './counterexample/schedule-yaml.ts';
 
 /** A token is valid for one release. Increment this if a token of the last one would now replay something else. */
 const version = '2';

@@ -1,43 +1,43 @@
-import { limits } from '../common/base/limits.js';
-import { currentLanguage } from '../common/messages/language.js';
-import { SetupAborted, UsageError } from '../common/model/errors.js';
-import { defaultSearchFaults } from '../common/model/fault.js';
-import { setSetupChecks } from '../common/model/program-module.js';
-import { escapeControlChars } from '../common/text/visible.js';
-import { findSimilarNames } from '../common/yaml/nearest.js';
-import type { DatabaseServer } from '../servers/postgres/database.js';
-import { InvalidSqlFound } from '../simulator/engine/expectations/invalid-sql.js';
-import { runBranch } from '../simulator/engine/run.js';
-import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
-import type { LoadedScenario } from '../simulator/load/load.js';
-import { checkVariant } from '../simulator/load/variants.js';
-import { simulatorMessages } from '../simulator/messages/simulator-messages.js';
-import { isInlineProgram } from '../simulator/report/narration/inline-program.js';
-import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
-import { listInvariants, withBranchCode } from '../simulator/scenario/scenario.js';
-import { eventsOf } from '../simulator/trace/steps.js';
-import { chooseConditions } from './condition-choice.js';
-import { checkTies } from './counterexample/clock-ties.js';
-import type { Counterexample } from './counterexample/counterexample.js';
-import { reviewSettings } from './counterexample/settings.js';
-import type { Exploration, ExploreOptions, Progress } from './exploration.js';
-import type { ConditionOptions } from './explore-conditions.js';
-import { AddedPartitionUsed, selectedBranch } from './free-run/setup.js';
-import { exploreMessages } from './messages/explore-messages.js';
-import { findMissingEventIds, mayLackEventIds } from './missing-event-ids.js';
-import { SharedReplies } from './reply-cache/shared-replies.js';
-import type { CheckedExploration } from './report/checked.js';
-import { describeMissingIds } from './report/missing-ids.js';
-import type { FaultBound } from './search/bound.js';
-import type { StatelessOptions } from './stateless/explore-stateless.js';
-import { violatedInvariants } from './violations.js';
+import { limits } from '../common/base/limits.ts';
+import { currentLanguage } from '../common/messages/language.ts';
+import { SetupAborted, UsageError } from '../common/model/errors.ts';
+import { defaultSearchFaults } from '../common/model/fault.ts';
+import { setSetupChecks } from '../common/model/program-module.ts';
+import { escapeControlChars } from '../common/text/visible.ts';
+import { findSimilarNames } from '../common/yaml/nearest.ts';
+import type { DatabaseServer } from '../servers/postgres/database.ts';
+import { InvalidSqlFound } from '../simulator/engine/expectations/invalid-sql.ts';
+import { runBranch } from '../simulator/engine/run.ts';
+import { ScenarioFailed } from '../simulator/engine/scenario-failed.ts';
+import type { LoadedScenario } from '../simulator/load/load.ts';
+import { checkVariant } from '../simulator/load/variants.ts';
+import { simulatorMessages } from '../simulator/messages/simulator-messages.ts';
+import { isInlineProgram } from '../simulator/report/narration/inline-program.ts';
+import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.ts';
+import { listInvariants, withBranchCode } from '../simulator/scenario/scenario.ts';
+import { eventsOf } from '../simulator/trace/steps.ts';
+import { chooseConditions } from './condition-choice.ts';
+import { checkTies } from './counterexample/clock-ties.ts';
+import type { Counterexample } from './counterexample/counterexample.ts';
+import { reviewSettings } from './counterexample/settings.ts';
+import type { Exploration, ExploreOptions, Progress } from './exploration.ts';
+import type { ConditionOptions } from './explore-conditions.ts';
+import { AddedPartitionUsed, selectedBranch } from './free-run/setup.ts';
+import { exploreMessages } from './messages/explore-messages.ts';
+import { findMissingEventIds, mayLackEventIds } from './missing-event-ids.ts';
+import { SharedReplies } from './reply-cache/shared-replies.ts';
+import type { CheckedExploration } from './report/checked.ts';
+import { describeMissingIds } from './report/missing-ids.ts';
+import type { FaultBound } from './search/bound.ts';
+import type { StatelessOptions } from './stateless/explore-stateless.ts';
+import { violatedInvariants } from './violations.ts';
 import {
   type ChosenBound,
   checkWrittenSteps,
   toWrittenExample,
   type WrittenOptions,
   type WrittenResult,
-} from './written-steps.js';
+} from './written-steps.ts';
 
 export interface ExploreTarget {
   readonly variant?: string | undefined;
@@ -116,7 +116,7 @@ async function adviseOnInvariant(
   search: ScenarioSearch,
   written: WrittenResult,
 ): Promise<CheckedExploration> {
-  const { suggestInvariant } = await import('./suggest-invariant.js');
+  const { suggestInvariant } = await import('./suggest-invariant.ts');
   const exploration = await openSearch(base, server, search, written);
   return { ...exploration, suggestedInvariant: await suggestInvariant(base, server) };
 }
@@ -140,7 +140,7 @@ async function searchAll(
     return { ...earlier, written, counterexample: chooseShorter(earlier.counterexample, writtenExample) };
   };
   if (!hasConditions) return searchOrdinary(conditions.maxDepth);
-  const { exploreWithConditions } = await import('./explore-conditions.js');
+  const { exploreWithConditions } = await import('./explore-conditions.ts');
   return exploreWithConditions(searchOrdinary, server, { ...conditions, sharedReplies });
 }
 
@@ -202,7 +202,7 @@ async function explainCounterexample(found: CheckedExploration, server: Database
     : await reviewSettings(await checkTies(found.counterexample, server), found.base, server);
   // Most lessons have no inline code, and need not load the explanations.
   if (found.codeSites.length === 0 || counterexample.blamedResets?.length) return { ...found, counterexample };
-  const { findCause } = await import('./cause/find-cause.js');
+  const { findCause } = await import('./cause/find-cause.ts');
   return { ...found, counterexample, cause: findCause(counterexample.run, found) };
 }
 

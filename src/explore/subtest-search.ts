@@ -1,11 +1,11 @@
-import { limits } from '../common/base/limits.js';
-import { findInstanceSpec } from '../common/model/instance-name.js';
-import type { DatabaseServer } from '../servers/postgres/database.js';
-import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
-import type { DeepeningContext } from './conditions/subtest-log.js';
-import type { Exploration } from './exploration.js';
-import type { StatelessOptions } from './stateless/explore-stateless.js';
-import type { ExternalHandlers } from './stateless/program-setup.js';
+import { limits } from '../common/base/limits.ts';
+import { findInstanceSpec } from '../common/model/instance-name.ts';
+import type { DatabaseServer } from '../servers/postgres/database.ts';
+import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.ts';
+import type { DeepeningContext } from './conditions/subtest-log.ts';
+import type { Exploration } from './exploration.ts';
+import type { StatelessOptions } from './stateless/explore-stateless.ts';
+import type { ExternalHandlers } from './stateless/program-setup.ts';
 
 export interface SubtestSearchOptions
   extends Pick<StatelessOptions, 'programs' | 'shouldStop' | 'isOverdue' | 'endsAtLimit' | 'sharedReplies'> {

@@ -1,22 +1,22 @@
 // Proposes an invariant for a scenario that has none. The candidates come from a run without faults, and the first one that
 // holds in such a run wins.
 
-import { limits } from '../common/base/limits.js';
-import { jsonText } from '../common/model/json.js';
-import { ModuleFailed } from '../common/model/program-module.js';
-import type { RowChange, TableInfo } from '../common/model/sql.js';
-import { toFlowText, withKeys } from '../common/yaml/rewrite.js';
-import type { DatabaseServer } from '../servers/postgres/database.js';
-import { type Run, runBranch } from '../simulator/engine/run.js';
-import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
-import { StepRefused } from '../simulator/engine/step-runner.js';
-import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
-import { loadScenario } from '../simulator/scenario/load.js';
-import type { Scenario } from '../simulator/scenario/scenario.js';
-import { eventsOf } from '../simulator/trace/steps.js';
-import { columnType } from '../simulator/trace/values/value-type.js';
-import { fieldsOf, type Input, readWorkload, toSteps } from './conditions/inputs.js';
-import { scheduleToYaml } from './counterexample/schedule-yaml.js';
+import { limits } from '../common/base/limits.ts';
+import { jsonText } from '../common/model/json.ts';
+import { ModuleFailed } from '../common/model/program-module.ts';
+import type { RowChange, TableInfo } from '../common/model/sql.ts';
+import { toFlowText, withKeys } from '../common/yaml/rewrite.ts';
+import type { DatabaseServer } from '../servers/postgres/database.ts';
+import { type Run, runBranch } from '../simulator/engine/run.ts';
+import { ScenarioFailed } from '../simulator/engine/scenario-failed.ts';
+import { StepRefused } from '../simulator/engine/step-runner.ts';
+import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.ts';
+import { loadScenario } from '../simulator/scenario/load.ts';
+import type { Scenario } from '../simulator/scenario/scenario.ts';
+import { eventsOf } from '../simulator/trace/steps.ts';
+import { columnType } from '../simulator/trace/values/value-type.ts';
+import { fieldsOf, type Input, readWorkload, toSteps } from './conditions/inputs.ts';
+import { scheduleToYaml } from './counterexample/schedule-yaml.ts';
 
 /** The items of the key `invariants`. */
 type Candidate = readonly unknown[];

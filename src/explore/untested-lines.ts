@@ -1,13 +1,13 @@
 // Finds the lines of inline code that a search did not test, so that a pass does not seem to cover them.
 
-import { labelSite } from '../common/model/program-module.js';
-import { isOperator, isWord } from '../servers/postgres/sql/split.js';
-import { hasTrait, type SqlInstruction } from '../simulator/programs/inline/code.js';
-import { groupInstances } from '../simulator/scenario/generate/instances.js';
-import type { Scenario } from '../simulator/scenario/scenario.js';
-import { summarizeSql, withoutComments } from '../simulator/scenario/sql-summary.js';
-import type { CodeSite } from './code-sites.js';
-import { committedWork, reachedWork, type WorkLog, writtenWork } from './free-run/work-log.js';
+import { labelSite } from '../common/model/program-module.ts';
+import { isOperator, isWord } from '../servers/postgres/sql/split.ts';
+import { hasTrait, type SqlInstruction } from '../simulator/programs/inline/code.ts';
+import { groupInstances } from '../simulator/scenario/generate/instances.ts';
+import type { Scenario } from '../simulator/scenario/scenario.ts';
+import { summarizeSql, withoutComments } from '../simulator/scenario/sql-summary.ts';
+import type { CodeSite } from './code-sites.ts';
+import { committedWork, reachedWork, type WorkLog, writtenWork } from './free-run/work-log.ts';
 
 export interface UntestedLine {
   readonly process: string;

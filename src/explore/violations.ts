@@ -1,7 +1,7 @@
 // Which violations of a search count.
 
-import type { Exploration } from './exploration.js';
-import type { WrittenViolation } from './written-steps.js';
+import type { Exploration } from './exploration.ts';
+import type { WrittenViolation } from './written-steps.ts';
 
 /** The invariants that a schedule or the written steps violate. For a correct variant, only the guaranteed ones count. */
 export function violatedInvariants(exploration: Exploration): string[] {

@@ -1,25 +1,25 @@
 // The search leaves out some steps, and injects only some faults. So the scenario's own steps run too, and a search never
 // passes an invariant that they violate.
 
-import { isCrash, type SearchFault, SHUTDOWN } from '../common/model/fault.js';
-import { ModuleFailed } from '../common/model/program-module.js';
-import type { DatabaseServer } from '../servers/postgres/database.js';
-import { type Run, type RunOptions, runBranch } from '../simulator/engine/run.js';
-import { StepRefused } from '../simulator/engine/step-runner.js';
-import type { World } from '../simulator/engine/world/world.js';
-import { withBuiltInHandlers, withExternalHandlers } from '../simulator/scenario/external-handlers.js';
-import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
-import type { Schedule } from '../simulator/scenario/generate/schedule.js';
-import { isSolvedByHandler } from '../simulator/scenario/handler-challenge.js';
-import type { Scenario, Step } from '../simulator/scenario/scenario.js';
-import { type Counterexample, toScenario } from './counterexample/counterexample.js';
-import { chooseLossRule, KafkaLosses } from './free-run/kafka-losses.js';
-import { prepareSetup, selectedBranch } from './free-run/setup.js';
-import { encodeReplayToken } from './replay.js';
-import type { FaultBound } from './search/bound.js';
-import { createTimeCheck, type LimitOptions, RunOverdue } from './search/search-limits.js';
-import type { ExternalHandlers } from './stateless/program-setup.js';
-import { runSchedule } from './stateless/shorten.js';
+import { isCrash, type SearchFault, SHUTDOWN } from '../common/model/fault.ts';
+import { ModuleFailed } from '../common/model/program-module.ts';
+import type { DatabaseServer } from '../servers/postgres/database.ts';
+import { type Run, type RunOptions, runBranch } from '../simulator/engine/run.ts';
+import { StepRefused } from '../simulator/engine/step-runner.ts';
+import type { World } from '../simulator/engine/world/world.ts';
+import { withBuiltInHandlers, withExternalHandlers } from '../simulator/scenario/external-handlers.ts';
+import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.ts';
+import type { Schedule } from '../simulator/scenario/generate/schedule.ts';
+import { isSolvedByHandler } from '../simulator/scenario/handler-challenge.ts';
+import type { Scenario, Step } from '../simulator/scenario/scenario.ts';
+import { type Counterexample, toScenario } from './counterexample/counterexample.ts';
+import { chooseLossRule, KafkaLosses } from './free-run/kafka-losses.ts';
+import { prepareSetup, selectedBranch } from './free-run/setup.ts';
+import { encodeReplayToken } from './replay.ts';
+import type { FaultBound } from './search/bound.ts';
+import { createTimeCheck, type LimitOptions, RunOverdue } from './search/search-limits.ts';
+import type { ExternalHandlers } from './stateless/program-setup.ts';
+import { runSchedule } from './stateless/shorten.ts';
 
 /** The limits that the user chose. A default limit excludes no written fault. */
 export type ChosenBound = { readonly [Key in 'faults' | 'maxFaults' | 'crashes']?: FaultBound[Key] | undefined };

@@ -3,9 +3,9 @@
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { runInThisContext } from 'node:vm';
-import { findOriginalPosition, sourceMaps } from './entry/source-maps.js';
-import { isKafkajsFile } from './kafka/kafkajs-files.js';
-import { running } from './sandbox/sandbox.js';
+import { findOriginalPosition, sourceMaps } from './entry/source-maps.ts';
+import { isKafkajsFile } from './kafka/kafkajs-files.ts';
+import { running } from './sandbox/sandbox.ts';
 
 /** An ORM can put dozens of frames between the user's code and the driver. */
 const maxFrames = 60;

@@ -1,8 +1,8 @@
 import './theme.css';
 import { render } from 'preact';
-import { readPageData } from './player/page-data.js';
-import { Player } from './player/player.js';
-import { ReadOnlyChallenge } from './site/without-playground.js';
+import { readPageData } from './player/page-data.ts';
+import { Player } from './player/player.tsx';
+import { ReadOnlyChallenge } from './site/without-playground.tsx';
 
 const data = readPageData();
 const challenge = data.lab?.challenge;

@@ -1,5 +1,5 @@
-import type { Address, CleanupResult, Cluster } from '../servers/wire/kafka/cluster.js';
-import type { PortEvent } from '../servers/wire/kafka/port-event.js';
+import type { Address, CleanupResult, Cluster } from '../servers/wire/kafka/cluster.ts';
+import type { PortEvent } from '../servers/wire/kafka/port-event.ts';
 
 /** The Kafka cluster behind the port. This interface hides the differences between a simulated and a real one. */
 export interface Backend {

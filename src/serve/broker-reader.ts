@@ -1,12 +1,12 @@
-import { pluralize } from '../common/messages/pluralize.en.js';
-import type { Broker } from '../servers/kafka/broker/broker.js';
-import type { BrokerEvent, GroupView } from '../servers/kafka/broker/broker-event.js';
-import type { PartitionLog } from '../servers/kafka/broker/partition-log.js';
-import { decodeAssignment } from '../servers/kafka/protocol/consumer-protocol.js';
-import type { BatchRecord } from '../servers/kafka/protocol/record-batch.js';
-import type { ConsumerHistory } from './consumer-history.js';
-import { checkTopicName } from './kafka-options.js';
-import type { KafkaRecord } from './server-types.js';
+import { pluralize } from '../common/messages/pluralize.en.ts';
+import type { Broker } from '../servers/kafka/broker/broker.ts';
+import type { BrokerEvent, GroupView } from '../servers/kafka/broker/broker-event.ts';
+import type { PartitionLog } from '../servers/kafka/broker/partition-log.ts';
+import { decodeAssignment } from '../servers/kafka/protocol/consumer-protocol.ts';
+import type { BatchRecord } from '../servers/kafka/protocol/record-batch.ts';
+import type { ConsumerHistory } from './consumer-history.ts';
+import { checkTopicName } from './kafka-options.ts';
+import type { KafkaRecord } from './server-types.ts';
 
 const maxListedPartitions = 8;
 

@@ -1,10 +1,10 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { UsageError } from '../common/model/errors.js';
-import type { ProcessReaper } from '../common/processes/process-reaper.js';
-import { loadCertificates } from '../servers/wire/tls/authority.js';
-import type { ServeWording } from './messages/serve.en.js';
+import { UsageError } from '../common/model/errors.ts';
+import type { ProcessReaper } from '../common/processes/process-reaper.ts';
+import { loadCertificates } from '../servers/wire/tls/authority.ts';
+import type { ServeWording } from './messages/serve.en.ts';
 
 /** The certificate of the servers' authority in a temporary file, which is removed however this process ends. */
 export class CaFile {
@@ -33,7 +33,7 @@ export class CaFile {
   async #write(): Promise<string> {
     const [{ ca }, { ProcessReaper }] = await Promise.all([
       loadCertificates(),
-      import('../common/processes/process-reaper.js'),
+      import('../common/processes/process-reaper.ts'),
     ]);
     try {
       const folder = mkdtempSync(resolve(tmpdir(), 'inbox-sim-tls-'));

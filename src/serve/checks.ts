@@ -1,7 +1,7 @@
 // Argument checks that return the value with its type, for arguments that are converted while they are checked.
 
-import { choiceCheck, integerCheck, isRecord, rejectUnknownOption, wrongType } from '../common/api/arguments.js';
-import { escapeControlChars } from '../common/text/visible.js';
+import { choiceCheck, integerCheck, isRecord, rejectUnknownOption, wrongType } from '../common/api/arguments.ts';
+import { escapeControlChars } from '../common/text/visible.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

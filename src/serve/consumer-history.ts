@@ -1,9 +1,9 @@
-import type { GroupView } from '../servers/kafka/broker/broker-event.js';
-import type { PartitionLog } from '../servers/kafka/broker/partition-log.js';
-import type { WireRequest } from '../servers/wire/kafka/codec/frames.js';
-import type { TopicNames } from '../servers/wire/kafka/faults/request-summary.js';
-import type { PortEvent } from '../servers/wire/kafka/port-event.js';
-import { ruleText } from './report/rule-text.js';
+import type { GroupView } from '../servers/kafka/broker/broker-event.ts';
+import type { PartitionLog } from '../servers/kafka/broker/partition-log.ts';
+import type { WireRequest } from '../servers/wire/kafka/codec/frames.ts';
+import type { TopicNames } from '../servers/wire/kafka/faults/request-summary.ts';
+import type { PortEvent } from '../servers/wire/kafka/port-event.ts';
+import { ruleText } from './report/rule-text.ts';
 
 /** Remembers what consumers asked for, which the broker's state does not show, to explain why a group is behind. */
 export class ConsumerHistory {

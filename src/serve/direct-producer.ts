@@ -1,16 +1,16 @@
 import { isUint8Array } from 'node:util/types';
-import { assertDefined } from '../common/base/assert.js';
-import { murmur2Partition } from '../servers/kafka/producer/murmur2.js';
-import { type BatchRecord, noProducer } from '../servers/kafka/protocol/record-batch.js';
-import type { Cluster } from '../servers/wire/kafka/cluster.js';
-import { encodeBatches } from '../servers/wire/kafka/codec/batches.js';
-import { errorName } from '../servers/wire/kafka/codec/error-codes.js';
-import type { WireRequest } from '../servers/wire/kafka/codec/frames.js';
-import type { ApiName, Draft, ReplyBody, RequestBody } from '../servers/wire/kafka/codec/messages.js';
-import { noUuid } from '../servers/wire/kafka/codec/messages.js';
-import type { BrokerReader } from './broker-reader.js';
-import { checkFields, checkInteger, checkObject, invalidArgument } from './checks.js';
-import { checkTopicName } from './kafka-options.js';
+import { assertDefined } from '../common/base/assert.ts';
+import { murmur2Partition } from '../servers/kafka/producer/murmur2.ts';
+import { type BatchRecord, noProducer } from '../servers/kafka/protocol/record-batch.ts';
+import type { Cluster } from '../servers/wire/kafka/cluster.ts';
+import { encodeBatches } from '../servers/wire/kafka/codec/batches.ts';
+import { errorName } from '../servers/wire/kafka/codec/error-codes.ts';
+import type { WireRequest } from '../servers/wire/kafka/codec/frames.ts';
+import type { ApiName, Draft, ReplyBody, RequestBody } from '../servers/wire/kafka/codec/messages.ts';
+import { noUuid } from '../servers/wire/kafka/codec/messages.ts';
+import type { BrokerReader } from './broker-reader.ts';
+import { checkFields, checkInteger, checkObject, invalidArgument } from './checks.ts';
+import { checkTopicName } from './kafka-options.ts';
 
 /** A version in which Metadata and Produce identify topics by name. */
 const apiVersion = 9;

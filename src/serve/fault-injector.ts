@@ -1,10 +1,10 @@
-import { pluralize } from '../common/messages/pluralize.en.js';
-import { isDelay } from '../common/model/fault.js';
-import type { ArmedFaults, WireRule } from '../servers/wire/armed-faults.js';
-import { checkFields, checkInteger } from './checks.js';
-import type { Monitor } from './monitor.js';
-import { ruleText, type ServeRule } from './report/rule-text.js';
-import type { Fault } from './server-types.js';
+import { pluralize } from '../common/messages/pluralize.en.ts';
+import { isDelay } from '../common/model/fault.ts';
+import type { ArmedFaults, WireRule } from '../servers/wire/armed-faults.ts';
+import { checkFields, checkInteger } from './checks.ts';
+import type { Monitor } from './monitor.ts';
+import { ruleText, type ServeRule } from './report/rule-text.ts';
+import type { Fault } from './server-types.ts';
 
 const maxListedRequests = 8;
 

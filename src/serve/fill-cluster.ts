@@ -1,13 +1,13 @@
 // Loads a scenario's topics, records and offsets into a real cluster. They go through our port, so that it can remove
 // them at shutdown.
 
-import { UsageError } from '../common/model/errors.js';
-import type { LogRecord } from '../common/model/record.js';
-import type { RecordBatch } from '../servers/kafka/protocol/record-batch.js';
-import { createBatch } from '../servers/kafka/protocol/record-text.js';
-import { type InternalClient, KafkaWriteFailed } from '../servers/wire/kafka/internal-client.js';
-import type { KafkaContents } from '../simulator/engine/kafka-contents.js';
-import type { ServeWording } from './messages/serve.en.js';
+import { UsageError } from '../common/model/errors.ts';
+import type { LogRecord } from '../common/model/record.ts';
+import type { RecordBatch } from '../servers/kafka/protocol/record-batch.ts';
+import { createBatch } from '../servers/kafka/protocol/record-text.ts';
+import { type InternalClient, KafkaWriteFailed } from '../servers/wire/kafka/internal-client.ts';
+import type { KafkaContents } from '../simulator/engine/kafka-contents.ts';
+import type { ServeWording } from './messages/serve.en.ts';
 
 /** A character may take up to three bytes in UTF-8, and Kafka accepts batches of up to 1 MB. */
 const maxBatchCharacters = 256 * 1024;

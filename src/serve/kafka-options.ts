@@ -1,15 +1,15 @@
-import { limits } from '../common/base/limits.js';
-import { escapeControlChars } from '../common/text/visible.js';
-import { brokerSettings, topicSettings } from '../servers/kafka/config/broker-config.js';
-import { type Setting, type Settings, validateSetting } from '../servers/kafka/config/settings.js';
-import { clientOnlySettings, findUnsimulatedSetting, requestedSetup } from '../servers/kafka/config/topic-setup.js';
-import { KafkaRejection } from '../servers/kafka/errors.js';
-import { topicNamePattern } from '../servers/kafka/protocol/topic-name.js';
-import { type Credentials, credentialPattern, withDefaultCredentials } from '../servers/wire/kafka/sasl/credentials.js';
-import type { KafkaContents } from '../simulator/engine/kafka-contents.js';
-import type { ConfigValues } from '../simulator/scenario/setup.js';
-import { checkFields, checkInteger, checkObject, checkString, invalidArgument } from './checks.js';
-import type { KafkaOptions } from './server-types.js';
+import { limits } from '../common/base/limits.ts';
+import { escapeControlChars } from '../common/text/visible.ts';
+import { brokerSettings, topicSettings } from '../servers/kafka/config/broker-config.ts';
+import { type Setting, type Settings, validateSetting } from '../servers/kafka/config/settings.ts';
+import { clientOnlySettings, findUnsimulatedSetting, requestedSetup } from '../servers/kafka/config/topic-setup.ts';
+import { KafkaRejection } from '../servers/kafka/errors.ts';
+import { topicNamePattern } from '../servers/kafka/protocol/topic-name.ts';
+import { type Credentials, credentialPattern, withDefaultCredentials } from '../servers/wire/kafka/sasl/credentials.ts';
+import type { KafkaContents } from '../simulator/engine/kafka-contents.ts';
+import type { ConfigValues } from '../simulator/scenario/setup.ts';
+import { checkFields, checkInteger, checkObject, checkString, invalidArgument } from './checks.ts';
+import type { KafkaOptions } from './server-types.ts';
 
 const decimalNumber = /^-?\d+(?:\.\d+)?$/;
 

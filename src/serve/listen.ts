@@ -1,9 +1,9 @@
-import { fileErrorText } from '../common/messages/common-messages.js';
-import { UsageError } from '../common/model/errors.js';
-import { type KafkaPort, openKafkaPort, type PortOptions } from '../servers/wire/kafka/port.js';
-import type { PortEvent } from '../servers/wire/kafka/port-event.js';
-import type { Backend } from './backend.js';
-import type { ServeWording } from './messages/serve.en.js';
+import { fileErrorText } from '../common/messages/common-messages.ts';
+import { UsageError } from '../common/model/errors.ts';
+import { type KafkaPort, openKafkaPort, type PortOptions } from '../servers/wire/kafka/port.ts';
+import type { PortEvent } from '../servers/wire/kafka/port-event.ts';
+import type { Backend } from './backend.ts';
+import type { ServeWording } from './messages/serve.en.ts';
 
 export interface ListenOptions {
   /** 0 picks a free port. */

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { escapeControlChars } from '../common/text/visible.js';
-import { checkMilliseconds } from './checks.js';
+import { escapeControlChars } from '../common/text/visible.ts';
+import { checkMilliseconds } from './checks.ts';
 
 const defaultTimeout = 10_000;
 const pollMilliseconds = 2;

@@ -1,6 +1,6 @@
-import type { KafkaFaults } from '../servers/wire/kafka/faults/fault-rule.js';
-import type { CommitFaults } from '../servers/wire/postgres-proxy/commit-rule.js';
-import type { ServeRule } from './report/rule-text.js';
+import type { KafkaFaults } from '../servers/wire/kafka/faults/fault-rule.ts';
+import type { CommitFaults } from '../servers/wire/postgres-proxy/commit-rule.ts';
+import type { ServeRule } from './report/rule-text.ts';
 
 /** A single interface to the faults of the Kafka and PostgreSQL ports. */
 export class PortFaults {

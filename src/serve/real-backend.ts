@@ -1,13 +1,13 @@
-import { UsageError } from '../common/model/errors.js';
-import type { Address } from '../servers/wire/kafka/cluster.js';
-import { addressText } from '../servers/wire/kafka/forward/broker-socket.js';
-import { ClusterUnavailable } from '../servers/wire/kafka/forward/cluster-unavailable.js';
-import { forwardedCluster } from '../servers/wire/kafka/forward/forwarded-cluster.js';
-import { InternalClient } from '../servers/wire/kafka/internal-client.js';
-import type { KafkaContents } from '../simulator/engine/kafka-contents.js';
-import { type Backend, settingsText } from './backend.js';
-import { fillCluster } from './fill-cluster.js';
-import type { ServeWording } from './messages/serve.en.js';
+import { UsageError } from '../common/model/errors.ts';
+import type { Address } from '../servers/wire/kafka/cluster.ts';
+import { addressText } from '../servers/wire/kafka/forward/broker-socket.ts';
+import { ClusterUnavailable } from '../servers/wire/kafka/forward/cluster-unavailable.ts';
+import { forwardedCluster } from '../servers/wire/kafka/forward/forwarded-cluster.ts';
+import { InternalClient } from '../servers/wire/kafka/internal-client.ts';
+import type { KafkaContents } from '../simulator/engine/kafka-contents.ts';
+import { type Backend, settingsText } from './backend.ts';
+import { fillCluster } from './fill-cluster.ts';
+import type { ServeWording } from './messages/serve.en.ts';
 
 /** Kafka 4 rejects smaller segments, which lessons use to demonstrate retention. */
 const minSegmentBytes = 1024 * 1024;

@@ -1,9 +1,9 @@
 // Reads the argument of `inject()`: a rule string, as in `serve`, or a rule object.
 
-import { UsageError } from '../common/model/errors.js';
-import { escapeControlChars } from '../common/text/visible.js';
-import type { FaultRule } from '../servers/wire/kafka/faults/fault-rule.js';
-import type { CommitRule } from '../servers/wire/postgres-proxy/commit-rule.js';
+import { UsageError } from '../common/model/errors.ts';
+import { escapeControlChars } from '../common/text/visible.ts';
+import type { FaultRule } from '../servers/wire/kafka/faults/fault-rule.ts';
+import type { CommitRule } from '../servers/wire/postgres-proxy/commit-rule.ts';
 import {
   checkChoice,
   checkFields,
@@ -12,9 +12,9 @@ import {
   checkObject,
   checkString,
   invalidArgument,
-} from './checks.js';
-import { serve as words } from './messages/serve.en.js';
-import type { ServeRule } from './report/rule-text.js';
+} from './checks.ts';
+import { serve as words } from './messages/serve.en.ts';
+import type { ServeRule } from './report/rule-text.ts';
 import {
   conditionForms,
   errorSqlState,
@@ -27,7 +27,7 @@ import {
   ruleErrors,
   selectsPartitions,
   tokenize,
-} from './rule-parser.js';
+} from './rule-parser.ts';
 
 type Operation = ServeRule['operation'];
 

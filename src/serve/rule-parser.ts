@@ -1,13 +1,13 @@
 // Reads `OPERATION [CONDITION ...]: FAULT [N times]`. `ruleText` in src/serve/report writes the same form.
 
-import { formatDuration, parseDuration } from '../common/base/time.js';
-import { UsageError } from '../common/model/errors.js';
-import { KAFKA_OPERATIONS, TRANSACTION_OPERATIONS } from '../common/model/names.js';
-import { injectableErrors } from '../servers/kafka/errors.js';
-import type { WireFault } from '../servers/wire/armed-faults.js';
-import type { FaultRule, PortOperation } from '../servers/wire/kafka/faults/fault-rule.js';
-import type { ServeWording } from './messages/serve.en.js';
-import type { ServeRule } from './report/rule-text.js';
+import { formatDuration, parseDuration } from '../common/base/time.ts';
+import { UsageError } from '../common/model/errors.ts';
+import { KAFKA_OPERATIONS, TRANSACTION_OPERATIONS } from '../common/model/names.ts';
+import { injectableErrors } from '../servers/kafka/errors.ts';
+import type { WireFault } from '../servers/wire/armed-faults.ts';
+import type { FaultRule, PortOperation } from '../servers/wire/kafka/faults/fault-rule.ts';
+import type { ServeWording } from './messages/serve.en.ts';
+import type { ServeRule } from './report/rule-text.ts';
 
 type RuleMessages = ServeWording['wrongRule'];
 type Condition = Exclude<keyof FaultRule, 'operation' | 'fault' | 'times' | 'shouldInject' | 'readsRecords'>;

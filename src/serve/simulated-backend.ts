@@ -1,12 +1,12 @@
-import { Broker } from '../servers/kafka/broker/broker.js';
-import { Admin } from '../servers/kafka/client/admin.js';
-import { Network } from '../servers/kafka/network.js';
-import { createBatch } from '../servers/kafka/protocol/record-text.js';
-import type { PortEvent } from '../servers/wire/kafka/port-event.js';
-import { simulatedCluster } from '../servers/wire/kafka/simulated/simulated-cluster.js';
-import type { KafkaContents } from '../simulator/engine/kafka-contents.js';
-import { type Backend, settingsText } from './backend.js';
-import type { ServeWording } from './messages/serve.en.js';
+import { Broker } from '../servers/kafka/broker/broker.ts';
+import { Admin } from '../servers/kafka/client/admin.ts';
+import { Network } from '../servers/kafka/network.ts';
+import { createBatch } from '../servers/kafka/protocol/record-text.ts';
+import type { PortEvent } from '../servers/wire/kafka/port-event.ts';
+import { simulatedCluster } from '../servers/wire/kafka/simulated/simulated-cluster.ts';
+import type { KafkaContents } from '../simulator/engine/kafka-contents.ts';
+import { type Backend, settingsText } from './backend.ts';
+import type { ServeWording } from './messages/serve.en.ts';
 
 /** Populates the broker before the port opens, so that no client can create one of the scenario's topics first. */
 export function createSimulatedBackend(

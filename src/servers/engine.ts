@@ -1,13 +1,13 @@
 // Keep the imports of this file light: commands load it first, so that PostgreSQL starts while the rest loads.
 
 import { platform } from '#platform';
-import { UsageError } from '../common/model/errors.js';
-import { serverErrorText, serverMessages } from './messages/server-messages.js';
-import type { DatabaseServer } from './postgres/database.js';
-import { type LimitOptions, toEngineLimits } from './postgres/limit-options.js';
-import { PgliteServer } from './postgres/pglite/pglite-server.js';
-import { ServerUnavailable } from './postgres/server/unavailable.js';
-import type { EngineLimits } from './postgres/watchdog.js';
+import { UsageError } from '../common/model/errors.ts';
+import { serverErrorText, serverMessages } from './messages/server-messages.ts';
+import type { DatabaseServer } from './postgres/database.ts';
+import { type LimitOptions, toEngineLimits } from './postgres/limit-options.ts';
+import { PgliteServer } from './postgres/pglite/pglite-server.ts';
+import { ServerUnavailable } from './postgres/server/unavailable.ts';
+import type { EngineLimits } from './postgres/watchdog.ts';
 
 export interface EngineOptions extends LimitOptions {
   /** The URL of a PostgreSQL server to use instead of PGlite. */
@@ -56,7 +56,7 @@ async function openPglite(limits: Partial<EngineLimits>, worker: number): Promis
 
 async function connect(url: string, limits: Partial<EngineLimits>, isTemporary = false): Promise<PostgresEngine> {
   // Loaded on demand: the `pg` package runs only on Node.
-  const { openPostgres } = await import('./postgres/server/open-postgres.js');
+  const { openPostgres } = await import('./postgres/server/open-postgres.ts');
   try {
     const server = await openPostgres(url, { host: platform.host, limits, isTemporary });
     return { server, description: `PostgreSQL ${server.facts.version}`, warning: null, close: () => server.close() };

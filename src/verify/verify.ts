@@ -1,37 +1,37 @@
-import type { Baseline } from './baseline/baseline.js';
-import { recordBaseline } from './baseline/record-baseline.js';
-import { summarizeStatements } from './baseline/statement-summary.js';
-import { DatabaseGroup } from './database/database-group.js';
-import type { Databases } from './database/databases.js';
-import type { SharedResources } from './harness/servers.js';
-import { openLauncher } from './launch/launcher.js';
-import { realClock } from './model/clock.js';
-import { mergeOutsideCalls, type OutsideCalls } from './model/outside-calls.js';
+import type { Baseline } from './baseline/baseline.ts';
+import { recordBaseline } from './baseline/record-baseline.ts';
+import { summarizeStatements } from './baseline/statement-summary.ts';
+import { DatabaseGroup } from './database/database-group.ts';
+import type { Databases } from './database/databases.ts';
+import type { SharedResources } from './harness/servers.ts';
+import { openLauncher } from './launch/launcher.ts';
+import { realClock } from './model/clock.ts';
+import { mergeOutsideCalls, type OutsideCalls } from './model/outside-calls.ts';
 import type {
   BaselineSummary,
   PipelineOptions,
   ScheduleResult,
   UndecodedRecords,
   Verification,
-} from './model/result.js';
-import type { Schedule } from './model/schedule.js';
-import type { RejectedRequest } from './model/setup-error.js';
-import { planSchedules } from './plan/plan.js';
-import { selectQuickSchedules } from './plan/quick.js';
-import { planRecoveries } from './plan/recoveries.js';
-import { isRequested, prioritizeSchedules, selectRecoveries, selectSchedules } from './plan/selection.js';
-import { collapseBackgroundCommits } from './run/background-commits.js';
-import { adaptToLoad, computeConcurrencyLimits } from './run/concurrency.js';
-import { InstancePool, mayReuse } from './run/instance-pool.js';
-import { reportProgress } from './run/progress.js';
-import { RunExecutor } from './run/run-executor.js';
-import { RunQueue } from './run/run-queue.js';
-import { outOfTimeResult, type RecoveryPlan, ScheduleRunner } from './run/schedule-runner.js';
-import { schedulesSharePort } from './service-file/fixed-ports.js';
-import type { Service } from './service-file/service.js';
-import { isBug } from './stress/choices.js';
-import { isStressName, selectStressSchedules } from './stress/selection.js';
-import { StressRunner } from './stress/stress-runner.js';
+} from './model/result.ts';
+import type { Schedule } from './model/schedule.ts';
+import type { RejectedRequest } from './model/setup-error.ts';
+import { planSchedules } from './plan/plan.ts';
+import { selectQuickSchedules } from './plan/quick.ts';
+import { planRecoveries } from './plan/recoveries.ts';
+import { isRequested, prioritizeSchedules, selectRecoveries, selectSchedules } from './plan/selection.ts';
+import { collapseBackgroundCommits } from './run/background-commits.ts';
+import { adaptToLoad, computeConcurrencyLimits } from './run/concurrency.ts';
+import { InstancePool, mayReuse } from './run/instance-pool.ts';
+import { reportProgress } from './run/progress.ts';
+import { RunExecutor } from './run/run-executor.ts';
+import { RunQueue } from './run/run-queue.ts';
+import { outOfTimeResult, type RecoveryPlan, ScheduleRunner } from './run/schedule-runner.ts';
+import { schedulesSharePort } from './service-file/fixed-ports.ts';
+import type { Service } from './service-file/service.ts';
+import { isBug } from './stress/choices.ts';
+import { isStressName, selectStressSchedules } from './stress/selection.ts';
+import { StressRunner } from './stress/stress-runner.ts';
 
 const outOfTimeReason = new Error('the time budget ran out');
 const finishedReason = new Error('the verification finished');

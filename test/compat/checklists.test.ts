@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { program } from '../support/cli.js';
-import { pathOf, stored } from './stored.js';
-import { missingPaths } from './typed-paths.js';
+import { program } from '../support/cli.ts';
+import { pathOf, stored } from './stored.ts';
+import { missingPaths } from './typed-paths.ts';
 
 interface Exploration {
   readonly depth?: number;

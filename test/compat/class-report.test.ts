@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { normalizeSource } from '../../src/common/yaml/normalize-source.js';
-import { cli } from '../support/cli.js';
-import { pathOf, stored } from './stored.js';
-import { parseWithoutWording } from './without-wording.js';
+import { normalizeSource } from '../../src/common/yaml/normalize-source.ts';
+import { cli } from '../support/cli.ts';
+import { pathOf, stored } from './stored.ts';
+import { parseWithoutWording } from './without-wording.ts';
 
 const releases = ['v0.6.0', 'v0.8.0', 'v0.9.0'];
 const courseTotals = ['lessons', 'questions', 'challenges', 'wrongAnswers'];

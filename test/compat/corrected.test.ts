@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { corrected } from './corrected.js';
+import { corrected } from './corrected.ts';
 
 const stored = 'orders-0\n  offset 1\n  offset 2\n\norders-1\n  offset 1\n';
 const correction = {

@@ -1,4 +1,4 @@
-import type { Correction } from './corrections.js';
+import type { Correction } from './corrections.ts';
 
 /** Applies the corrections to a stored file. @throws unless the old lines of each correction occur exactly once. */
 export function corrected(file: string, text: string, corrections: readonly Correction[]): string {

@@ -1,15 +1,15 @@
 // Data that teachers and students saved with release v0.3.0.
 
 import { expect, test } from 'vitest';
-import { parseCourseFile } from '../../src/course/course-file/load-course.js';
-import { parseResultsFile, renderResultsFile } from '../../src/course/results-file.js';
-import { Drafts } from '../../src/page/playground/state/drafts.js';
-import { WorkStore } from '../../src/page/work/work-store.js';
-import { MemoryStorage } from '../support/browser/storage.js';
-import { cli } from '../support/cli.js';
-import { toForwardSlashes } from '../support/paths.js';
-import { pathOf, stored } from './stored.js';
-import { missingPaths } from './typed-paths.js';
+import { parseCourseFile } from '../../src/course/course-file/load-course.ts';
+import { parseResultsFile, renderResultsFile } from '../../src/course/results-file.ts';
+import { Drafts } from '../../src/page/playground/state/drafts.ts';
+import { WorkStore } from '../../src/page/work/work-store.ts';
+import { MemoryStorage } from '../support/browser/storage.ts';
+import { cli } from '../support/cli.ts';
+import { toForwardSlashes } from '../support/paths.ts';
+import { pathOf, stored } from './stored.ts';
+import { missingPaths } from './typed-paths.ts';
 
 test('a course file loads as the same course, with the same question keys', () => {
   const file = 'v0.3.0/course/course.yaml';

@@ -1,10 +1,10 @@
-import type { PlaygroundContext } from '../../src/course/playground/context.js';
-import { play } from '../../src/course/playground/play.js';
-import type { RunSpec } from '../../src/course/playground/run-spec.js';
-import { PlaygroundStore } from '../../src/page/playground/state/store.js';
-import type { Tab } from '../../src/page/playground/state/tab.js';
-import type { DatabaseServer } from '../../src/servers/postgres/database.js';
-import type { Picture } from '../../src/simulator/picture/picture.js';
+import type { PlaygroundContext } from '../../src/course/playground/context.ts';
+import { play } from '../../src/course/playground/play.ts';
+import type { RunSpec } from '../../src/course/playground/run-spec.ts';
+import { PlaygroundStore } from '../../src/page/playground/state/store.ts';
+import type { Tab } from '../../src/page/playground/state/tab.ts';
+import type { DatabaseServer } from '../../src/servers/postgres/database.ts';
+import type { Picture } from '../../src/simulator/picture/picture.ts';
 
 /** Opens the page of a bundled lesson at a URL fragment, without a browser. */
 export async function openLink(lesson: string, fragment: string, server: DatabaseServer): Promise<PlaygroundStore> {

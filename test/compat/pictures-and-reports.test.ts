@@ -2,15 +2,15 @@
 
 import { Ajv } from 'ajv';
 import { afterAll, describe, expect, test } from 'vitest';
-import { readTraceFile } from '../../src/course/site/trace-file.js';
-import { traceSchema } from '../../src/simulator/json-trace/document-schema.js';
-import { extractPictures } from '../../src/simulator/json-trace/pictures.js';
-import { cli } from '../support/cli.js';
-import { openServer } from '../support/server.js';
-import { openLink, summarizeRun } from './open-link.js';
-import { pathOf, stored } from './stored.js';
-import { printed, withStoredKeys } from './trace.js';
-import { missingPaths } from './typed-paths.js';
+import { readTraceFile } from '../../src/course/site/trace-file.ts';
+import { traceSchema } from '../../src/simulator/json-trace/document-schema.ts';
+import { extractPictures } from '../../src/simulator/json-trace/pictures.ts';
+import { cli } from '../support/cli.ts';
+import { openServer } from '../support/server.ts';
+import { openLink, summarizeRun } from './open-link.ts';
+import { pathOf, stored } from './stored.ts';
+import { printed, withStoredKeys } from './trace.ts';
+import { missingPaths } from './typed-paths.ts';
 
 const server = openServer();
 afterAll(() => server.close());

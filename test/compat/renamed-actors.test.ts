@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { packRun } from '../../src/page/playground/state/link.js';
-import { toCatalogEntry } from '../../src/simulator/catalog/catalog-entry.js';
-import { readStep } from '../../src/simulator/commands/play/typed-step.js';
-import { loadScenario } from '../../src/simulator/scenario/load.js';
-import { bundledScenario, bundledScenarios } from '../support/bundled.js';
-import { openServer } from '../support/server.js';
-import { openLink, summarizeRun } from './open-link.js';
+import { packRun } from '../../src/page/playground/state/link.ts';
+import { toCatalogEntry } from '../../src/simulator/catalog/catalog-entry.ts';
+import { readStep } from '../../src/simulator/commands/play/typed-step.ts';
+import { loadScenario } from '../../src/simulator/scenario/load.ts';
+import { bundledScenario, bundledScenarios } from '../support/bundled.ts';
+import { openServer } from '../support/server.ts';
+import { openLink, summarizeRun } from './open-link.ts';
 
 const stored: { questions: string[] } = JSON.parse(
   readFileSync(new URL('renamed-actors.json', import.meta.url), 'utf8'),

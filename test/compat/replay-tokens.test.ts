@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { cli, program } from '../support/cli.js';
-import { summarizePicture } from './open-link.js';
-import { pathOf, stored } from './stored.js';
+import { cli, program } from '../support/cli.ts';
+import { summarizePicture } from './open-link.ts';
+import { pathOf, stored } from './stored.ts';
 
 interface Replay {
   readonly target: string;

@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { parse } from 'node:path';
 import { expect, test } from 'vitest';
-import { ended } from '../support/cli.js';
-import { sharedServer } from '../support/embedded-server.js';
-import { pathOf, stored } from './stored.js';
-import { parseWithoutWording } from './without-wording.js';
+import { ended } from '../support/cli.ts';
+import { sharedServer } from '../support/embedded-server.ts';
+import { pathOf, stored } from './stored.ts';
+import { parseWithoutWording } from './without-wording.ts';
 
 test.each(['servers.cjs', 'serve.mjs'])('%s prints the same values', { tags: 'posix' }, async (file) => {
   const args = [pathOf(`v0.5.0/programs/${file}`), (await sharedServer()).url];

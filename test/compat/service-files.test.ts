@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { parseServiceFile } from '../../src/verify/api/load-service.js';
-import { createSecretMask } from '../../src/verify/api/secret-mask.js';
-import { pathOf, stored } from './stored.js';
+import { parseServiceFile } from '../../src/verify/api/load-service.ts';
+import { createSecretMask } from '../../src/verify/api/secret-mask.ts';
+import { pathOf, stored } from './stored.ts';
 
 test.each(['service', 'defaults'])('%s.yaml loads as the same service', (name) => {
   const file = `v0.3.0/service/${name}.yaml`;

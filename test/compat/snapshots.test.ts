@@ -2,21 +2,21 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { openProgressFile } from '../../src/cli/progress.js';
-import type { PgliteServer } from '../../src/servers/postgres/pglite/pglite-server.js';
-import { relativeFileReader } from '../../src/simulator/load/scenario-files.js';
-import { renderJson } from '../../src/simulator/report/json-trace.js';
-import { toScenarioResult } from '../../src/simulator/run/scenario-result.js';
-import { loadScenario } from '../../src/simulator/scenario/load.js';
-import type { Scenario } from '../../src/simulator/scenario/scenario.js';
-import { createCase, findVariantCase } from '../../src/simulator/suite/cases.js';
-import { compareSnapshot, type SnapshotFile } from '../../src/simulator/suite/snapshot.js';
-import { runCached } from '../support/cached-run.js';
-import { inFolder } from '../support/cli.js';
-import { openServer } from '../support/server.js';
-import { corrections } from './corrections.js';
-import { original, pathOf, stored } from './stored.js';
-import { printed, withoutPictures, withStoredKeys } from './trace.js';
+import { openProgressFile } from '../../src/cli/progress.ts';
+import type { PgliteServer } from '../../src/servers/postgres/pglite/pglite-server.ts';
+import { relativeFileReader } from '../../src/simulator/load/scenario-files.ts';
+import { renderJson } from '../../src/simulator/report/json-trace.ts';
+import { toScenarioResult } from '../../src/simulator/run/scenario-result.ts';
+import { loadScenario } from '../../src/simulator/scenario/load.ts';
+import type { Scenario } from '../../src/simulator/scenario/scenario.ts';
+import { createCase, findVariantCase } from '../../src/simulator/suite/cases.ts';
+import { compareSnapshot, type SnapshotFile } from '../../src/simulator/suite/snapshot.ts';
+import { runCached } from '../support/cached-run.ts';
+import { inFolder } from '../support/cli.ts';
+import { openServer } from '../support/server.ts';
+import { corrections } from './corrections.ts';
+import { original, pathOf, stored } from './stored.ts';
+import { printed, withoutPictures, withStoredKeys } from './trace.ts';
 
 /** Each release whose output users have stored, with the digest of its files. The files never change. */
 const releases = [

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { cli } from '../support/cli.js';
-import { pathOf, stored } from './stored.js';
-import { parseWithoutWording } from './without-wording.js';
+import { cli } from '../support/cli.ts';
+import { pathOf, stored } from './stored.ts';
+import { parseWithoutWording } from './without-wording.ts';
 
 const fixChallenge = pathOf('v0.5.0/scenarios/challenge-two-billings.yaml');
 const breakChallenge = pathOf('v0.4.0/scenarios/challenge-make-boris-pay-twice.yaml');

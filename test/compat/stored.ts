@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { normalizeSource } from '../../src/common/yaml/normalize-source.js';
-import { corrected } from './corrected.js';
-import { corrections } from './corrections.js';
+import { normalizeSource } from '../../src/common/yaml/normalize-source.ts';
+import { corrected } from './corrected.ts';
+import { corrections } from './corrections.ts';
 
 export function pathOf(file: string): string {
   return fileURLToPath(new URL(file, import.meta.url));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { printed, withStoredKeys } from './trace.js';
+import { printed, withStoredKeys } from './trace.ts';
 
 const stored = printed({ a: 1, steps: [{ index: 1, rows: [] }, { index: 2 }], final: { t: null } });
 

@@ -1,4 +1,4 @@
-import { toEscapedJson } from '../../src/common/text/escaped-json.js';
+import { toEscapedJson } from '../../src/common/text/escaped-json.ts';
 
 /**
  * Removes the keys that the stored trace lacks, because a trace may gain keys. Keeps everything else, including the

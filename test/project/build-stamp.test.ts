@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { buildWithStamp, isBuildFresh } from '../../scripts/build-stamp.mjs';
-import { inFolder } from '../support/cli.js';
-import { writeFiles } from '../support/write-files.js';
+import { inFolder } from '../support/cli.ts';
+import { writeFiles } from '../support/write-files.ts';
 
 test.each([
   { name: 'succeeds', edits: {}, succeeds: true, isFresh: true },

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { summarize } from '../../.ci/summary.mjs';
-import { root } from '../support/pages.js';
+import { root } from '../support/pages.ts';
 
 const lint = { name: 'lint', budget: 1 };
 const unit = { name: 'unit', budget: 2, projects: ['unit'] };

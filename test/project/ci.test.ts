@@ -5,9 +5,9 @@ import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { allParts, gateParts, installBudget, listFiles, selectParts, slowParts } from '../../.ci/parts.mjs';
-import { ended, inFolder } from '../support/cli.js';
-import { readText, root } from '../support/pages.js';
-import { writeFiles } from '../support/write-files.js';
+import { ended, inFolder } from '../support/cli.ts';
+import { readText, root } from '../support/pages.ts';
+import { writeFiles } from '../support/write-files.ts';
 
 const partNames = allParts.map(({ name }) => name);
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { services, sourcesOf } from '../weekly/corpus/services.js';
+import { services, sourcesOf } from '../weekly/corpus/services.ts';
 
 test.each(Object.entries(services))('the files of %s exist, and its edits still fit them', (_name, service) => {
   const original = new Map(sourcesOf({ ...service, edits: [] }));

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { EXAMPLES } from '../../src/cli/new/templates/template.js';
-import { type BrokenRule, brokenRules } from '../support/examples/broken-rules.js';
-import { applyEdit, edits } from '../support/examples/edits.js';
-import { readSolution } from '../support/examples/project.js';
-import { readText } from '../support/pages.js';
+import { EXAMPLES } from '../../src/cli/new/templates/template.ts';
+import { type BrokenRule, brokenRules } from '../support/examples/broken-rules.ts';
+import { applyEdit, edits } from '../support/examples/edits.ts';
+import { readSolution } from '../support/examples/project.ts';
+import { readText } from '../support/pages.ts';
 
 test.each(edits)('the edit for $mistake still fits the $language example', (edit) => {
   expect(applyEdit(readText(`examples/${edit.language}/${edit.file}`), edit)).toContain(edit.to);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { findFilesWith, findSnapshotTests } from '../../scripts/expected-output.mjs';
-import { readText } from '../support/pages.js';
+import { readText } from '../support/pages.ts';
 
 test.each([
   ['test/integration/simulator/commands/run/step.test.ts', ['test/integration/simulator/commands/run/step.test.ts']],

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { inFolder } from '../support/cli.js';
-import { readText } from '../support/pages.js';
-import { writeFiles } from '../support/write-files.js';
+import { inFolder } from '../support/cli.ts';
+import { readText } from '../support/pages.ts';
+import { writeFiles } from '../support/write-files.ts';
 
 test.each([
   ['clone', 'run "npm install" or "yarn build" in its folder'],

@@ -2,22 +2,22 @@
 
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
-import { UsageError } from '../../src/common/model/errors.js';
-import { searchSchedules } from '../../src/explore/api/search-schedules.js';
-import type { Exploration } from '../../src/explore/exploration.js';
-import { exploreWordings } from '../../src/explore/messages/explore-wordings.js';
-import { verdictText } from '../../src/explore/report/summary.js';
-import { evaluateExploration } from '../../src/explore/report/verdict.js';
-import { baseToExplore } from '../../src/explore/search-scenario.js';
-import { isGuaranteed, violatedInvariants } from '../../src/explore/violations.js';
-import type { DatabaseServer } from '../../src/servers/postgres/database.js';
-import { runBranch } from '../../src/simulator/engine/run.js';
-import { ScenarioFailed } from '../../src/simulator/engine/scenario-failed.js';
-import { StepRefused } from '../../src/simulator/engine/step-runner.js';
-import { type LoadedScenario, loadFile } from '../../src/simulator/load/load.js';
-import { readScenario } from '../../src/simulator/load/scenario-files.js';
-import type { BranchSpec } from '../../src/simulator/scenario/scenario.js';
-import { root } from './pages.js';
+import { UsageError } from '../../src/common/model/errors.ts';
+import { searchSchedules } from '../../src/explore/api/search-schedules.ts';
+import type { Exploration } from '../../src/explore/exploration.ts';
+import { exploreWordings } from '../../src/explore/messages/explore-wordings.ts';
+import { verdictText } from '../../src/explore/report/summary.ts';
+import { evaluateExploration } from '../../src/explore/report/verdict.ts';
+import { baseToExplore } from '../../src/explore/search-scenario.ts';
+import { isGuaranteed, violatedInvariants } from '../../src/explore/violations.ts';
+import type { DatabaseServer } from '../../src/servers/postgres/database.ts';
+import { runBranch } from '../../src/simulator/engine/run.ts';
+import { ScenarioFailed } from '../../src/simulator/engine/scenario-failed.ts';
+import { StepRefused } from '../../src/simulator/engine/step-runner.ts';
+import { type LoadedScenario, loadFile } from '../../src/simulator/load/load.ts';
+import { readScenario } from '../../src/simulator/load/scenario-files.ts';
+import type { BranchSpec } from '../../src/simulator/scenario/scenario.ts';
+import { root } from './pages.ts';
 
 /** Lists the YAML files in the repository that look like a scenario. */
 export function listScenarioFiles(): string[] {

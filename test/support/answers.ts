@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
-import type { Row, RowChange, SqlResult } from '../../src/common/model/sql.js';
+import type { Row, RowChange, SqlResult } from '../../src/common/model/sql.ts';
 import {
   type Answer,
   type ResumedStatement,
   type Session,
   type SessionResult,
   UnsupportedError,
-} from '../../src/servers/postgres/database.js';
+} from '../../src/servers/postgres/database.ts';
 
 /** The reply to a statement that succeeds and commits `changes`. */
 export function done(

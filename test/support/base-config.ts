@@ -16,7 +16,9 @@ const builtSources: Plugin = {
     const path = relative(root, resolve(dirname(importer), source));
     // The build keeps only a bundle of the page, so its tests run the sources.
     if (path.startsWith(join('src', 'page', sep))) return null;
-    return path.startsWith(`src${sep}`) ? { id: join(root, 'out', path.slice(4)), external } : null;
+    return path.startsWith(`src${sep}`)
+      ? { id: join(root, 'out', path.slice(4).replace(/ts$/, 'js')), external }
+      : null;
   },
 };
 

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { courseLessons } from '../../src/simulator/catalog/course.js';
-import { bundledCourse } from '../../src/simulator/catalog/current-course.js';
-import type { Scenario } from '../../src/simulator/scenario/scenario.js';
-import { loadValidScenario } from './play.js';
+import { courseLessons } from '../../src/simulator/catalog/course.ts';
+import { bundledCourse } from '../../src/simulator/catalog/current-course.ts';
+import type { Scenario } from '../../src/simulator/scenario/scenario.ts';
+import { loadValidScenario } from './play.ts';
 
 const folder = new URL('../../scenarios/', import.meta.url);
 

@@ -1,8 +1,8 @@
 import { afterAll } from 'vitest';
-import type { DatabaseServer } from '../../src/servers/postgres/database.js';
-import type { Run } from '../../src/simulator/engine/run.js';
-import type { Scenario } from '../../src/simulator/scenario/scenario.js';
-import { runAllBranches } from '../../src/simulator/suite/run-all-branches.js';
+import type { DatabaseServer } from '../../src/servers/postgres/database.ts';
+import type { Run } from '../../src/simulator/engine/run.ts';
+import type { Scenario } from '../../src/simulator/scenario/scenario.ts';
+import { runAllBranches } from '../../src/simulator/suite/run-all-branches.ts';
 
 /** The runs are large, and no test needs them after this file. */
 afterAll(() => known.clear());

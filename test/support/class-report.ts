@@ -1,4 +1,4 @@
-import { type GradeReport, parseGradeReport } from '../../src/course/gradebook/grade-reports.js';
+import { type GradeReport, parseGradeReport } from '../../src/course/gradebook/grade-reports.ts';
 
 /** Each value is a result, or the keys of the file's entry. */
 export type ReportEntries = Record<string, string | object>;

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { setLanguage } from '../../src/common/messages/language.js';
+import { setLanguage } from '../../src/common/messages/language.ts';
 
 export const bin = fileURLToPath(new URL('../../bin/inbox-sim.js', import.meta.url));
 
@@ -74,7 +74,7 @@ async function runNow(
   streams: Streams,
   { cwd = '.', env = plain }: Pick<CliOptions, 'cwd' | 'env'>,
 ): Promise<number> {
-  const { runCommand } = (await import(built.href)) as typeof import('../../src/cli/run-command.js');
+  const { runCommand } = (await import(built.href)) as typeof import('../../src/cli/run-command.ts');
   const folder = process.cwd();
   const environment = process.env;
   const own = Object.getOwnPropertyDescriptors(process);

@@ -1,4 +1,4 @@
-import { steps as actorSteps, outbox } from './actor-services.js';
+import { steps as actorSteps, outbox } from './actor-services.ts';
 
 /** A relay that sends one outbox row. */
 export function relayWith(producer: string, steps = '[{ run: relay }]'): string {

@@ -1,4 +1,4 @@
-import { createCommandLine } from '../../src/cli/program.js';
+import { createCommandLine } from '../../src/cli/program.ts';
 
 const program = createCommandLine(() => {});
 const commands = [...program.commands, ...program.createHelp().visibleCommands(program)];

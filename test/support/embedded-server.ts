@@ -4,16 +4,16 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import pg from 'pg';
-import { nodeHost } from '../../src/common/platform/node/host.js';
-import { findInstallation } from '../../src/servers/local-postgres/installation.js';
+import { nodeHost } from '../../src/common/platform/node/host.ts';
+import { findInstallation } from '../../src/servers/local-postgres/installation.ts';
 import {
   type LocalServer,
   type StartOptions,
   startLocalServer,
-} from '../../src/servers/local-postgres/local-server.js';
-import { pickServerUser } from '../../src/servers/local-postgres/server-user.js';
-import { openPostgres } from '../../src/servers/postgres/server/open-postgres.js';
-import type { PostgresServer } from '../../src/servers/postgres/server/postgres-server.js';
+} from '../../src/servers/local-postgres/local-server.ts';
+import { pickServerUser } from '../../src/servers/local-postgres/server-user.ts';
+import { openPostgres } from '../../src/servers/postgres/server/open-postgres.ts';
+import type { PostgresServer } from '../../src/servers/postgres/server/postgres-server.ts';
 
 /** A PostgreSQL server for tests, of the same version as PGlite, with the superuser `postgres`. */
 export interface EmbeddedServer {

@@ -1,5 +1,5 @@
 import xterm from '@xterm/headless';
-import type { Terminal } from './terminal.js';
+import type { Terminal } from './terminal.ts';
 
 /** What an 80 x 24 terminal shows of a program's output. */
 export class Emulator {

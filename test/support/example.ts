@@ -1,9 +1,9 @@
-import { type Diagnostic, SERVICE_CODES } from '../../src/common/model/diagnostic.js';
-import { diagnoseScenario } from '../../src/simulator/diagnosis/scenario.js';
-import { readAttached } from '../../src/simulator/load/attached-files.js';
-import { loadScenario } from '../../src/simulator/scenario/load.js';
-import { loadService } from '../../src/verify/service-file/load.js';
-import type { LoaderHost } from '../../src/verify/service-file/service-files.js';
+import { type Diagnostic, SERVICE_CODES } from '../../src/common/model/diagnostic.ts';
+import { diagnoseScenario } from '../../src/simulator/diagnosis/scenario.ts';
+import { readAttached } from '../../src/simulator/load/attached-files.ts';
+import { loadScenario } from '../../src/simulator/scenario/load.ts';
+import { loadService } from '../../src/verify/service-file/load.ts';
+import type { LoaderHost } from '../../src/verify/service-file/service-files.ts';
 
 /** The files that the examples refer to. */
 export const exampleFiles = readAttached({

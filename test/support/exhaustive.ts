@@ -1,16 +1,16 @@
-import { actorCallSites } from '../../src/explore/explored-actors.js';
-import { prepareSetup } from '../../src/explore/free-run/setup.js';
-import type { StateTracker } from '../../src/explore/reply-cache/server-state.js';
-import type { FaultBound } from '../../src/explore/search/bound.js';
-import { Explorer } from '../../src/explore/search/explorer.js';
+import { actorCallSites } from '../../src/explore/explored-actors.ts';
+import { prepareSetup } from '../../src/explore/free-run/setup.ts';
+import type { StateTracker } from '../../src/explore/reply-cache/server-state.ts';
+import type { FaultBound } from '../../src/explore/search/bound.ts';
+import { Explorer } from '../../src/explore/search/explorer.ts';
 import {
   buildFaultMatrix,
   collectUnavoidable,
   countSchedules,
   postOrder,
-} from '../../src/explore/search/state-graph.js';
-import type { DatabaseServer } from '../../src/servers/postgres/database.js';
-import { loadValidScenario } from './play.js';
+} from '../../src/explore/search/state-graph.ts';
+import type { DatabaseServer } from '../../src/servers/postgres/database.ts';
+import { loadValidScenario } from './play.ts';
 
 export const noFaults: FaultBound = { faults: [], maxFaults: 0, crashes: 0 };
 

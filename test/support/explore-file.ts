@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import type { ExplorationDocument } from '../../src/explore/report/json.js';
-import type { ExploreOptions } from '../../src/index.js';
-import { cli, inFolder } from './cli.js';
+import type { ExplorationDocument } from '../../src/explore/report/json.ts';
+import type { ExploreOptions } from '../../src/index.ts';
+import { cli, inFolder } from './cli.ts';
 
 /** Turns off the default conditions, for a test of the ordinary search or of the conditions that it asks for. */
 export function withListedConditions(yaml: string, options: ExploreOptions): ExploreOptions {

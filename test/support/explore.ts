@@ -1,8 +1,8 @@
-import type { Exploration, ExploreOptions } from '../../src/explore/exploration.js';
-import { explore } from '../../src/explore/explore.js';
-import type { DatabaseServer } from '../../src/servers/postgres/database.js';
-import type { BaseScenario } from '../../src/simulator/scenario/generate/scenario-yaml.js';
-import { loadValidScenario } from './play.js';
+import type { Exploration, ExploreOptions } from '../../src/explore/exploration.ts';
+import { explore } from '../../src/explore/explore.ts';
+import type { DatabaseServer } from '../../src/servers/postgres/database.ts';
+import type { BaseScenario } from '../../src/simulator/scenario/generate/scenario-yaml.ts';
+import { loadValidScenario } from './play.ts';
 
 export interface Wanted
   extends Pick<ExploreOptions, 'bound' | 'chooser' | 'signal' | 'sharedReplies' | 'maxDepth'>,

@@ -1,13 +1,13 @@
-import { extractEventId } from '../../src/common/model/event-id.js';
-import type { NewRecord } from '../../src/common/model/record.js';
-import type { SqlResult } from '../../src/common/model/sql.js';
+import { extractEventId } from '../../src/common/model/event-id.ts';
+import type { NewRecord } from '../../src/common/model/record.ts';
+import type { SqlResult } from '../../src/common/model/sql.ts';
 import {
   type CommittedTransaction,
   KafkaError,
   type OutboxRow,
   type Ports,
   SqlError,
-} from '../../src/simulator/programs/ports.js';
+} from '../../src/simulator/programs/ports.ts';
 
 /** The failures, by call name and call number starting at 1: `produce 2`. */
 type Failing = readonly string[];

@@ -1,5 +1,5 @@
-import type { Outcome } from '../../src/common/model/names.js';
-import { type ConsumedRecord, type ConsumerPorts, KafkaError } from '../../src/simulator/programs/ports.js';
+import type { Outcome } from '../../src/common/model/names.ts';
+import { type ConsumedRecord, type ConsumerPorts, KafkaError } from '../../src/simulator/programs/ports.ts';
 
 export const topic = 'tickets.status.v1';
 

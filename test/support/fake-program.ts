@@ -5,9 +5,9 @@ import type {
   HostSession,
   ProgramFailure,
   SqlHost,
-} from '../../src/common/model/external-handler.js';
-import type { Outcome } from '../../src/common/model/names.js';
-import { closesSession, type SqlValue } from '../../src/common/model/sql.js';
+} from '../../src/common/model/external-handler.ts';
+import type { Outcome } from '../../src/common/model/names.ts';
+import { closesSession, type SqlValue } from '../../src/common/model/sql.ts';
 
 /** Rejects with the SQLSTATE as its message, or with `lost`. */
 export type Query = (statement: string, ...parameters: SqlValue[]) => Promise<HostResult>;

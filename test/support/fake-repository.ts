@@ -1,4 +1,4 @@
-import type { HistoryEvent, HistoryRepository } from '../../src/simulator/programs/history/repository.js';
+import type { HistoryEvent, HistoryRepository } from '../../src/simulator/programs/history/repository.ts';
 
 export type CallName = keyof HistoryRepository;
 export type Call = readonly [name: CallName, ...given: readonly unknown[]];

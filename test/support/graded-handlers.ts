@@ -1,5 +1,5 @@
-import type { DeliveredRecord } from '../../src/common/model/external-handler.js';
-import type { SqlValue } from '../../src/common/model/sql.js';
+import type { DeliveredRecord } from '../../src/common/model/external-handler.ts';
+import type { SqlValue } from '../../src/common/model/sql.ts';
 import {
   type FakeContext,
   type FakeHandler,
@@ -8,7 +8,7 @@ import {
   queryOn,
   saveHistory,
   tryInbox,
-} from './fake-program.js';
+} from './fake-program.ts';
 
 type Edit = (send: (statement?: string) => ReturnType<Query>) => ReturnType<Query>;
 

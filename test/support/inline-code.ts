@@ -1,8 +1,8 @@
-import type { DatabaseServer } from '../../src/servers/postgres/database.js';
-import { runBranch } from '../../src/simulator/engine/run.js';
-import { eventsOf } from '../../src/simulator/trace/steps.js';
-import { explored } from './explore.js';
-import { loadValidScenario } from './play.js';
+import type { DatabaseServer } from '../../src/servers/postgres/database.ts';
+import { runBranch } from '../../src/simulator/engine/run.ts';
+import { eventsOf } from '../../src/simulator/trace/steps.ts';
+import { explored } from './explore.ts';
+import { loadValidScenario } from './play.ts';
 
 const request = '{ id: e1, amount: 500, rate: 1.50, digits: "500", zip: 007, paid: true }';
 

@@ -1,4 +1,4 @@
-import type { Database, DatabaseServer, Session, SessionResult } from '../../src/servers/postgres/database.js';
+import type { Database, DatabaseServer, Session, SessionResult } from '../../src/servers/postgres/database.ts';
 
 /** A server that passes one reply through `lie`: the reply to the first statement that matches `about`. */
 export function lyingOnce(

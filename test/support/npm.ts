@@ -1,7 +1,7 @@
 import { exec } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { root } from './pages.js';
+import { root } from './pages.ts';
 
 /** The environment of a user's shell, without what npm, vitest and CI add. */
 export const userEnv: NodeJS.ProcessEnv = Object.fromEntries(

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type CliResult, cli, inFolder } from './cli.js';
+import { type CliResult, cli, inFolder } from './cli.ts';
 
 /** Runs a command on `text`, saved as `s.yaml`. Whitespace in the output is collapsed, to undo line wrapping. */
 export function onScenario(text: string, command: string, ...flags: string[]): Promise<CliResult> {

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { assertDefined } from '../../src/common/base/assert.js';
-import type { FinalDocument, TraceDocument } from '../../src/simulator/json-trace/document.js';
-import type { Picture } from '../../src/simulator/picture/picture.js';
-import { sceneAt } from '../../src/simulator/picture/scene.js';
+import { assertDefined } from '../../src/common/base/assert.ts';
+import type { FinalDocument, TraceDocument } from '../../src/simulator/json-trace/document.ts';
+import type { Picture } from '../../src/simulator/picture/picture.ts';
+import { sceneAt } from '../../src/simulator/picture/scene.ts';
 
 /** Checks each branch's picture against the rest of the trace. */
 export function expectPicturesToFit(document: TraceDocument): void {

@@ -1,6 +1,6 @@
-import { assert } from '../../src/common/base/assert.js';
-import type { HostReply, HostSession, SqlHost } from '../../src/common/model/external-handler.js';
-import type { SqlResult } from '../../src/common/model/sql.js';
+import { assert } from '../../src/common/base/assert.ts';
+import type { HostReply, HostSession, SqlHost } from '../../src/common/model/external-handler.ts';
+import type { SqlResult } from '../../src/common/model/sql.ts';
 import {
   type Database,
   type DriverSession,
@@ -8,8 +8,8 @@ import {
   type Session,
   type SessionResult,
   UnsupportedError,
-} from '../../src/servers/postgres/database.js';
-import { toHostResult, toStatementShape } from '../../src/servers/postgres/driver/driver-reply.js';
+} from '../../src/servers/postgres/database.ts';
+import { toHostResult, toStatementShape } from '../../src/servers/postgres/driver/driver-reply.ts';
 
 type Waiters = Map<Session, (ended: ResumedStatement) => void>;
 

@@ -1,9 +1,9 @@
-import type { DatabaseServer } from '../../src/servers/postgres/database.js';
-import type { Run, RunOptions } from '../../src/simulator/engine/run.js';
-import { runBranch } from '../../src/simulator/engine/run.js';
-import { loadScenario } from '../../src/simulator/scenario/load.js';
-import type { Scenario } from '../../src/simulator/scenario/scenario.js';
-import type { OperationDone, TraceEvent } from '../../src/simulator/trace/event.js';
+import type { DatabaseServer } from '../../src/servers/postgres/database.ts';
+import type { Run, RunOptions } from '../../src/simulator/engine/run.ts';
+import { runBranch } from '../../src/simulator/engine/run.ts';
+import { loadScenario } from '../../src/simulator/scenario/load.ts';
+import type { Scenario } from '../../src/simulator/scenario/scenario.ts';
+import type { OperationDone, TraceEvent } from '../../src/simulator/trace/event.ts';
 
 /** Loads a valid scenario. @throws with the diagnostics if the text has errors. */
 export function loadValidScenario(text: string): Scenario {

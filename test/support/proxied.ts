@@ -3,16 +3,16 @@ import { connect, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from 'vitest';
-import type { RowChange } from '../../src/common/model/sql.js';
-import { messageType } from '../../src/servers/postgres/framing.js';
-import { encodeMessage } from '../../src/servers/wire/postgres-framing/messages.js';
-import { createReader, parseErrorFields, startupMessage } from '../../src/servers/wire/postgres-proxy/messages.js';
-import { openPostgresProxy, type PostgresProxy } from '../../src/servers/wire/postgres-proxy/proxy.js';
-import type { ProxyEvent } from '../../src/servers/wire/postgres-proxy/proxy-event.js';
-import type { StatementWatcher } from '../../src/servers/wire/postgres-proxy/statements.js';
-import type { Database } from '../../src/verify/database/database.js';
-import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
-import { sharedServer } from './embedded-server.js';
+import type { RowChange } from '../../src/common/model/sql.ts';
+import { messageType } from '../../src/servers/postgres/framing.ts';
+import { encodeMessage } from '../../src/servers/wire/postgres-framing/messages.ts';
+import { createReader, parseErrorFields, startupMessage } from '../../src/servers/wire/postgres-proxy/messages.ts';
+import { openPostgresProxy, type PostgresProxy } from '../../src/servers/wire/postgres-proxy/proxy.ts';
+import type { ProxyEvent } from '../../src/servers/wire/postgres-proxy/proxy-event.ts';
+import type { StatementWatcher } from '../../src/servers/wire/postgres-proxy/statements.ts';
+import type { Database } from '../../src/verify/database/database.ts';
+import { type Databases, openDatabases } from '../../src/verify/database/databases.ts';
+import { sharedServer } from './embedded-server.ts';
 
 export const until = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000, interval: 5 });
 

@@ -1,6 +1,6 @@
 import { spawn } from '@lydell/node-pty';
-import { bin } from './cli.js';
-import { Terminal, type TerminalOptions, terminalEnvironment } from './terminal.js';
+import { bin } from './cli.ts';
+import { Terminal, type TerminalOptions, terminalEnvironment } from './terminal.ts';
 
 /** The built command line in a new process, on a pseudo-terminal. */
 export class OnTerminal extends Terminal {

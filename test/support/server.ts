@@ -1,7 +1,7 @@
-import { postponeOptimization } from '../../src/common/platform/node/compiler-flags.js';
-import { nodeHost } from '../../src/common/platform/node/host.js';
-import { type PgliteOptions, PgliteServer } from '../../src/servers/postgres/pglite/pglite-server.js';
-import type { EngineLimits } from '../../src/servers/postgres/watchdog.js';
+import { postponeOptimization } from '../../src/common/platform/node/compiler-flags.ts';
+import { nodeHost } from '../../src/common/platform/node/host.ts';
+import { type PgliteOptions, PgliteServer } from '../../src/servers/postgres/pglite/pglite-server.ts';
+import type { EngineLimits } from '../../src/servers/postgres/watchdog.ts';
 
 postponeOptimization();
 

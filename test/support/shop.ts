@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DatabaseServer } from '../../src/servers/postgres/database.js';
-import { evidenceSentences } from '../../src/simulator/invariants/registry.js';
-import { type CliResult, cli, inFolder } from './cli.js';
-import { play } from './play.js';
+import type { DatabaseServer } from '../../src/servers/postgres/database.ts';
+import { evidenceSentences } from '../../src/simulator/invariants/registry.ts';
+import { type CliResult, cli, inFolder } from './cli.ts';
+import { play } from './play.ts';
 
 /** A writer W in the database shop. In the database app, C reads the topic orders and R reads the topic retry. */
 export function shop(invariants: string, steps: readonly string[]): string {

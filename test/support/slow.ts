@@ -1,4 +1,4 @@
-import { type RowSelection, type TableApi, withTaggedRows } from './tagged-rows.js';
+import { type RowSelection, type TableApi, withTaggedRows } from './tagged-rows.ts';
 
 /**
  * `test.each` or `describe.each` with the tag `slow` on some rows.

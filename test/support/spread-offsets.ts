@@ -1,7 +1,7 @@
-import { assertDefined } from '../../src/common/base/assert.js';
-import { seededRandom } from '../../src/common/base/random.js';
-import type { Evidence } from '../../src/simulator/invariants/invariant.js';
-import type { RecordRef, TraceEvent } from '../../src/simulator/trace/event.js';
+import { assertDefined } from '../../src/common/base/assert.ts';
+import { seededRandom } from '../../src/common/base/random.ts';
+import type { Evidence } from '../../src/simulator/invariants/invariant.ts';
+import type { RecordRef, TraceEvent } from '../../src/simulator/trace/event.ts';
 
 interface Place {
   readonly topic: string;

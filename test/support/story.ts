@@ -1,7 +1,7 @@
-import { recordName } from '../../src/common/model/record.js';
-import type { Run } from '../../src/simulator/engine/run.js';
-import type { OperationDone, OperationResult, TraceEvent } from '../../src/simulator/trace/event.js';
-import { operationLine } from './play.js';
+import { recordName } from '../../src/common/model/record.ts';
+import type { Run } from '../../src/simulator/engine/run.ts';
+import type { OperationDone, OperationResult, TraceEvent } from '../../src/simulator/trace/event.ts';
+import { operationLine } from './play.ts';
 
 /** A database with one table, a topic with two partitions, two events, a group that has committed nothing, and an actor. */
 export function actorWorld(steps: string, { actors = '', rest = '' } = {}): string {

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, vi } from 'vitest';
-import { Emulator } from './emulator.js';
-import { SimulatedTerminal } from './terminal.js';
+import { Emulator } from './emulator.ts';
+import { SimulatedTerminal } from './terminal.ts';
 
 const menu = /↑ ↓[^\n✔]*$/;
 const pause = /Enter (?:next|дальше)[^\n]*$/;

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { relativeFileReader } from '../../src/simulator/load/scenario-files.js';
-import { detectFileKind } from '../../src/simulator/scenario/expand/definitions.js';
-import { loadScenario } from '../../src/simulator/scenario/load.js';
-import { declaredCases, type SuiteCase } from '../../src/simulator/suite/cases.js';
+import { relativeFileReader } from '../../src/simulator/load/scenario-files.ts';
+import { detectFileKind } from '../../src/simulator/scenario/expand/definitions.ts';
+import { loadScenario } from '../../src/simulator/scenario/load.ts';
+import { declaredCases, type SuiteCase } from '../../src/simulator/suite/cases.ts';
 
 const loadedCases = new Map<string, readonly SuiteCase[]>();
 

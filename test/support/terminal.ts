@@ -1,6 +1,6 @@
 import { PassThrough, Writable } from 'node:stream';
 import { onTestFinished } from 'vitest';
-import { pathWithInboxSim, runHere } from './cli.js';
+import { pathWithInboxSim, runHere } from './cli.ts';
 
 export interface TerminalOptions {
   readonly cwd: string;

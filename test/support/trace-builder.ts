@@ -1,9 +1,9 @@
-import { scenarioStart } from '../../src/common/base/time.js';
-import type { InvariantName, Operation, Outcome, ResetPolicy } from '../../src/common/model/names.js';
-import type { LogRecord } from '../../src/common/model/record.js';
-import type { Row, RowChange, TableInfo, TableRole } from '../../src/common/model/sql.js';
-import type { Evidence, Verdict } from '../../src/simulator/invariants/invariant.js';
-import { InvariantMonitor } from '../../src/simulator/invariants/registry.js';
+import { scenarioStart } from '../../src/common/base/time.ts';
+import type { InvariantName, Operation, Outcome, ResetPolicy } from '../../src/common/model/names.ts';
+import type { LogRecord } from '../../src/common/model/record.ts';
+import type { Row, RowChange, TableInfo, TableRole } from '../../src/common/model/sql.ts';
+import type { Evidence, Verdict } from '../../src/simulator/invariants/invariant.ts';
+import { InvariantMonitor } from '../../src/simulator/invariants/registry.ts';
 import type {
   DatabaseInfo,
   GroupInfo,
@@ -12,8 +12,8 @@ import type {
   ProcessChanged,
   TraceEvent,
   WorldBegan,
-} from '../../src/simulator/trace/event.js';
-import type { PositionMoved } from '../../src/simulator/trace/group-event.js';
+} from '../../src/simulator/trace/event.ts';
+import type { PositionMoved } from '../../src/simulator/trace/group-event.ts';
 
 export const topic = 'tickets.status.v1';
 

@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { type CliResult, ended } from './cli.js';
-import { installFlags, userEnv } from './npm.js';
-import { OnTerminal } from './pty.js';
+import { type CliResult, ended } from './cli.ts';
+import { installFlags, userEnv } from './npm.ts';
+import { OnTerminal } from './pty.ts';
 
 /** A short build ends before the JVM's optimizing compiler pays off. */
 const mavenOptions = `-XX:TieredStopAtLevel=1 ${userEnv.MAVEN_OPTS ?? ''}`;

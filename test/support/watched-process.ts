@@ -1,8 +1,8 @@
 import { chmodSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { script } from '../support/cli.js';
-import { listCommandLines } from '../support/processes.js';
+import { script } from '../support/cli.ts';
+import { listCommandLines } from '../support/processes.ts';
 
 /**
  * Runs the body of an async function, with the library as `sim`, in a new process, and returns its result. Fails if the

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { cliMessages } from '../messages/cli-messages.js';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { cliMessages } from '../messages/cli-messages.ts';
 
 /**
  * Node decodes a name as UTF-8, replaces its invalid bytes with U+FFFD, and then cannot open the file. Skipping that

@@ -1,10 +1,10 @@
 import { type BigIntStats, existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { cliMessages } from '../messages/cli-messages.js';
-import { fileOutput, type Output, resolveDestination, withWriteError } from '../output.js';
-import { detectProtection, type Protection } from './protection.js';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { cliMessages } from '../messages/cli-messages.ts';
+import { fileOutput, type Output, resolveDestination, withWriteError } from '../output.ts';
+import { detectProtection, type Protection } from './protection.ts';
 
 export interface ForceFlag {
   readonly force?: boolean | undefined;

@@ -1,4 +1,4 @@
-import { compareStrings } from '../../common/base/compare.js';
+import { compareStrings } from '../../common/base/compare.ts';
 
 /** Alphabetical order for English and Russian names. It avoids `Intl`, whose order depends on the machine. */
 export function comparePaths(one: string, other: string): number {

@@ -3,13 +3,13 @@
 
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { detectEncoding } from '../../common/base/encoding.js';
-import { limits } from '../../common/base/limits.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { parseResultsFile } from '../../course/results-file.js';
-import { storedWords } from '../../simulator/stored/words/en.js';
-import { isUneditedSave } from './saved-mark.js';
-import { scenarioIdIn } from './scenario-id.js';
+import { detectEncoding } from '../../common/base/encoding.ts';
+import { limits } from '../../common/base/limits.ts';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import { parseResultsFile } from '../../course/results-file.ts';
+import { storedWords } from '../../simulator/stored/words/en.ts';
+import { isUneditedSave } from './saved-mark.ts';
+import { scenarioIdIn } from './scenario-id.ts';
 
 export const snapshotFolder = '__snapshots__';
 

@@ -1,5 +1,5 @@
-import { parseYaml } from '../../common/yaml/syntax.js';
-import { childOf, textOf } from '../../simulator/scenario/expand/nodes.js';
+import { parseYaml } from '../../common/yaml/syntax.ts';
+import { childOf, textOf } from '../../simulator/scenario/expand/nodes.ts';
 
 /** `id: name`, with optional quotes and a comment. */
 const idLinePattern = /^id: +["']?([a-z0-9-]+)["']?(?: +#.*| *)$/m;

@@ -1,8 +1,8 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { commonMessages, fileErrorText } from '../../common/messages/common-messages.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { cliMessages } from '../messages/cli-messages.js';
+import { commonMessages, fileErrorText } from '../../common/messages/common-messages.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { cliMessages } from '../messages/cli-messages.ts';
 
 /**
  * Returns a path in inbox-sim's state directory (see the XDG Base Directory Specification), or null if there is none.

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
-import { checkNameEncoding } from './file-names.js';
-import { comparePaths } from './path-order.js';
+import { checkNameEncoding } from './file-names.ts';
+import { comparePaths } from './path-order.ts';
 
 /** Expands a path argument on Windows, where the shell does not. */
 export function expandWindowsWildcards(path: string): string[] {

@@ -1,6 +1,6 @@
-import { examples } from './examples.en.js';
-import { help } from './help.en.js';
-import { usage } from './usage.en.js';
+import { examples } from './examples.en.ts';
+import { help } from './help.en.ts';
+import { usage } from './usage.en.ts';
 
 /** The errors, help and prompts that commands share, and those of `new`. Callers escape the names that they pass. */
 export const en = {

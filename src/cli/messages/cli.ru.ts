@@ -1,7 +1,7 @@
-import type { en } from './cli.en.js';
-import { examples } from './examples.ru.js';
-import { help } from './help.ru.js';
-import { usage } from './usage.ru.js';
+import type { en } from './cli.en.ts';
+import { examples } from './examples.ru.ts';
+import { help } from './help.ru.ts';
+import { usage } from './usage.ru.ts';
 
 export const ru = {
   cannotWriteStdout: (reason) => `не удалось записать результат в stdout: ${reason}`,

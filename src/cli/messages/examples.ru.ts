@@ -1,4 +1,4 @@
-import type { examples as en } from './examples.en.js';
+import type { examples as en } from './examples.en.ts';
 
 export const examples = {
   choices: {

@@ -1,4 +1,4 @@
-import type * as en from './help.en.js';
+import type * as en from './help.en.ts';
 
 export const help = {
   program: {

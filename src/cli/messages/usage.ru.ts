@@ -1,4 +1,4 @@
-import type * as en from './usage.en.js';
+import type * as en from './usage.en.ts';
 
 export const usage = {
   commander: {

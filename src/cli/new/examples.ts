@@ -2,9 +2,9 @@
 
 import { dirname, join } from 'node:path';
 import { platform } from '#platform';
-import { findOnPath, withCmdShim } from '../../common/api/path-lookup.js';
-import { commandInFolder, pathArgument } from '../../simulator/api/suggest-command.js';
-import type { ExampleName } from './templates/template.js';
+import { findOnPath, withCmdShim } from '../../common/api/path-lookup.ts';
+import { commandInFolder, pathArgument } from '../../simulator/api/suggest-command.ts';
+import type { ExampleName } from './templates/template.ts';
 
 interface Example {
   /** Listed by name, so that build output in a clone is never copied. */

@@ -1,15 +1,15 @@
 import { existsSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { currentLanguage } from '../../common/messages/language.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { pathArgument, suggestCommand } from '../../simulator/api/suggest-command.js';
-import { createFileReader, readText } from '../../simulator/load/scenario-files.js';
-import { ComposeError } from '../../verify/service-file/draft/compose-yaml.js';
-import { draftService } from '../../verify/service-file/draft/draft.js';
-import { cliMessages } from '../messages/cli-messages.js';
-import { type ExampleFlags, relativeToShell } from './new-example.js';
-import { createFiles, pathExists } from './new-files.js';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { pathArgument, suggestCommand } from '../../simulator/api/suggest-command.ts';
+import { createFileReader, readText } from '../../simulator/load/scenario-files.ts';
+import { ComposeError } from '../../verify/service-file/draft/compose-yaml.ts';
+import { draftService } from '../../verify/service-file/draft/draft.ts';
+import { cliMessages } from '../messages/cli-messages.ts';
+import { type ExampleFlags, relativeToShell } from './new-example.ts';
+import { createFiles, pathExists } from './new-files.ts';
 
 /** Drafts the service file `ID.yaml` from a compose file. Returns the text to print: the file and the next commands. */
 export function newDraft(id: string, composeFile: string, { dir, lang }: ExampleFlags): string {

@@ -1,16 +1,16 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { platform } from '#platform';
-import { currentLanguage } from '../../common/messages/language.js';
-import { UsageError } from '../../common/model/errors.js';
-import { quoteHandlerCommand } from '../../common/text/shell.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { suggestCommand } from '../../simulator/api/suggest-command.js';
-import { cliMessages } from '../messages/cli-messages.js';
-import { examples, goModuleFiles } from './examples.js';
-import { createFiles, pathExists } from './new-files.js';
-import { homeworkFile } from './templates/homework.js';
-import { type ExampleName, exampleOf, type HomeworkName } from './templates/template.js';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { quoteHandlerCommand } from '../../common/text/shell.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { suggestCommand } from '../../simulator/api/suggest-command.ts';
+import { cliMessages } from '../messages/cli-messages.ts';
+import { examples, goModuleFiles } from './examples.ts';
+import { createFiles, pathExists } from './new-files.ts';
+import { homeworkFile } from './templates/homework.ts';
+import { type ExampleName, exampleOf, type HomeworkName } from './templates/template.ts';
 
 export interface ExampleFlags {
   readonly dir: string;

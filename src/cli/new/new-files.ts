@@ -1,6 +1,6 @@
 import { closeSync, lstatSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { withWriteError } from '../output.js';
+import { withWriteError } from '../output.ts';
 
 export interface NewFile {
   readonly path: string;

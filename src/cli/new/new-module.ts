@@ -1,15 +1,15 @@
 import { join } from 'node:path';
-import { withCmdShim } from '../../common/api/path-lookup.js';
-import { currentLanguage } from '../../common/messages/language.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { buildTarball } from '../../course/commands/pages/packed-package.js';
-import { commandInFolder, pathArgument } from '../../simulator/api/suggest-command.js';
-import { cliMessages } from '../messages/cli-messages.js';
-import { version } from '../version.js';
-import { type ExampleFlags, relativeToShell } from './new-example.js';
-import { createFiles, pathExists } from './new-files.js';
-import { handlerFile, moduleTemplate } from './templates/module.js';
+import { withCmdShim } from '../../common/api/path-lookup.ts';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { buildTarball } from '../../course/commands/pages/packed-package.ts';
+import { commandInFolder, pathArgument } from '../../simulator/api/suggest-command.ts';
+import { cliMessages } from '../messages/cli-messages.ts';
+import { version } from '../version.ts';
+import { type ExampleFlags, relativeToShell } from './new-example.ts';
+import { createFiles, pathExists } from './new-files.ts';
+import { handlerFile, moduleTemplate } from './templates/module.ts';
 
 /** Writes a vitest project into the new folder `id`. Returns the text to print: the files and the next commands. */
 export async function newModule(id: string, { dir }: ExampleFlags): Promise<string> {

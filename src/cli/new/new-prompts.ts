@@ -1,8 +1,8 @@
-import { courseMessages } from '../../course/messages/course-messages.js';
-import { cliMessages } from '../messages/cli-messages.js';
-import { PromptCancelled } from '../terminal/prompt-cancelled.js';
-import { createPrompter } from '../terminal/prompter.js';
-import { TEMPLATES, type TemplateName } from './templates/template.js';
+import { courseMessages } from '../../course/messages/course-messages.ts';
+import { cliMessages } from '../messages/cli-messages.ts';
+import { PromptCancelled } from '../terminal/prompt-cancelled.ts';
+import { createPrompter } from '../terminal/prompter.ts';
+import { TEMPLATES, type TemplateName } from './templates/template.ts';
 
 /** Prompts for the missing values. Returns null if the user cancels. */
 export async function askForScenario(

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { currentLanguage } from '../../common/messages/language.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { pathArgument, suggestCommand } from '../../simulator/api/suggest-command.js';
-import { verifyWordings } from '../../verify/report/view.js';
-import { cliMessages } from '../messages/cli-messages.js';
-import { serviceFiles } from './examples.js';
-import { type ExampleFlags, examplesFolder, relativeToShell } from './new-example.js';
-import { createFiles, pathExists } from './new-files.js';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { pathArgument, suggestCommand } from '../../simulator/api/suggest-command.ts';
+import { verifyWordings } from '../../verify/report/view.ts';
+import { cliMessages } from '../messages/cli-messages.ts';
+import { serviceFiles } from './examples.ts';
+import { type ExampleFlags, examplesFolder, relativeToShell } from './new-example.ts';
+import { createFiles, pathExists } from './new-files.ts';
 
 /** Copies the Go service into the new folder `id`. Returns the text to print: the files and the next commands. */
 export function newService(id: string, { dir, lang }: ExampleFlags): string {

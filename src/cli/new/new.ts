@@ -1,30 +1,30 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { locateSchema, schemaFile } from '../../simulator/commands/schema-location.js';
-import { exitCodes } from '../exit-codes.js';
-import { isReadOnly } from '../files/protection.js';
-import { cliMessages } from '../messages/cli-messages.js';
-import { fileOutput, standardOutput } from '../output.js';
-import { writeStderr } from '../stderr.js';
-import { isInCi, resolveLanguage } from '../terminal/terminal.js';
-import { newCourse } from './new-course.js';
-import { newExample } from './new-example.js';
-import { createFiles, pathExists } from './new-files.js';
-import { newModule } from './new-module.js';
-import { newService } from './new-service.js';
-import { challengeTemplate } from './templates/challenge.js';
-import { codeTemplate } from './templates/code.js';
-import { operationsTemplate } from './templates/operations.js';
-import { programTemplate } from './templates/program.js';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { locateSchema, schemaFile } from '../../simulator/commands/schema-location.ts';
+import { exitCodes } from '../exit-codes.ts';
+import { isReadOnly } from '../files/protection.ts';
+import { cliMessages } from '../messages/cli-messages.ts';
+import { fileOutput, standardOutput } from '../output.ts';
+import { writeStderr } from '../stderr.ts';
+import { isInCi, resolveLanguage } from '../terminal/terminal.ts';
+import { newCourse } from './new-course.ts';
+import { newExample } from './new-example.ts';
+import { createFiles, pathExists } from './new-files.ts';
+import { newModule } from './new-module.ts';
+import { newService } from './new-service.ts';
+import { challengeTemplate } from './templates/challenge.ts';
+import { codeTemplate } from './templates/code.ts';
+import { operationsTemplate } from './templates/operations.ts';
+import { programTemplate } from './templates/program.ts';
 import {
   isExample,
   SCENARIO_TEMPLATES,
   type ScenarioTemplateName,
   type Template,
   type TemplateName,
-} from './templates/template.js';
+} from './templates/template.ts';
 
 export interface NewFlags {
   readonly template?: TemplateName;
@@ -50,7 +50,7 @@ export async function newScenario(id: string | undefined, flags: NewFlags): Prom
   checkFolder(flags.dir);
   if (flags.from !== undefined) {
     if ((flags.template ?? 'service') !== 'service') throw new UsageError(cliMessages().examples.fromNeedsService);
-    const { newDraft } = await import('./new-draft.js');
+    const { newDraft } = await import('./new-draft.ts');
     return print(newDraft(id ?? 'service', flags.from, flags));
   }
   const choice = await resolveChoice(id, flags);
@@ -103,7 +103,7 @@ async function resolveChoice(id: string | undefined, flags: NewFlags): Promise<S
   const canPrompt =
     flags.input && process.stdin.isTTY === true && process.stdout.isTTY === true && !isInCi(process.env);
   if (canPrompt) {
-    const { askForScenario } = await import('./new-prompts.js');
+    const { askForScenario } = await import('./new-prompts.ts');
     return askForScenario(
       { id, template },
       (name) => findIdProblem(name) ?? findPathConflict(join(flags.dir, `${name}.yaml`)),

@@ -1,6 +1,6 @@
-import { exitCodes } from '../exit-codes.js';
-import { type KeyHandlers, KeyReader, setKeyMode } from './key-reader.js';
-import { PromptCancelled } from './prompt-cancelled.js';
+import { exitCodes } from '../exit-codes.ts';
+import { type KeyHandlers, KeyReader, setKeyMode } from './key-reader.ts';
+import { PromptCancelled } from './prompt-cancelled.ts';
 
 export interface Frame {
   readonly rows: readonly string[];

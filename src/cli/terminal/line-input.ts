@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
-import { pasteGapMilliseconds } from './key-reader.js';
+import { pasteGapMilliseconds } from './key-reader.ts';
 
 /** Without this timeout, an open pipe that stays empty would hang the command. */
 const firstLineMilliseconds = 3000;

@@ -1,13 +1,13 @@
 import type { Key } from 'node:readline';
-import type { Language } from '../../common/model/text.js';
-import { createPalette } from '../../common/text/paint.js';
-import { wordings } from '../../simulator/messages/wordings.js';
-import { exitCodes } from '../exit-codes.js';
-import { cliMessages } from '../messages/cli-messages.js';
-import type { Output } from '../output.js';
-import { holdPaste, KeyReader, setKeyMode } from './key-reader.js';
-import { PromptCancelled } from './prompt-cancelled.js';
-import { detectDisplay, isInCi } from './terminal.js';
+import type { Language } from '../../common/model/text.ts';
+import { createPalette } from '../../common/text/paint.ts';
+import { wordings } from '../../simulator/messages/wordings.ts';
+import { exitCodes } from '../exit-codes.ts';
+import { cliMessages } from '../messages/cli-messages.ts';
+import type { Output } from '../output.ts';
+import { holdPaste, KeyReader, setKeyMode } from './key-reader.ts';
+import { PromptCancelled } from './prompt-cancelled.ts';
+import { detectDisplay, isInCi } from './terminal.ts';
 
 type PagerAction = 'next' | 'back' | 'all' | 'quit';
 

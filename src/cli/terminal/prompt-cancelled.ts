@@ -1,4 +1,4 @@
-import { exitCodes } from '../exit-codes.js';
+import { exitCodes } from '../exit-codes.ts';
 
 /** The user left a prompt or the pager. Ctrl-C gives exit code 130; Ctrl-D at a prompt is a normal exit, with 0. */
 export class PromptCancelled extends Error {

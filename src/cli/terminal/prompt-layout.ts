@@ -1,7 +1,7 @@
 // Inquirer breaks a long line at the last column, even inside a word, so its texts are wrapped in advance.
 
 import { stripVTControlCharacters } from 'node:util';
-import { widthOf, wrapValue } from '../../common/text/layout.js';
+import { widthOf, wrapValue } from '../../common/text/layout.ts';
 
 /** The cursor or check mark before a question or a choice, with its space. */
 const margin = '  ';

@@ -1,16 +1,16 @@
 import { input, select } from '@inquirer/prompts';
-import { assertDefined } from '../../common/base/assert.js';
-import { wrapValue } from '../../common/text/layout.js';
-import { createPalette } from '../../common/text/paint.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { exitCodes } from '../exit-codes.js';
-import { cliMessages } from '../messages/cli-messages.js';
-import { LineInput } from './line-input.js';
-import { PromptCancelled, PromptDismissed } from './prompt-cancelled.js';
-import { wrapPromptText, wrapSuffix } from './prompt-layout.js';
-import { rowMenu } from './row-menu.js';
-import { isQuitInput, joinLines, lineBreak, type PromptKind, printAboveMenu, runPrompt } from './run-prompt.js';
-import { detectDisplay } from './terminal.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { wrapValue } from '../../common/text/layout.ts';
+import { createPalette } from '../../common/text/paint.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { exitCodes } from '../exit-codes.ts';
+import { cliMessages } from '../messages/cli-messages.ts';
+import { LineInput } from './line-input.ts';
+import { PromptCancelled, PromptDismissed } from './prompt-cancelled.ts';
+import { wrapPromptText, wrapSuffix } from './prompt-layout.ts';
+import { rowMenu } from './row-menu.ts';
+import { isQuitInput, joinLines, lineBreak, type PromptKind, printAboveMenu, runPrompt } from './run-prompt.ts';
+import { detectDisplay } from './terminal.ts';
 
 export interface Choice<T> {
   readonly value: T;

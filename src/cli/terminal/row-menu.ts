@@ -1,12 +1,12 @@
 // A menu on one line, which leaves the screen to the panel above it. The panel disappears with the menu.
 
 import { createPrompt, isEnterKey, useKeypress, useState } from '@inquirer/core';
-import { assertDefined } from '../../common/base/assert.js';
-import { packItems } from '../../common/text/layout.js';
-import { createPalette } from '../../common/text/paint.js';
-import { cliMessages } from '../messages/cli-messages.js';
-import { wrapPromptText, wrapSuffix } from './prompt-layout.js';
-import { detectDisplay } from './terminal.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { packItems } from '../../common/text/layout.ts';
+import { createPalette } from '../../common/text/paint.ts';
+import { cliMessages } from '../messages/cli-messages.ts';
+import { wrapPromptText, wrapSuffix } from './prompt-layout.ts';
+import { detectDisplay } from './terminal.ts';
 
 export interface RowMenuConfig {
   readonly panel: readonly string[];

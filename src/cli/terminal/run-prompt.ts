@@ -1,10 +1,10 @@
 // Runs an Inquirer prompt. On its own, it would end at the first pasted line break, and drop the other lines.
 
 import { PassThrough } from 'node:stream';
-import { exitCodes } from '../exit-codes.js';
-import { cliMessages } from '../messages/cli-messages.js';
-import { holdPaste, type Keypress, KeyReader, setKeyMode, takeHeldPaste } from './key-reader.js';
-import { PromptCancelled, PromptDismissed } from './prompt-cancelled.js';
+import { exitCodes } from '../exit-codes.ts';
+import { cliMessages } from '../messages/cli-messages.ts';
+import { holdPaste, type Keypress, KeyReader, setKeyMode, takeHeldPaste } from './key-reader.ts';
+import { PromptCancelled, PromptDismissed } from './prompt-cancelled.ts';
 
 /** Stands for a pasted line break in a prompt's one line. Unicode reserves this code point for internal use. */
 export const lineBreak = '\ufdd0';

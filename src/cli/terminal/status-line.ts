@@ -1,6 +1,6 @@
-import { excerpt } from '../../common/text/excerpt.js';
-import { writeStderr } from '../stderr.js';
-import { clearLine } from './pager.js';
+import { excerpt } from '../../common/text/excerpt.ts';
+import { writeStderr } from '../stderr.ts';
+import { clearLine } from './pager.ts';
 
 const refreshMilliseconds = 200;
 const tickMilliseconds = 250;

@@ -1,10 +1,10 @@
 import type { ColorSupportLevel } from 'chalk';
 import ciInfo from 'ci-info';
-import { limits } from '../../common/base/limits.js';
-import { UsageError } from '../../common/model/errors.js';
-import { LANGUAGES, type Language } from '../../common/model/text.js';
-import type { DiagnosticLayout } from '../../simulator/report/errors/diagnostics.js';
-import { openProgressFile, type ProgressStore } from '../progress.js';
+import { limits } from '../../common/base/limits.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { LANGUAGES, type Language } from '../../common/model/text.ts';
+import type { DiagnosticLayout } from '../../simulator/report/errors/diagnostics.ts';
+import { openProgressFile, type ProgressStore } from '../progress.ts';
 
 /** The width and color support of an output. For pipes and files they are the same on every machine. */
 export interface Display {

@@ -1,7 +1,7 @@
 // Checks the arguments of the public API, which may come from untyped JavaScript.
 
-import { escapeControlChars } from '../text/visible.js';
-import { findSimilarNames } from '../yaml/nearest.js';
+import { escapeControlChars } from '../text/visible.ts';
+import { findSimilarNames } from '../yaml/nearest.ts';
 
 /** @throws TypeError if the value has the wrong type, and RangeError if it is not one of the valid choices. */
 export type Check = (value: unknown, name: string) => void;

@@ -3,8 +3,8 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, relative, sep } from 'node:path';
 import { platform } from '#platform';
-import { quoteArgument } from '../text/shell.js';
-import { findOnPath, withCmdShim } from './path-lookup.js';
+import { quoteArgument } from '../text/shell.ts';
+import { findOnPath, withCmdShim } from './path-lookup.ts';
 
 const commandName = 'inbox-sim';
 const ownScript = platform.files.packagePath('bin/inbox-sim.js');

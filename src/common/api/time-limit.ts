@@ -1,4 +1,4 @@
-import { unlessAborted } from './abort.js';
+import { unlessAborted } from './abort.ts';
 
 /** Delays our timer slightly, so that the verification's own budget timer fires first. */
 const marginMilliseconds = 50;

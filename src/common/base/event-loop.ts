@@ -1,4 +1,4 @@
-import type { Host } from './host.js';
+import type { Host } from './host.ts';
 
 /** Short enough that Ctrl-C feels instant, long enough that yielding costs nothing. */
 const yieldIntervalMilliseconds = 50;

@@ -1,4 +1,4 @@
-import { sum } from './sum.js';
+import { sum } from './sum.ts';
 
 /** Milliseconds since 1970-01-01T00:00:00Z on the scenario's virtual clock. */
 export type Instant = number;

@@ -1,7 +1,7 @@
 import { platform } from '#platform';
-import type { Language } from '../model/text.js';
-import { escapeControlChars } from '../text/visible.js';
-import { toEntities } from '../text/xml.js';
+import type { Language } from '../model/text.ts';
+import { escapeControlChars } from '../text/visible.ts';
+import { toEntities } from '../text/xml.ts';
 
 /** Makes a text safe as the content of an element or of a quoted attribute. */
 export function escapeHtml(text: string): string {

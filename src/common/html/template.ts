@@ -1,4 +1,4 @@
-import { escapeHtml } from './markup.js';
+import { escapeHtml } from './markup.ts';
 
 /** Finished markup, which {@link html} does not escape again. */
 export class Markup {

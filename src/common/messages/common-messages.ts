@@ -1,6 +1,6 @@
-import { en } from './general.en.js';
-import { ru } from './general.ru.js';
-import { currentLanguage } from './language.js';
+import { en } from './general.en.ts';
+import { ru } from './general.ru.ts';
+import { currentLanguage } from './language.ts';
 
 export function commonMessages(): typeof en {
   return { en, ru }[currentLanguage()];

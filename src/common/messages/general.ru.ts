@@ -1,4 +1,4 @@
-import type { en } from './general.en.js';
+import type { en } from './general.en.ts';
 
 export const ru = {
   fileErrors: {

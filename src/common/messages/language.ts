@@ -1,4 +1,4 @@
-import type { Language } from '../model/text.js';
+import type { Language } from '../model/text.ts';
 
 /** A process uses one language at a time: English, until a command sets it. */
 let language: Language = 'en';

@@ -1,4 +1,4 @@
-import { ACTOR_STEPS, type ActorStep } from './names.js';
+import { ACTOR_STEPS, type ActorStep } from './names.ts';
 
 interface ActorStepTraits {
   /** The client that the step uses. `play` chooses the default actor by it. */

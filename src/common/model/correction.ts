@@ -1,4 +1,4 @@
-import type { Language, LocalText } from './text.js';
+import type { Language, LocalText } from './text.ts';
 
 /** Whole lines of a file, and the one line that replaces them. Loading the file with it has removed the error. */
 export interface Correction {

@@ -1,12 +1,12 @@
-import type { Correction } from './correction.js';
-import type { Expected, FoundValue, NameKind } from './expected.js';
-import type { FaultKind } from './fault.js';
-import type { NotSimulatedReason, SettingConflict } from './kafka-setting.js';
-import type { Operation, StepModifier } from './names.js';
-import type { MistypedStep, TransactionPhase } from './not-a-step.js';
-import type { LocalText } from './text.js';
-import type { UnsupportedSqlCode } from './unsupported-sql.js';
-import type { YamlProblem } from './yaml-problem.js';
+import type { Correction } from './correction.ts';
+import type { Expected, FoundValue, NameKind } from './expected.ts';
+import type { FaultKind } from './fault.ts';
+import type { NotSimulatedReason, SettingConflict } from './kafka-setting.ts';
+import type { Operation, StepModifier } from './names.ts';
+import type { MistypedStep, TransactionPhase } from './not-a-step.ts';
+import type { LocalText } from './text.ts';
+import type { UnsupportedSqlCode } from './unsupported-sql.ts';
+import type { YamlProblem } from './yaml-problem.ts';
 
 export type { YamlProblem };
 

@@ -1,4 +1,4 @@
-import type { ModuleFailed } from './program-module.js';
+import type { ModuleFailed } from './program-module.ts';
 
 /** An error that the user can fix; the message says what is wrong and how to fix it. The CLI exits with code 2. */
 export class UsageError extends Error {

@@ -1,5 +1,5 @@
-import { getJsonField, isJsonNumber, isJsonObject, parseJson, stringifyJson, withJsonField } from './json.js';
-import { isWellFormedText, type NewRecord } from './record.js';
+import { getJsonField, isJsonNumber, isJsonObject, parseJson, stringifyJson, withJsonField } from './json.ts';
+import { isWellFormedText, type NewRecord } from './record.ts';
 
 /**
  * The locations of the event id in a topic's records: `key`, `header.NAME`, `value.PATH` or the whole `value`. The first location that has

@@ -1,4 +1,4 @@
-import type { LocalText } from './text.js';
+import type { LocalText } from './text.ts';
 
 /** The kinds of {@link Expected} whose message takes no arguments. */
 export const PLAIN_EXPECTATIONS = [

@@ -2,10 +2,10 @@
 // child process and a port, and the engine implements `SqlHost`. A scenario contains no command, so a file can never
 // start a program.
 
-import type { Outcome } from './names.js';
-import type { Headers } from './record.js';
-import type { Row, SqlFailure, SqlValue } from './sql.js';
-import type { Language } from './text.js';
+import type { Outcome } from './names.ts';
+import type { Headers } from './record.ts';
+import type { Row, SqlFailure, SqlValue } from './sql.ts';
+import type { Language } from './text.ts';
 
 /** The variant name that traces and reports use for a process with an external handler. */
 export const externalHandlerVariantName = 'own-program';

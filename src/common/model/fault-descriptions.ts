@@ -1,5 +1,5 @@
-import type { FaultKind } from './fault.js';
-import type { LocalText } from './text.js';
+import type { FaultKind } from './fault.ts';
+import type { LocalText } from './text.ts';
 
 interface FaultTexts {
   /** The text that `inbox-sim explain` prints. */

@@ -1,5 +1,5 @@
-import { formatDuration } from '../base/time.js';
-import { type Arrival, type Fault, outlastsRetries } from './fault.js';
+import { formatDuration } from '../base/time.ts';
+import { type Arrival, type Fault, outlastsRetries } from './fault.ts';
 
 /** Formats a fault in the scenario language: `lost-reply`, `error: 53300`, `lost-request, noticed: later`. */
 export function faultText(fault: Fault): string {

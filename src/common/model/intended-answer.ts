@@ -1,4 +1,4 @@
-import type { Outcome } from './names.js';
+import type { Outcome } from './names.ts';
 
 /** The outcome that an external handler probably meant by a line such as `Applied` or `outcome: already_applied`. */
 export function intendedAnswer(line: string): Outcome | null {

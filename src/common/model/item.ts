@@ -1,4 +1,4 @@
-import type { SqlValue } from './sql.js';
+import type { SqlValue } from './sql.ts';
 
 /**
  * A write of an item. An item is a piece of data that a scenario names in `writes` and `reads`, regardless of the table

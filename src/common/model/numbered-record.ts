@@ -1,5 +1,5 @@
-import { defaultEventIdPath, type EventIdPaths, extractEventId, withEventId } from './event-id.js';
-import type { NewRecord } from './record.js';
+import { defaultEventIdPath, type EventIdPaths, extractEventId, withEventId } from './event-id.ts';
+import type { NewRecord } from './record.ts';
 
 /** Appends `-number` to the key and the event id, so that `count` records differ and spread over the partitions. */
 export function numberedRecord(

@@ -1,4 +1,4 @@
-import { Bug } from '../base/assert.js';
+import { Bug } from '../base/assert.ts';
 
 /**
  * The log of one partition, for the broker, the trace and the page. Offsets grow but may have gaps: between entries,

@@ -1,4 +1,4 @@
-import type { Operation } from './names.js';
+import type { Operation } from './names.ts';
 
 /** An operation, and the line of inline code that sends it, counted from 1. */
 export interface OperationSite {

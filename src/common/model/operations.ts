@@ -1,5 +1,5 @@
-import type { BuiltInOperation } from './names.js';
-import type { LocalText } from './text.js';
+import type { BuiltInOperation } from './names.ts';
+import type { LocalText } from './text.ts';
 
 /** The report texts for an operation whose reply the client never saw. */
 export interface OperationDescription {

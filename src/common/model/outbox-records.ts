@@ -1,10 +1,10 @@
 // Converts an outbox row into the records that a relay publishes. The invariants also use this to find a row's
 // unpublished records.
 
-import { type EventIdPaths, extractEventId, withEventId } from './event-id.js';
-import { isJsonNumber, isJsonObject, parseJson, stringifyJson } from './json.js';
-import type { NewRecord } from './record.js';
-import type { SqlValue } from './sql.js';
+import { type EventIdPaths, extractEventId, withEventId } from './event-id.ts';
+import { isJsonNumber, isJsonObject, parseJson, stringifyJson } from './json.ts';
+import type { NewRecord } from './record.ts';
+import type { SqlValue } from './sql.ts';
 
 /** Values by column name. */
 export type OutboxRow = Readonly<Record<string, SqlValue>>;

@@ -1,7 +1,7 @@
 // Human-readable names for partitions and records. Kafka's partition name, such as `tickets.v1-1`, looks like a
 // version.
 
-import type { Language } from './text.js';
+import type { Language } from './text.ts';
 
 export interface PartitionRef {
   readonly topic: string;

@@ -1,7 +1,7 @@
 // A JavaScript function that replaces the code of a process. Only the caller of inbox-sim supplies one, so a scenario
 // file can never load code. `src/javascript` runs it.
 
-import type { Language, LocalText } from './text.js';
+import type { Language, LocalText } from './text.ts';
 
 /** A place in the user's source that sends an operation. */
 export interface SourceSite {

@@ -1,4 +1,4 @@
-import type { Instant } from '../base/time.js';
+import type { Instant } from '../base/time.ts';
 
 /** An ordered list; a name may occur more than once (Kafka, `common/header/Headers`). */
 export type Headers = readonly (readonly [name: string, value: string | null])[];

@@ -1,4 +1,4 @@
-import type { SqlValue } from './sql.js';
+import type { SqlValue } from './sql.ts';
 
 /** An endpoint's response to a client. */
 export interface Response {

@@ -2,7 +2,7 @@
 // message looks a word up here before it looks for a similar spelling. The words for inline code are in
 // `src/simulator/programs/inline/diagnosis/command-forms.ts`, because they are patterns of whole lines.
 
-import type { LocalText } from './text.js';
+import type { LocalText } from './text.ts';
 
 /** Our word, and the other words for the same thing. */
 type Synonyms = Readonly<Record<string, string>>;

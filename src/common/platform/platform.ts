@@ -1,4 +1,4 @@
-import type { Host } from '../base/host.js';
+import type { Host } from '../base/host.ts';
 
 /**
  * Everything that code outside `src/cli` needs from the JavaScript runtime. That code imports `platform` from

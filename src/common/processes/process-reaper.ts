@@ -5,7 +5,7 @@ import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import type { ProcessTree, TreeRoot } from './process-tree.js';
+import type { ProcessTree, TreeRoot } from './process-tree.ts';
 
 /** The environment variable that passes a secret to the job. Unlike the command line, other users cannot read it. */
 export const secretVariable = 'INBOX_SIM_REAPER_SECRET';

@@ -4,15 +4,15 @@
 // `ReaperCommand`.
 
 import { createInterface } from 'node:readline';
-import { parseJson } from '../model/json.js';
+import { parseJson } from '../model/json.ts';
 import {
   type JobReport,
   type ReaperCommand,
   type ReaperConfig,
   type ReaperJob,
   removeFolder,
-} from './process-reaper.js';
-import { ProcessTree } from './process-tree.js';
+} from './process-reaper.ts';
+import { ProcessTree } from './process-tree.ts';
 
 const config: ReaperConfig = JSON.parse(process.argv[2] ?? '');
 const registered = new Map<string, { readonly tree: ProcessTree; readonly folder: string | null }>();

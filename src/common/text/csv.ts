@@ -1,5 +1,5 @@
-import type { Language } from '../model/text.js';
-import { escapeControlChars } from './visible.js';
+import type { Language } from '../model/text.ts';
+import { escapeControlChars } from './visible.ts';
 
 export type Separator = 'comma' | 'semicolon';
 

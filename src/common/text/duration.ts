@@ -1,4 +1,4 @@
-import type { Language } from '../model/text.js';
+import type { Language } from '../model/text.ts';
 
 const second = { size: 1000, en: 's', ru: 'с' };
 const units = [

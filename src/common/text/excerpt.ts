@@ -1,4 +1,4 @@
-import { splitGraphemes } from './layout.js';
+import { splitGraphemes } from './layout.ts';
 
 interface ExcerptMessages {
   furtherCharacters(count: number): string;

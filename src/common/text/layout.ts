@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import { escapeControlChars } from './visible.js';
+import { escapeControlChars } from './visible.ts';
 
 /** Latin, Greek and Cyrillic letters, dashes, quotes and lines: each takes one column. */
 const oneColumnEach = /^[\x20-\x7e\xa0-\xac\xae-\u02ff\u0370-\u0482\u048a-\u052f\u2010-\u2027\u2500-\u257f✓✗○▶▲→☆★]*$/;

@@ -1,8 +1,8 @@
 // Commands for the user's shell. They differ between platforms, so they must not reach stored output.
 
 import { platform } from '#platform';
-import { escapeControlChars, quoteForPosix } from './visible.js';
-import { quoteForWindows, toSingleQuotes, toWindowsExample } from './windows-shell.js';
+import { escapeControlChars, quoteForPosix } from './visible.ts';
+import { quoteForWindows, toSingleQuotes, toWindowsExample } from './windows-shell.ts';
 
 export function quoteArgument(text: string): string {
   return platform.isWindows() ? quoteForWindows(escapeControlChars(text)) : quoteForPosix(text);

@@ -1,5 +1,5 @@
-import { splitGraphemes, widthOf } from './layout.js';
-import { escapeControlChars } from './visible.js';
+import { splitGraphemes, widthOf } from './layout.ts';
+import { escapeControlChars } from './visible.ts';
 
 export function shorten(text: string, columns: number): string {
   const fullText = escapeControlChars(text);

@@ -1,5 +1,5 @@
-import { textOffset } from '../model/sql.js';
-import { blankUnsafe } from './visible.js';
+import { textOffset } from '../model/sql.ts';
+import { blankUnsafe } from './visible.ts';
 
 const minWidth = 20;
 /** A long line is cut so that this many columns remain before the caret. */

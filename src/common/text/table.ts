@@ -1,6 +1,6 @@
 import Table from 'cli-table3';
-import { sum } from '../base/sum.js';
-import { widthOf, wrapValue } from './layout.js';
+import { sum } from '../base/sum.ts';
+import { widthOf, wrapValue } from './layout.ts';
 
 export interface GridRow {
   /** A one-character marker before the row, such as `+` for an insert. */

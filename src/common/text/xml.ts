@@ -1,4 +1,4 @@
-import { escapeMultiline } from './visible.js';
+import { escapeMultiline } from './visible.ts';
 
 const namedEntities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 

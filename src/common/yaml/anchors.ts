@@ -1,9 +1,9 @@
 // Expands YAML aliases and merge keys right after parsing, so that no other code has to handle them.
 
 import { type Alias, type Document, isAlias, isCollection, isMap, isNode, isScalar, isSeq, type Node } from 'yaml';
-import { limits } from '../base/limits.js';
-import type { Diagnostic, YamlProblem } from '../model/diagnostic.js';
-import { type NodePair, pairsOf, sourceOf, spanOf, valueNode } from './reader.js';
+import { limits } from '../base/limits.ts';
+import type { Diagnostic, YamlProblem } from '../model/diagnostic.ts';
+import { type NodePair, pairsOf, sourceOf, spanOf, valueNode } from './reader.ts';
 
 /** A minimum size also limits the number of copied nodes. */
 const minNodeCharacters = 50;

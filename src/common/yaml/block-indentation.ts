@@ -1,4 +1,4 @@
-import type { Span } from '../model/diagnostic.js';
+import type { Span } from '../model/diagnostic.ts';
 
 const headerPattern = /: +[|>][+-]? *(?:#.*)?$/;
 const keyPattern = /^ *(?:- |#|[\p{L}\w-]+:(?: |$))/u;

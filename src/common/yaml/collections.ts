@@ -1,10 +1,10 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
-import type { Span } from '../model/diagnostic.js';
-import type { Expected } from '../model/expected.js';
-import { LANGUAGES, type LocalText } from '../model/text.js';
-import { findOurWord, type WordContext } from '../model/vocabulary.js';
-import { toFlowText } from './flow-text.js';
-import { findSimilarNames } from './nearest.js';
+import type { Span } from '../model/diagnostic.ts';
+import type { Expected } from '../model/expected.ts';
+import { LANGUAGES, type LocalText } from '../model/text.ts';
+import { findOurWord, type WordContext } from '../model/vocabulary.ts';
+import { toFlowText } from './flow-text.ts';
+import { findSimilarNames } from './nearest.ts';
 import {
   isRestOfText,
   type Located,
@@ -14,8 +14,8 @@ import {
   sourceOf,
   spanOf,
   valueNode,
-} from './reader.js';
-import { type JsonSchema, type Rule, text, withoutList } from './rules.js';
+} from './reader.ts';
+import { type JsonSchema, type Rule, text, withoutList } from './rules.ts';
 
 export function list<T>(item: Rule<T>): Rule<T[]> {
   const expects: Expected = 'list';

@@ -2,7 +2,7 @@
 // only followed from a corrected one, and finds those that it hid.
 
 import { LineCounter } from 'yaml';
-import { type Diagnostic, type Edit, isWarning, type Span } from '../model/diagnostic.js';
+import { type Diagnostic, type Edit, isWarning, type Span } from '../model/diagnostic.ts';
 
 /** The result of loading a text. The spans of the diagnostics refer to `text`. */
 export interface Attempt {

@@ -1,9 +1,9 @@
 import { isScalar, type Node, visit } from 'yaml';
-import { type Diagnostic, isWarning, type Span } from '../model/diagnostic.js';
-import { normalizeSource } from './normalize-source.js';
-import { findOddCharacterInValue, findOddCharacters } from './odd-characters.js';
-import { pairsOf, Reader, spanOf } from './reader.js';
-import { parseUnexpanded, parseYaml } from './syntax.js';
+import { type Diagnostic, isWarning, type Span } from '../model/diagnostic.ts';
+import { normalizeSource } from './normalize-source.ts';
+import { findOddCharacterInValue, findOddCharacters } from './odd-characters.ts';
+import { pairsOf, Reader, spanOf } from './reader.ts';
+import { parseUnexpanded, parseYaml } from './syntax.ts';
 
 export type OpenedDocument =
   | { readonly kind: 'document'; readonly root: Node; readonly reader: Reader; readonly lost: readonly Diagnostic[] }

@@ -1,7 +1,7 @@
 import { isScalar } from 'yaml';
-import { entries, list, listOr } from './collections.js';
-import { spanOf } from './reader.js';
-import { sqlValue, text } from './rules.js';
+import { entries, list, listOr } from './collections.ts';
+import { spanOf } from './reader.ts';
+import { sqlValue, text } from './rules.ts';
 
 /** An expected column value, which must be written as PostgreSQL prints it. */
 const printedValue: typeof sqlValue = {

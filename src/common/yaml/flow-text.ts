@@ -1,5 +1,5 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
-import { type NodePair, pairsOf, sourceOf, valueNode } from './reader.js';
+import { type NodePair, pairsOf, sourceOf, valueNode } from './reader.ts';
 
 /** Writes a node on one line, for an edit. Scalars keep their spelling. */
 export function toFlowText(node: Node): string {

@@ -1,6 +1,6 @@
-import { type Diagnostic, isWarning } from '../model/diagnostic.js';
-import type { NameKind } from '../model/expected.js';
-import { WORLD_STEPS } from '../model/names.js';
+import { type Diagnostic, isWarning } from '../model/diagnostic.ts';
+import type { NameKind } from '../model/expected.ts';
+import { WORLD_STEPS } from '../model/names.ts';
 
 /** The kinds of names that an author defines. A wrong definition makes every use of the name an error. */
 const definedKinds: readonly NameKind[] = [

@@ -1,5 +1,5 @@
 import { distance } from 'fastest-levenshtein';
-import { findSimilarNames } from './nearest.js';
+import { findSimilarNames } from './nearest.ts';
 
 const shortestWithTwoTypos = 7;
 

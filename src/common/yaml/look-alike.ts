@@ -1,4 +1,4 @@
-import type { LookAlike } from '../model/diagnostic.js';
+import type { LookAlike } from '../model/diagnostic.ts';
 
 /** Cyrillic letters and, at the same index, the Latin characters that they resemble. */
 const cyrillic = 'АВЕЅІЈКМНОРСТХУЗаеѕіјорсхукмнтв';

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../model/diagnostic.js';
+import type { Diagnostic } from '../model/diagnostic.ts';
 
 /** The lexer emits this before each unquoted scalar. */
 const scalarMarker = '\u001f';

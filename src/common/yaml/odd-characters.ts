@@ -1,5 +1,5 @@
-import { limits } from '../base/limits.js';
-import type { Diagnostic, OddCharacter, Span } from '../model/diagnostic.js';
+import { limits } from '../base/limits.ts';
+import type { Diagnostic, OddCharacter, Span } from '../model/diagnostic.ts';
 
 const blank = '[\\u00a0\\u1680\\u2000-\\u200a\\u202f\\u205f\\u3000]';
 const invisible = '[\\u00ad\\u200b-\\u200f\\u2028-\\u202e\\u2060-\\u2069\\ufeff]';

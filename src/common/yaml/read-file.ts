@@ -1,4 +1,4 @@
-import type { FileProblem } from '../model/diagnostic.js';
+import type { FileProblem } from '../model/diagnostic.ts';
 
 /** Reads a text file by its path relative to the scenario. */
 export interface ReadFile {

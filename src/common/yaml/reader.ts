@@ -1,5 +1,5 @@
 import { isMap, isScalar, isSeq, LineCounter, type Node, type Pair, Scalar, visit } from 'yaml';
-import { limits } from '../base/limits.js';
+import { limits } from '../base/limits.ts';
 import {
   type Diagnostic,
   type DiagnosticArgs,
@@ -7,15 +7,15 @@ import {
   type Help,
   isWarning,
   type Span,
-} from '../model/diagnostic.js';
-import type { Expected, FoundValue, NameKind } from '../model/expected.js';
-import type { FileLine } from '../model/file-line.js';
-import { withoutInstanceNumber } from '../model/instance-name.js';
-import { whyNotAStep } from '../model/not-a-step.js';
-import { explainWord, findOurWord, type WordContext } from '../model/vocabulary.js';
-import { findClearlyIntended } from './intended-word.js';
-import { findLookAlike } from './look-alike.js';
-import { findSimilarNames } from './nearest.js';
+} from '../model/diagnostic.ts';
+import type { Expected, FoundValue, NameKind } from '../model/expected.ts';
+import type { FileLine } from '../model/file-line.ts';
+import { withoutInstanceNumber } from '../model/instance-name.ts';
+import { whyNotAStep } from '../model/not-a-step.ts';
+import { explainWord, findOurWord, type WordContext } from '../model/vocabulary.ts';
+import { findClearlyIntended } from './intended-word.ts';
+import { findLookAlike } from './look-alike.ts';
+import { findSimilarNames } from './nearest.ts';
 
 export interface IncludedFile {
   readonly name: Located<string>;

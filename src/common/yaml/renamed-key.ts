@@ -1,6 +1,6 @@
 import { isScalar, type Node } from 'yaml';
-import { pairsOf, type Reader } from './reader.js';
-import type { Rule } from './rules.js';
+import { pairsOf, type Reader } from './reader.ts';
+import type { Rule } from './rules.ts';
 
 /** Migrates a stored mapping on load. If it has both keys, the former one is reported as unknown. */
 export function withRenamedKey<R extends Rule<unknown>>(formerName: string, name: string, rule: R): R {

@@ -1,11 +1,11 @@
 // Structural edits to a scenario's YAML that preserve its comments.
 
 import { type Document, isMap, parseDocument, Scalar, stringify, visit } from 'yaml';
-import { expandAliases } from './anchors.js';
-import { normalizeSource } from './normalize-source.js';
-import { keepNumberText } from './number-text.js';
-import { pairsOf, spanOf, valueNode } from './reader.js';
-import { parseYaml } from './syntax.js';
+import { expandAliases } from './anchors.ts';
+import { normalizeSource } from './normalize-source.ts';
+import { keepNumberText } from './number-text.ts';
+import { pairsOf, spanOf, valueNode } from './reader.ts';
+import { parseYaml } from './syntax.ts';
 
 type Path = readonly string[];
 

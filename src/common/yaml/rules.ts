@@ -1,10 +1,10 @@
 import { isScalar, isSeq, type Node } from 'yaml';
-import { parseDuration } from '../base/time.js';
-import type { Help } from '../model/diagnostic.js';
-import type { Expected, NameKind } from '../model/expected.js';
-import { toHyphenated } from '../model/vocabulary.js';
-import { toFlowText } from './flow-text.js';
-import { type Located, type Reader, sourceOf, spanOf } from './reader.js';
+import { parseDuration } from '../base/time.ts';
+import type { Help } from '../model/diagnostic.ts';
+import type { Expected, NameKind } from '../model/expected.ts';
+import { toHyphenated } from '../model/vocabulary.ts';
+import { toFlowText } from './flow-text.ts';
+import { type Located, type Reader, sourceOf, spanOf } from './reader.ts';
 
 /** Integers of at most 15 digits, which JavaScript represents exactly. */
 export const unsignedInteger = /^(0|[1-9]\d{0,14})$/;

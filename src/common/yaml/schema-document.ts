@@ -1,4 +1,4 @@
-import type { JsonSchema } from './rules.js';
+import type { JsonSchema } from './rules.ts';
 
 type Definitions = Readonly<Record<string, JsonSchema>>;
 

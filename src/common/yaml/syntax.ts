@@ -11,14 +11,14 @@ import {
   YAMLParseError,
   type YAMLWarning,
 } from 'yaml';
-import { assertDefined } from '../base/assert.js';
-import { limits } from '../base/limits.js';
-import type { Diagnostic, Help, Span, YamlProblem } from '../model/diagnostic.js';
-import { isWellFormedText } from '../model/record.js';
-import { expandAliases } from './anchors.js';
-import { findUnderIndentedLine } from './block-indentation.js';
-import { findLostWords, isLexerMarker } from './lost-words.js';
-import { type NodePair, pairsOf, sourceOf, spanOf } from './reader.js';
+import { assertDefined } from '../base/assert.ts';
+import { limits } from '../base/limits.ts';
+import type { Diagnostic, Help, Span, YamlProblem } from '../model/diagnostic.ts';
+import { isWellFormedText } from '../model/record.ts';
+import { expandAliases } from './anchors.ts';
+import { findUnderIndentedLine } from './block-indentation.ts';
+import { findLostWords, isLexerMarker } from './lost-words.ts';
+import { type NodePair, pairsOf, sourceOf, spanOf } from './reader.ts';
 
 /** Lets most files skip the expansion. */
 const aliasOrMergePattern = /(?<!\()\*\S|<</;

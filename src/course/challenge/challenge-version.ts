@@ -2,9 +2,9 @@
 // from the loaded scenario, so that it stays the same in later releases.
 
 import { platform } from '#platform';
-import { filesToAttach } from '../../simulator/load/attached-files.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import { normalizeSql, normalizeYaml } from '../../simulator/scenario/graded-content.js';
+import { filesToAttach } from '../../simulator/load/attached-files.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import { normalizeSql, normalizeYaml } from '../../simulator/scenario/graded-content.ts';
 
 const versionLength = 12;
 

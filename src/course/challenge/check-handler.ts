@@ -1,30 +1,30 @@
 // Grades an external handler on a fix challenge: first the branches as written, then the challenge's searches and
 // its generated inputs.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { limits } from '../../common/base/limits.js';
-import { formatDuration } from '../../common/base/time.js';
-import type { ExternalHandler } from '../../common/model/external-handler.js';
-import { listDeclared } from '../../common/model/instance-name.js';
-import type { Counterexample } from '../../explore/counterexample/counterexample.js';
-import type { Exploration } from '../../explore/exploration.js';
-import { selectedBranch } from '../../explore/free-run/setup.js';
-import { encodeReplayToken } from '../../explore/replay.js';
-import { resolveBound } from '../../explore/search-scenario.js';
-import { exploreStateless } from '../../explore/stateless/explore-stateless.js';
-import { programFailed } from '../../explore/stateless/stateless-search.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { findBugPatterns } from '../../simulator/bug-patterns/bug-patterns.js';
-import type { Run } from '../../simulator/engine/run.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import type { SearchResult, SearchStatus } from '../../simulator/report/reporters/search-result.js';
-import { type FixChallenge, listRequiredConditions } from '../../simulator/scenario/challenge.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import { listFixedParts, whyUnsolvable } from '../../simulator/scenario/handler-challenge.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { type Failure, type GradeOptions, gradeLesson, type LessonGrade } from '../check/grade.js';
-import { checkInputs } from './inputs/check-inputs.js';
-import { planSearches, withNeededTime } from './searches.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { limits } from '../../common/base/limits.ts';
+import { formatDuration } from '../../common/base/time.ts';
+import type { ExternalHandler } from '../../common/model/external-handler.ts';
+import { listDeclared } from '../../common/model/instance-name.ts';
+import type { Counterexample } from '../../explore/counterexample/counterexample.ts';
+import type { Exploration } from '../../explore/exploration.ts';
+import { selectedBranch } from '../../explore/free-run/setup.ts';
+import { encodeReplayToken } from '../../explore/replay.ts';
+import { resolveBound } from '../../explore/search-scenario.ts';
+import { exploreStateless } from '../../explore/stateless/explore-stateless.ts';
+import { programFailed } from '../../explore/stateless/stateless-search.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { findBugPatterns } from '../../simulator/bug-patterns/bug-patterns.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import type { SearchResult, SearchStatus } from '../../simulator/report/reporters/search-result.ts';
+import { type FixChallenge, listRequiredConditions } from '../../simulator/scenario/challenge.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import { listFixedParts, whyUnsolvable } from '../../simulator/scenario/handler-challenge.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { type Failure, type GradeOptions, gradeLesson, type LessonGrade } from '../check/grade.ts';
+import { checkInputs } from './inputs/check-inputs.ts';
+import { planSearches, withNeededTime } from './searches.ts';
 
 export interface HandlerCheckOptions extends GradeOptions {
   /** The maximum number of schedules in each search. */

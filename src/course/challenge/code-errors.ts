@@ -1,40 +1,40 @@
 // Finds and explains the line of a student's code or schema on which a run failed.
 
-import { declaredName, findInstanceSpec } from '../../common/model/instance-name.js';
-import { textOffset } from '../../common/model/sql.js';
-import type { LocalText } from '../../common/model/text.js';
-import { definesCode } from '../../explore/reply-cache/statement-effects.js';
-import { nameAt, skipModifiers } from '../../servers/postgres/sql/defined-tables.js';
-import { tokenize } from '../../servers/postgres/sql/lexer.js';
-import { isWord } from '../../servers/postgres/sql/split.js';
-import { InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.js';
-import type { Run } from '../../simulator/engine/run.js';
-import type { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
-import { wordings } from '../../simulator/messages/wordings.js';
+import { declaredName, findInstanceSpec } from '../../common/model/instance-name.ts';
+import { textOffset } from '../../common/model/sql.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { definesCode } from '../../explore/reply-cache/statement-effects.ts';
+import { nameAt, skipModifiers } from '../../servers/postgres/sql/defined-tables.ts';
+import { tokenize } from '../../servers/postgres/sql/lexer.ts';
+import { isWord } from '../../servers/postgres/sql/split.ts';
+import { InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { ScenarioFailed } from '../../simulator/engine/scenario-failed.ts';
+import { wordings } from '../../simulator/messages/wordings.ts';
 import {
   type Code,
   findStatement,
   leavesTransactionOpen,
   listInstructions,
   parseCode,
-} from '../../simulator/programs/inline/code.js';
-import { codeTexts } from '../../simulator/programs/inline/code-texts.js';
-import type { CodeRole } from '../../simulator/programs/inline/commands.js';
+} from '../../simulator/programs/inline/code.ts';
+import { codeTexts } from '../../simulator/programs/inline/code-texts.ts';
+import type { CodeRole } from '../../simulator/programs/inline/commands.ts';
 import {
   explainParameterError,
   explainParameterInSchema,
-} from '../../simulator/programs/inline/diagnosis/rejected-parameters.js';
-import { findErrorSection } from '../../simulator/programs/inline/execution.js';
-import { problemText } from '../../simulator/report/errors/failures.js';
-import { invalidStatementCodes } from '../../simulator/scenario/declared-errors.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { OperationDone, TraceEvent } from '../../simulator/trace/event.js';
-import { findRejectedName } from '../../simulator/trace/missing-value.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import { availableFields } from './fields.js';
-import { inputTexts } from './inputs/texts.js';
-import { explainMissingValue } from './missing-value.js';
-import { challengeTexts, joinSentences } from './texts.js';
+} from '../../simulator/programs/inline/diagnosis/rejected-parameters.ts';
+import { findErrorSection } from '../../simulator/programs/inline/execution.ts';
+import { problemText } from '../../simulator/report/errors/failures.ts';
+import { invalidStatementCodes } from '../../simulator/scenario/declared-errors.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { OperationDone, TraceEvent } from '../../simulator/trace/event.ts';
+import { findRejectedName } from '../../simulator/trace/missing-value.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import { availableFields } from './fields.ts';
+import { inputTexts } from './inputs/texts.ts';
+import { explainMissingValue } from './missing-value.ts';
+import { challengeTexts, joinSentences } from './texts.ts';
 
 const texts = {
   keepAsTable: (name: string) => ({

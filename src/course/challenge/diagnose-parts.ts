@@ -1,11 +1,11 @@
 // Diagnoses the parts of a challenge. The page runs this on each keystroke, so it must not import the engine.
 
-import type { PagePart } from '../../simulator/json-trace/page-challenge.js';
-import type { CodeRole } from '../../simulator/programs/inline/commands.js';
-import { diagnoseCode } from '../../simulator/programs/inline/diagnosis/diagnose.js';
-import type { CodeHint } from '../../simulator/programs/inline/diagnosis/hint.js';
-import type { PartTexts } from './edited-challenge.js';
-import { normalizeTypography } from './typography.js';
+import type { PagePart } from '../../simulator/json-trace/page-challenge.ts';
+import type { CodeRole } from '../../simulator/programs/inline/commands.ts';
+import { diagnoseCode } from '../../simulator/programs/inline/diagnosis/diagnose.ts';
+import type { CodeHint } from '../../simulator/programs/inline/diagnosis/hint.ts';
+import type { PartTexts } from './edited-challenge.ts';
+import { normalizeTypography } from './typography.ts';
 
 export interface PartHint extends CodeHint {
   readonly part: string;

@@ -1,16 +1,16 @@
 // Adds the diagnosis to the result of a grading search. The kind of the result never changes.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { withScope } from '../../simulator/diagnosis/scope.js';
-import { CodeProblem, parseCode } from '../../simulator/programs/inline/code.js';
-import type { CodeRole } from '../../simulator/programs/inline/commands.js';
-import { describeHint } from '../../simulator/programs/inline/diagnosis/hint.js';
-import { splitInstructions } from '../../simulator/programs/inline/split.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { diagnoseParts, type PartHint } from './diagnose-parts.js';
-import type { PartTexts } from './edited-challenge.js';
-import { type GradingResult, gradeCode } from './grade-code.js';
-import { normalizeTypography } from './typography.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { withScope } from '../../simulator/diagnosis/scope.ts';
+import { CodeProblem, parseCode } from '../../simulator/programs/inline/code.ts';
+import type { CodeRole } from '../../simulator/programs/inline/commands.ts';
+import { describeHint } from '../../simulator/programs/inline/diagnosis/hint.ts';
+import { splitInstructions } from '../../simulator/programs/inline/split.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { diagnoseParts, type PartHint } from './diagnose-parts.ts';
+import type { PartTexts } from './edited-challenge.ts';
+import { type GradingResult, gradeCode } from './grade-code.ts';
+import { normalizeTypography } from './typography.ts';
 
 export type DiagnosedResult = GradingResult & {
   /** Why the code cannot run. `line` and `why` then say the same. */

@@ -1,5 +1,5 @@
-import type { ChallengePart } from '../../simulator/scenario/challenge.js';
-import type { PartTexts } from './edited-challenge.js';
+import type { ChallengePart } from '../../simulator/scenario/challenge.ts';
+import type { PartTexts } from './edited-challenge.ts';
 
 /** Whether replacing the `current` texts would lose something that the student wrote. */
 export function discardsEdits(parts: readonly ChallengePart[], current: PartTexts, replacement: PartTexts): boolean {

@@ -1,22 +1,22 @@
 // Builds a challenge's scenario with the student's edits applied.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { limits } from '../../common/base/limits.js';
-import { isWarning } from '../../common/model/diagnostic.js';
-import { findDeclared } from '../../common/model/instance-name.js';
-import type { LocalText } from '../../common/model/text.js';
-import { findSourceRange, withBlocks } from '../../common/yaml/rewrite.js';
-import { findDefinedTables } from '../../servers/postgres/sql/defined-tables.js';
-import { withSeededFunctions } from '../../servers/postgres/sql/unrepeatable.js';
-import { type LoadedScenario, parseFile } from '../../simulator/load/load.js';
-import { CodeProblem, parseCode } from '../../simulator/programs/inline/code.js';
-import type { CodeRole } from '../../simulator/programs/inline/commands.js';
-import { diagnosticSentence } from '../../simulator/report/errors/diagnostics.js';
-import type { ChallengePart } from '../../simulator/scenario/challenge.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { findViewError, lineAt, SchemaMismatchError, StudentCodeError } from './code-errors.js';
-import { challengeTexts } from './texts.js';
-import { normalizeTypography } from './typography.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { limits } from '../../common/base/limits.ts';
+import { isWarning } from '../../common/model/diagnostic.ts';
+import { findDeclared } from '../../common/model/instance-name.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { findSourceRange, withBlocks } from '../../common/yaml/rewrite.ts';
+import { findDefinedTables } from '../../servers/postgres/sql/defined-tables.ts';
+import { withSeededFunctions } from '../../servers/postgres/sql/unrepeatable.ts';
+import { type LoadedScenario, parseFile } from '../../simulator/load/load.ts';
+import { CodeProblem, parseCode } from '../../simulator/programs/inline/code.ts';
+import type { CodeRole } from '../../simulator/programs/inline/commands.ts';
+import { diagnosticSentence } from '../../simulator/report/errors/diagnostics.ts';
+import type { ChallengePart } from '../../simulator/scenario/challenge.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { findViewError, lineAt, SchemaMismatchError, StudentCodeError } from './code-errors.ts';
+import { challengeTexts } from './texts.ts';
+import { normalizeTypography } from './typography.ts';
 
 /** The student's text for each part, by part id. A missing part keeps its starter code. */
 export type PartTexts = Readonly<Record<string, string>>;

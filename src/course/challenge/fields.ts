@@ -1,13 +1,13 @@
-import { declaredName, findDeclared } from '../../common/model/instance-name.js';
+import { declaredName, findDeclared } from '../../common/model/instance-name.ts';
 import {
   type Command,
   commands,
   firstWordOf,
   labelOf,
   listCommands,
-} from '../../simulator/programs/inline/commands.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { CodeVocabulary } from '../report/challenge/keywords.js';
+} from '../../simulator/programs/inline/commands.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { CodeVocabulary } from '../report/challenge/keywords.ts';
 
 /** Returns the field names that a process's code can read from its records or requests. */
 export function availableFields(process: string, { branches, processes, events, challenge }: Scenario): string[] {

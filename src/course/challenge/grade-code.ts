@@ -1,29 +1,29 @@
 // Grades a fix challenge: searches for a schedule in which the student's code violates an invariant.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { limits } from '../../common/base/limits.js';
-import { listUncaughtErrors } from '../../common/model/program-module.js';
-import { type Language, toOneLine } from '../../common/model/text.js';
-import { chooseBacklogLength } from '../../explore/conditions/runs/replay.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { withBlockingLocks } from '../../servers/postgres/sql/nonblocking-locks.js';
-import { findConcurrencyLesson } from '../../simulator/catalog/course.js';
-import { currentCourse } from '../../simulator/catalog/current-course.js';
-import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import { conditionTexts } from '../messages/challenge-conditions.js';
-import { openTransactionRemark, SchemaMismatchError, StudentCodeError } from './code-errors.js';
-import { applyPartTexts, normalizeTypography, type PartTexts } from './edited-challenge.js';
-import { Grader, type GradingPart, type Setback } from './grader.js';
-import { planGrading } from './grading-plan.js';
-import { type GradingOptions, GradingRecord } from './grading-record.js';
-import type { GradingResult } from './grading-result.js';
-import { checkInitialRows, InitialRowError } from './initial-rows.js';
-import { checkKeptValues } from './kept-values.js';
-import { runOnServers } from './run-on-servers.js';
-import { challengeTexts, joinSentences } from './texts.js';
-import { undecided } from './undecided.js';
-import { describeCoverage } from './win-feedback.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { limits } from '../../common/base/limits.ts';
+import { listUncaughtErrors } from '../../common/model/program-module.ts';
+import { type Language, toOneLine } from '../../common/model/text.ts';
+import { chooseBacklogLength } from '../../explore/conditions/runs/replay.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { withBlockingLocks } from '../../servers/postgres/sql/nonblocking-locks.ts';
+import { findConcurrencyLesson } from '../../simulator/catalog/course.ts';
+import { currentCourse } from '../../simulator/catalog/current-course.ts';
+import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import { conditionTexts } from '../messages/challenge-conditions.ts';
+import { openTransactionRemark, SchemaMismatchError, StudentCodeError } from './code-errors.ts';
+import { applyPartTexts, normalizeTypography, type PartTexts } from './edited-challenge.ts';
+import { Grader, type GradingPart, type Setback } from './grader.ts';
+import { planGrading } from './grading-plan.ts';
+import { type GradingOptions, GradingRecord } from './grading-record.ts';
+import type { GradingResult } from './grading-result.ts';
+import { checkInitialRows, InitialRowError } from './initial-rows.ts';
+import { checkKeptValues } from './kept-values.ts';
+import { runOnServers } from './run-on-servers.ts';
+import { challengeTexts, joinSentences } from './texts.ts';
+import { undecided } from './undecided.ts';
+import { describeCoverage } from './win-feedback.ts';
 
 export type { GradingResult };
 

@@ -1,12 +1,12 @@
 // Grades a written list of moves for a break challenge.
 
-import type { LocalText } from '../../common/model/text.js';
-import { type Point, pointKey } from '../../explore/stepping/edit.js';
-import { type EditedRun, withEdit } from '../../explore/stepping/edited-run.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { ChallengeMove } from '../../simulator/scenario/challenge.js';
-import { type BreakChallenge, findMoveTargets, moveToEdit, scoreMoves } from './moves.js';
-import { solutionMessages } from './solution-texts.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { type Point, pointKey } from '../../explore/stepping/edit.ts';
+import { type EditedRun, withEdit } from '../../explore/stepping/edited-run.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { ChallengeMove } from '../../simulator/scenario/challenge.ts';
+import { type BreakChallenge, findMoveTargets, moveToEdit, scoreMoves } from './moves.ts';
+import { solutionMessages } from './solution-texts.ts';
 
 export type MovesResult =
   | {

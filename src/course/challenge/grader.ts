@@ -1,23 +1,23 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { Condition } from '../../common/model/survives.js';
-import type { LocalText } from '../../common/model/text.js';
-import { withKeys } from '../../common/yaml/rewrite.js';
-import { explainLoss, worksForever } from '../../explore/cause/loss.js';
-import { explainRepeatedSend } from '../../explore/cause/module.js';
-import { hasFailed } from '../../explore/conditions/single-run.js';
-import type { SubtestFailure, SubtestOutcome } from '../../explore/conditions/subtest.js';
-import type { Counterexample } from '../../explore/counterexample/counterexample.js';
-import type { Exploration } from '../../explore/exploration.js';
-import { selectedBranch } from '../../explore/free-run/setup.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.js';
-import { type Run, runBranch } from '../../simulator/engine/run.js';
-import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-failed.js';
-import { withoutChallenge } from '../../simulator/scenario/generate/consumer-settings.js';
-import { loadScenario } from '../../simulator/scenario/load.js';
-import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import { conditionTexts } from '../messages/challenge-conditions.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { Condition } from '../../common/model/survives.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { withKeys } from '../../common/yaml/rewrite.ts';
+import { explainLoss, worksForever } from '../../explore/cause/loss.ts';
+import { explainRepeatedSend } from '../../explore/cause/module.ts';
+import { hasFailed } from '../../explore/conditions/single-run.ts';
+import type { SubtestFailure, SubtestOutcome } from '../../explore/conditions/subtest.ts';
+import type { Counterexample } from '../../explore/counterexample/counterexample.ts';
+import type { Exploration } from '../../explore/exploration.ts';
+import { selectedBranch } from '../../explore/free-run/setup.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.ts';
+import { type Run, runBranch } from '../../simulator/engine/run.ts';
+import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-failed.ts';
+import { withoutChallenge } from '../../simulator/scenario/generate/consumer-settings.ts';
+import { loadScenario } from '../../simulator/scenario/load.ts';
+import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import { conditionTexts } from '../messages/challenge-conditions.ts';
 import {
   explainStuckRun,
   findCodeError,
@@ -25,16 +25,16 @@ import {
   type HiddenError,
   listInvalidStatements,
   toCodeError,
-} from './code-errors.js';
-import type { Loss } from './culprit/screening.js';
-import type { GradingRecord } from './grading-record.js';
-import type { GradingResult } from './grading-result.js';
-import { explainHiddenError, isAuthorsError } from './hidden-code.js';
-import { Searcher } from './searcher.js';
-import { type SearchLimits, withNeededTime } from './searches.js';
-import { findSkippedShare, isSubtestAdded } from './skipped-subtests.js';
-import type { PlannedSubtest } from './subtest-plan.js';
-import { challengeTexts, joinSentences } from './texts.js';
+} from './code-errors.ts';
+import type { Loss } from './culprit/screening.ts';
+import type { GradingRecord } from './grading-record.ts';
+import type { GradingResult } from './grading-result.ts';
+import { explainHiddenError, isAuthorsError } from './hidden-code.ts';
+import { Searcher } from './searcher.ts';
+import { type SearchLimits, withNeededTime } from './searches.ts';
+import { findSkippedShare, isSubtestAdded } from './skipped-subtests.ts';
+import type { PlannedSubtest } from './subtest-plan.ts';
+import { challengeTexts, joinSentences } from './texts.ts';
 import {
   explainSearch,
   explainStop,
@@ -47,7 +47,7 @@ import {
   type Stop,
   type Undecided,
   undecided,
-} from './undecided.js';
+} from './undecided.ts';
 
 /** Why code that can run has not won. */
 export type Setback = GradingResult & { readonly kind: 'lost' | 'undecided' };

@@ -1,15 +1,15 @@
 // The parts of a grading search, cheap and likely ones first. The first part that the code loses is reported, on any
 // machine.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { Run } from '../../simulator/engine/run.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import type { BranchSpec } from '../../simulator/scenario/scenario.js';
-import type { Grader, GradingPart } from './grader.js';
-import type { GradingRecord } from './grading-record.js';
-import { InputTester } from './inputs/tester.js';
-import { planSearches } from './searches.js';
-import { isLongBacklog, type PlannedSubtest } from './subtest-plan.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import type { BranchSpec } from '../../simulator/scenario/scenario.ts';
+import type { Grader, GradingPart } from './grader.ts';
+import type { GradingRecord } from './grading-record.ts';
+import { InputTester } from './inputs/tester.ts';
+import { planSearches } from './searches.ts';
+import { isLongBacklog, type PlannedSubtest } from './subtest-plan.ts';
 
 /** A run that one part makes and later parts wait for. It stays null unless it passes. */
 class SharedRun {

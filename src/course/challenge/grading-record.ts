@@ -1,16 +1,16 @@
 import { platform } from '#platform';
-import { assertDefined } from '../../common/base/assert.js';
-import { limits } from '../../common/base/limits.js';
-import type { SearchFault } from '../../common/model/fault.js';
-import { CONDITIONS, type Condition } from '../../common/model/survives.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { Exploration } from '../../explore/exploration.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Run } from '../../simulator/engine/run.js';
-import type { FixChallenge } from '../../simulator/scenario/challenge.js';
-import type { BranchSpec } from '../../simulator/scenario/scenario.js';
-import type { EditedChallenge } from './edited-challenge.js';
-import { type PlannedSubtest, SubtestPlan, type UntestedCondition } from './subtest-plan.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { limits } from '../../common/base/limits.ts';
+import type { SearchFault } from '../../common/model/fault.ts';
+import { CONDITIONS, type Condition } from '../../common/model/survives.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Exploration } from '../../explore/exploration.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { FixChallenge } from '../../simulator/scenario/challenge.ts';
+import type { BranchSpec } from '../../simulator/scenario/scenario.ts';
+import type { EditedChallenge } from './edited-challenge.ts';
+import { type PlannedSubtest, SubtestPlan, type UntestedCondition } from './subtest-plan.ts';
 
 export interface GradingOptions {
   readonly signal?: AbortSignal;

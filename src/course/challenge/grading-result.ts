@@ -1,7 +1,7 @@
-import type { Condition } from '../../common/model/survives.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { LossFeedback } from '../../explore/cause/loss.js';
-import type { Undecided } from './undecided.js';
+import type { Condition } from '../../common/model/survives.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { LossFeedback } from '../../explore/cause/loss.ts';
+import type { Undecided } from './undecided.ts';
 
 /** The result of a grading search. It is plain data, so that a worker can send it to the page. */
 export type GradingResult =

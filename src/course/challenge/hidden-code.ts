@@ -1,18 +1,18 @@
 // A student cannot change the other processes of a challenge. If a solution makes their SQL invalid, that is a loss, and
 // it is explained by what the solution did.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { type LossFeedback, listLineNumbers } from '../../explore/cause/loss.js';
-import { CachingServerPool } from '../../explore/reply-cache/caching-server-pool.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { loadFile } from '../../simulator/load/load.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { type HiddenError, isHiddenCode, listInvalidStatements } from './code-errors.js';
-import { FailingSchedule, type Loss } from './culprit/screening.js';
-import type { EditedChallenge } from './edited-challenge.js';
-import { findIncompleteRecord } from './missing-value.js';
-import { challengeTexts, joinSentences } from './texts.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { type LossFeedback, listLineNumbers } from '../../explore/cause/loss.ts';
+import { CachingServerPool } from '../../explore/reply-cache/caching-server-pool.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { loadFile } from '../../simulator/load/load.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { type HiddenError, isHiddenCode, listInvalidStatements } from './code-errors.ts';
+import { FailingSchedule, type Loss } from './culprit/screening.ts';
+import type { EditedChallenge } from './edited-challenge.ts';
+import { findIncompleteRecord } from './missing-value.ts';
+import { challengeTexts, joinSentences } from './texts.ts';
 
 /** Replaces the headline and the cause in `feedback`. An author's sentence would blame another failure. */
 export function explainHiddenError(

@@ -1,17 +1,17 @@
 // A solution may change a schema, but the author's initial rows must still be there once PostgreSQL has run it.
 // Otherwise an invariant could hold because it has nothing to check.
 
-import type { Row, SqlValue } from '../../common/model/sql.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { DatabaseServer, InitialTable } from '../../servers/postgres/database.js';
-import { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
-import { resolveSchema, runDefinition } from '../../simulator/engine/world/databases.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import type { ChallengePart } from '../../simulator/scenario/challenge.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { canonicalValue, columnType, commonType } from '../../simulator/trace/values/value-type.js';
-import { StudentCodeError } from './code-errors.js';
-import { applyPartTexts } from './edited-challenge.js';
+import type { Row, SqlValue } from '../../common/model/sql.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { DatabaseServer, InitialTable } from '../../servers/postgres/database.ts';
+import { ScenarioFailed } from '../../simulator/engine/scenario-failed.ts';
+import { resolveSchema, runDefinition } from '../../simulator/engine/world/databases.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import type { ChallengePart } from '../../simulator/scenario/challenge.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { canonicalValue, columnType, commonType } from '../../simulator/trace/values/value-type.ts';
+import { StudentCodeError } from './code-errors.ts';
+import { applyPartTexts } from './edited-challenge.ts';
 
 /** Thrown if a student's schema or code removes or changes an initial row. */
 export class InitialRowError extends StudentCodeError {}

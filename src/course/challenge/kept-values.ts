@@ -1,19 +1,19 @@
 // Code can also make an SQL invariant hold by erasing the initial values that it reads. Correct code changes some of
 // them, so only the author's solution shows which ones must stay.
 
-import { groupBy } from '../../common/base/groups.js';
-import { withoutModules } from '../../common/model/program-module.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { tokenize } from '../../servers/postgres/sql/lexer.js';
-import { type Run, runBranch } from '../../simulator/engine/run.js';
-import { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import type { TableRows } from '../../simulator/trace/table-rows.js';
-import { WorldState } from '../../simulator/trace/world-state.js';
-import { StudentCodeError } from './code-errors.js';
-import { applyPartTexts } from './edited-challenge.js';
-import { InitialRowError } from './initial-rows.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { withoutModules } from '../../common/model/program-module.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { tokenize } from '../../servers/postgres/sql/lexer.ts';
+import { type Run, runBranch } from '../../simulator/engine/run.ts';
+import { ScenarioFailed } from '../../simulator/engine/scenario-failed.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import type { TableRows } from '../../simulator/trace/table-rows.ts';
+import { WorldState } from '../../simulator/trace/world-state.ts';
+import { StudentCodeError } from './code-errors.ts';
+import { applyPartTexts } from './edited-challenge.ts';
+import { InitialRowError } from './initial-rows.ts';
 
 /** A property of a column at the end of a run. */
 interface ColumnCheck {

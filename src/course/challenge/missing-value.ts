@@ -1,22 +1,22 @@
 // Finds out from a run why a `:name` in inline code had no value.
 
-import { declaredName } from '../../common/model/instance-name.js';
-import { recordName } from '../../common/model/record.js';
-import type { LocalText } from '../../common/model/text.js';
-import { quoteBlank } from '../../common/text/visible.js';
+import { declaredName } from '../../common/model/instance-name.ts';
+import { recordName } from '../../common/model/record.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { quoteBlank } from '../../common/text/visible.ts';
 import {
   type ExecutedLine,
   type Iteration,
   isApplied,
   listCodeProcesses,
   traceIterations,
-} from '../../explore/cause/iterations.js';
-import { flatten } from '../../explore/cause/writes.js';
-import { parameterTexts } from '../../simulator/programs/inline/diagnosis/parameter-texts.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { OperationDone, TraceEvent } from '../../simulator/trace/event.js';
-import { findMissingValue } from '../../simulator/trace/missing-value.js';
-import { availableFields } from './fields.js';
+} from '../../explore/cause/iterations.ts';
+import { flatten } from '../../explore/cause/writes.ts';
+import { parameterTexts } from '../../simulator/programs/inline/diagnosis/parameter-texts.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { OperationDone, TraceEvent } from '../../simulator/trace/event.ts';
+import { findMissingValue } from '../../simulator/trace/missing-value.ts';
+import { availableFields } from './fields.ts';
 
 /** A record that inline code has sent without a field that its consumer needs. */
 export interface IncompleteRecord {

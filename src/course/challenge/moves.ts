@@ -1,15 +1,15 @@
 // Evaluates a break challenge. Each move injects one fault, and the goal is to violate an invariant.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { FaultKind } from '../../common/model/fault.js';
-import type { FaultEdit, Point } from '../../explore/stepping/edit.js';
-import { type EditedRun, uneditedRun, withEdit } from '../../explore/stepping/edited-run.js';
-import { possibleFaults } from '../../explore/stepping/manual-run.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { type Run, runBranch } from '../../simulator/engine/run.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import type { Challenge, ChallengeMove } from '../../simulator/scenario/challenge.js';
-import type { OperationDone } from '../../simulator/trace/event.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { FaultKind } from '../../common/model/fault.ts';
+import type { FaultEdit, Point } from '../../explore/stepping/edit.ts';
+import { type EditedRun, uneditedRun, withEdit } from '../../explore/stepping/edited-run.ts';
+import { possibleFaults } from '../../explore/stepping/manual-run.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { type Run, runBranch } from '../../simulator/engine/run.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import type { Challenge, ChallengeMove } from '../../simulator/scenario/challenge.ts';
+import type { OperationDone } from '../../simulator/trace/event.ts';
 
 export type BreakChallenge = Challenge & { readonly kind: 'break' };
 

@@ -1,6 +1,6 @@
-import { withKeys, withoutEntry, withoutYamlComments } from '../../common/yaml/rewrite.js';
-import type { Challenge, FixChallenge } from '../../simulator/scenario/challenge.js';
-import type { InputDeclaration } from '../../simulator/scenario/challenge-inputs.js';
+import { withKeys, withoutEntry, withoutYamlComments } from '../../common/yaml/rewrite.ts';
+import type { Challenge, FixChallenge } from '../../simulator/scenario/challenge.ts';
+import type { InputDeclaration } from '../../simulator/scenario/challenge-inputs.ts';
 
 /** What a copy without the solution must know about it. */
 export type SubtestLists = Pick<FixChallenge, 'skippedSubtests' | 'addedSubtests'> &

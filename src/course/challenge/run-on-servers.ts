@@ -2,9 +2,9 @@
 // each server has its own, so one task can compute while the others wait for replies.
 
 import { platform } from '#platform';
-import { limits } from '../../common/base/limits.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { OrderedQueue } from '../../simulator/suite/in-order.js';
+import { limits } from '../../common/base/limits.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { OrderedQueue } from '../../simulator/suite/in-order.ts';
 
 /** It may wait for an earlier task. Once `signal` aborts, it should end soon. */
 export type Task<Result> = (server: DatabaseServer, signal: AbortSignal) => Promise<Result>;

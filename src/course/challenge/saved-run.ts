@@ -1,5 +1,5 @@
-import { withoutEntry } from '../../common/yaml/rewrite.js';
-import { type LoadedScenario, parseFile } from '../../simulator/load/load.js';
+import { withoutEntry } from '../../common/yaml/rewrite.ts';
+import { type LoadedScenario, parseFile } from '../../simulator/load/load.ts';
 
 const blockHeaderWithPadding = /^( +(?:code|schema): \|\d?\n)(?: *\n)+/gm;
 

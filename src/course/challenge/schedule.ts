@@ -1,28 +1,28 @@
 // Evaluates a schedule challenge. Each turn runs one line of one process, and the goal is to violate an invariant.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { NEXT_LINE } from '../../common/model/names.js';
-import type { LocalText } from '../../common/model/text.js';
-import { originalSchedule, runManually, toEditable, withoutNarration } from '../../explore/stepping/manual-run.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { World } from '../../simulator/engine/world/world.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import type { Picture } from '../../simulator/picture/picture.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { NEXT_LINE } from '../../common/model/names.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { originalSchedule, runManually, toEditable, withoutNarration } from '../../explore/stepping/manual-run.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { World } from '../../simulator/engine/world/world.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import type { Picture } from '../../simulator/picture/picture.ts';
 import {
   buildBoard,
   canRun,
   type ProcessPosition,
   type ScheduleBoard,
-} from '../../simulator/picture/schedule-board.js';
-import { buildPicture } from '../../simulator/report/picture/picture.js';
-import type { ScheduleChallenge } from '../../simulator/scenario/challenge.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.js';
-import { eventsOf, groupBySteps, operationsSentByStep } from '../../simulator/trace/steps.js';
-import { scheduleWordings } from '../messages/schedule-wordings.js';
-import { violatesGoal } from './moves.js';
-import { challengeTexts, joinSentences } from './texts.js';
-import { explainStop, findErrorStop, findRunStop } from './undecided.js';
+} from '../../simulator/picture/schedule-board.ts';
+import { buildPicture } from '../../simulator/report/picture/picture.ts';
+import type { ScheduleChallenge } from '../../simulator/scenario/challenge.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.ts';
+import { eventsOf, groupBySteps, operationsSentByStep } from '../../simulator/trace/steps.ts';
+import { scheduleWordings } from '../messages/schedule-wordings.ts';
+import { violatesGoal } from './moves.ts';
+import { challengeTexts, joinSentences } from './texts.ts';
+import { explainStop, findErrorStop, findRunStop } from './undecided.ts';
 
 export interface ScheduleAttempt {
   /** `open` if the goal is not reached yet, and some process can still run. */

@@ -1,13 +1,13 @@
-import { limits } from '../../common/base/limits.js';
-import type { SubtestBound, SubtestContext, SubtestFailure, SubtestOutcome } from '../../explore/conditions/subtest.js';
-import { type Exploration, isFinished, type Progress } from '../../explore/exploration.js';
-import { explore } from '../../explore/explore.js';
-import type { State } from '../../explore/search/state-graph.js';
-import { resolveBound } from '../../explore/search-scenario.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { GradingRecord } from './grading-record.js';
-import type { PlannedSubtest } from './subtest-plan.js';
+import { limits } from '../../common/base/limits.ts';
+import type { SubtestBound, SubtestContext, SubtestFailure, SubtestOutcome } from '../../explore/conditions/subtest.ts';
+import { type Exploration, isFinished, type Progress } from '../../explore/exploration.ts';
+import { explore } from '../../explore/explore.ts';
+import type { State } from '../../explore/search/state-graph.ts';
+import { resolveBound } from '../../explore/search-scenario.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { GradingRecord } from './grading-record.ts';
+import type { PlannedSubtest } from './subtest-plan.ts';
 
 interface SubtestResult {
   readonly outcome: SubtestOutcome;

@@ -1,14 +1,14 @@
-import { formatDuration } from '../../common/base/time.js';
-import { listDeclared } from '../../common/model/instance-name.js';
-import { withItem } from '../../common/yaml/rewrite.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { loadFile } from '../../simulator/load/load.js';
-import { programOf } from '../../simulator/programs/registry.js';
-import type { FixChallenge } from '../../simulator/scenario/challenge.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { measureRecovery } from '../../simulator/trace/recovery-events.js';
-import type { EditedChallenge } from './edited-challenge.js';
+import { formatDuration } from '../../common/base/time.ts';
+import { listDeclared } from '../../common/model/instance-name.ts';
+import { withItem } from '../../common/yaml/rewrite.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { loadFile } from '../../simulator/load/load.ts';
+import { programOf } from '../../simulator/programs/registry.ts';
+import type { FixChallenge } from '../../simulator/scenario/challenge.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { measureRecovery } from '../../simulator/trace/recovery-events.ts';
+import type { EditedChallenge } from './edited-challenge.ts';
 
 export type SearchLimits = Pick<BaseScenario, 'processes' | 'instances' | 'partitions'> & {
   readonly maxFaults: number;

@@ -2,21 +2,21 @@
 // code could fail on any invented input. An optional subtest may also be newer than the challenge, so the solution must
 // pass it.
 
-import { limits } from '../../common/base/limits.js';
-import { withoutModules } from '../../common/model/program-module.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
-import { type LoadedScenario, parseFile } from '../../simulator/load/load.js';
-import { StudentCodeError } from './code-errors.js';
-import { applyPartTexts } from './edited-challenge.js';
-import { GradingRecord } from './grading-record.js';
-import { listExemptRows } from './initial-rows.js';
-import { listStoredResults } from './inputs/authors-results.js';
-import { listKeptValues } from './kept-values.js';
-import type { SubtestLists } from './public-source.js';
-import { Searcher } from './searcher.js';
-import type { PlannedSubtest } from './subtest-plan.js';
-import { findErrorStop } from './undecided.js';
+import { limits } from '../../common/base/limits.ts';
+import { withoutModules } from '../../common/model/program-module.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { ScenarioFailed } from '../../simulator/engine/scenario-failed.ts';
+import { type LoadedScenario, parseFile } from '../../simulator/load/load.ts';
+import { StudentCodeError } from './code-errors.ts';
+import { applyPartTexts } from './edited-challenge.ts';
+import { GradingRecord } from './grading-record.ts';
+import { listExemptRows } from './initial-rows.ts';
+import { listStoredResults } from './inputs/authors-results.ts';
+import { listKeptValues } from './kept-values.ts';
+import type { SubtestLists } from './public-source.ts';
+import { Searcher } from './searcher.ts';
+import type { PlannedSubtest } from './subtest-plan.ts';
+import { findErrorStop } from './undecided.ts';
 
 type ChallengeFile = LoadedScenario['file'];
 

@@ -1,27 +1,27 @@
 // Parses a solution file, and maps errors to its lines.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { decodeText } from '../../common/base/encoding.js';
-import type { Diagnostic } from '../../common/model/diagnostic.js';
-import type { Language } from '../../common/model/text.js';
-import { listPlainTexts, openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { findOddCharacters, findSwallowedSyntax } from '../../common/yaml/odd-characters.js';
-import { pairsOf } from '../../common/yaml/reader.js';
-import { withKeys } from '../../common/yaml/rewrite.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import { type CodeHint, describeHint } from '../../simulator/programs/inline/diagnosis/hint.js';
-import { diagnosticSentence } from '../../simulator/report/errors/diagnostics.js';
-import { LineIndex } from '../../simulator/report/errors/line-index.js';
-import type { Challenge, Solution } from '../../simulator/scenario/challenge.js';
-import { type ParsedSolution, solution as solutionGrammar } from '../../simulator/scenario/grammar/challenge.js';
-import { linkSolution } from '../../simulator/scenario/link/solution.js';
-import { expandUnnamedParts } from '../../simulator/scenario/unnamed-parts.js';
-import type { PartHint } from './diagnose-parts.js';
-import type { DiagnosedResult } from './diagnose-verdict.js';
-import type { MovesResult } from './grade-moves.js';
-import { findChallengeId } from './solution-format.js';
-import { solutionMessages } from './solution-texts.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { decodeText } from '../../common/base/encoding.ts';
+import type { Diagnostic } from '../../common/model/diagnostic.ts';
+import type { Language } from '../../common/model/text.ts';
+import { listPlainTexts, openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.ts';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import { findOddCharacters, findSwallowedSyntax } from '../../common/yaml/odd-characters.ts';
+import { pairsOf } from '../../common/yaml/reader.ts';
+import { withKeys } from '../../common/yaml/rewrite.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import { type CodeHint, describeHint } from '../../simulator/programs/inline/diagnosis/hint.ts';
+import { diagnosticSentence } from '../../simulator/report/errors/diagnostics.ts';
+import { LineIndex } from '../../simulator/report/errors/line-index.ts';
+import type { Challenge, Solution } from '../../simulator/scenario/challenge.ts';
+import { type ParsedSolution, solution as solutionGrammar } from '../../simulator/scenario/grammar/challenge.ts';
+import { linkSolution } from '../../simulator/scenario/link/solution.ts';
+import { expandUnnamedParts } from '../../simulator/scenario/unnamed-parts.ts';
+import type { PartHint } from './diagnose-parts.ts';
+import type { DiagnosedResult } from './diagnose-verdict.ts';
+import type { MovesResult } from './grade-moves.ts';
+import { findChallengeId } from './solution-format.ts';
+import { solutionMessages } from './solution-texts.ts';
 
 export interface SolutionError {
   /** The 1-based line in the solution file; null if the error has no place in it. */

@@ -1,8 +1,8 @@
 // Writes a solution file. It needs no YAML library, so the page can save a student's work without the simulator.
 
-import type { FaultEdit } from '../../explore/stepping/edit.js';
-import type { ChallengePart } from '../../simulator/scenario/challenge.js';
-import type { PartTexts } from './edited-challenge.js';
+import type { FaultEdit } from '../../explore/stepping/edit.ts';
+import type { ChallengePart } from '../../simulator/scenario/challenge.ts';
+import type { PartTexts } from './edited-challenge.ts';
 
 /** Saved files start with this, so do not reword it. It is a comment because earlier releases reject an unknown key. */
 const challengeMark = '# inbox-sim challenge: ';

@@ -1,18 +1,18 @@
 // What `test` checks in a challenge: the starting state does not win, the author's solution does, and each entry of
 // `must-win` and `must-lose` gets its result.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import type { Challenge, ScheduleChallenge, Solution } from '../../simulator/scenario/challenge.js';
-import type { PartTexts } from './edited-challenge.js';
-import { type GradingResult, gradeCode } from './grade-code.js';
-import { gradeMoves, type MovesResult } from './grade-moves.js';
-import { type BreakChallenge, runWithoutMoves, violatesGoal, winningMoves } from './moves.js';
-import { gradeSchedule, type ScheduleGrade } from './schedule.js';
-import { solutionMessages } from './solution-texts.js';
-import { challengeTexts } from './texts.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import type { Challenge, ScheduleChallenge, Solution } from '../../simulator/scenario/challenge.ts';
+import type { PartTexts } from './edited-challenge.ts';
+import { type GradingResult, gradeCode } from './grade-code.ts';
+import { gradeMoves, type MovesResult } from './grade-moves.ts';
+import { type BreakChallenge, runWithoutMoves, violatesGoal, winningMoves } from './moves.ts';
+import { gradeSchedule, type ScheduleGrade } from './schedule.ts';
+import { solutionMessages } from './solution-texts.ts';
+import { challengeTexts } from './texts.ts';
 
 export function solutionTexts({ parts }: Challenge): PartTexts {
   return Object.fromEntries(parts.flatMap(({ id, solution }) => (solution === null ? [] : [[id, solution]])));

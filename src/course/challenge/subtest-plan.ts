@@ -1,12 +1,12 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { Condition } from '../../common/model/survives.js';
-import type { LocalText } from '../../common/model/text.js';
-import { listSubtestBases, planChallengeBranch } from '../../explore/conditions/challenge-plan.js';
-import type { ConditionPlan, SubtestContext, SubtestOutcome } from '../../explore/conditions/subtest.js';
-import { planRecovery } from '../../explore/plan-recovery.js';
-import type { FixChallenge } from '../../simulator/scenario/challenge.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { EditedChallenge } from './edited-challenge.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { Condition } from '../../common/model/survives.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { listSubtestBases, planChallengeBranch } from '../../explore/conditions/challenge-plan.ts';
+import type { ConditionPlan, SubtestContext, SubtestOutcome } from '../../explore/conditions/subtest.ts';
+import { planRecovery } from '../../explore/plan-recovery.ts';
+import type { FixChallenge } from '../../simulator/scenario/challenge.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { EditedChallenge } from './edited-challenge.ts';
 
 export interface PlannedSubtest {
   /** The same for every solution. `skipped-trials` and `added-trials` store it. */

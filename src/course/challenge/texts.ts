@@ -1,6 +1,6 @@
 // Messages that explain why a challenge was not won, shared by the terminal, the page and `test`.
 
-import type { LocalText } from '../../common/model/text.js';
+import type { LocalText } from '../../common/model/text.ts';
 
 export function joinSentences(...sentences: readonly LocalText[]): LocalText {
   return { en: sentences.map(({ en }) => en).join(' '), ru: sentences.map(({ ru }) => ru).join(' ') };

@@ -1,17 +1,17 @@
 // Finds the results of the author's solution that a student can get wrong and still win.
 
-import type { InvariantName } from '../../common/model/names.js';
-import type { LocalText } from '../../common/model/text.js';
-import { listCodeProcesses } from '../../explore/cause/iterations.js';
-import { flatten } from '../../explore/cause/writes.js';
-import { codeTokens, findBodies } from '../../servers/postgres/sql/code.js';
-import { isName, nameAt, skipModifiers } from '../../servers/postgres/sql/defined-tables.js';
-import type { Token } from '../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord, splitStatements } from '../../servers/postgres/sql/split.js';
-import { requiredColumns } from '../../simulator/invariants/data/spec.js';
-import { type Code, type Instruction, listInstructions, setsRows } from '../../simulator/programs/inline/code.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { WorldState } from '../../simulator/trace/world-state.js';
+import type { InvariantName } from '../../common/model/names.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { listCodeProcesses } from '../../explore/cause/iterations.ts';
+import { flatten } from '../../explore/cause/writes.ts';
+import { codeTokens, findBodies } from '../../servers/postgres/sql/code.ts';
+import { isName, nameAt, skipModifiers } from '../../servers/postgres/sql/defined-tables.ts';
+import type { Token } from '../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord, splitStatements } from '../../servers/postgres/sql/split.ts';
+import { requiredColumns } from '../../simulator/invariants/data/spec.ts';
+import { type Code, type Instruction, listInstructions, setsRows } from '../../simulator/programs/inline/code.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { WorldState } from '../../simulator/trace/world-state.ts';
 
 type Statement = readonly Token[];
 

@@ -1,8 +1,8 @@
 // Messages for a grade without a verdict.
 
-import { limits } from '../../common/base/limits.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { UnsupportedError } from '../../servers/postgres/database.js';
+import { limits } from '../../common/base/limits.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { UnsupportedError } from '../../servers/postgres/database.ts';
 
 const unsupportedTexts: Readonly<Partial<Record<UnsupportedError['reason'], LocalText>>> = {
   setting: {

@@ -1,27 +1,27 @@
 // Explains a grade without a verdict: which limit ended the check, and at which line of the code.
 
-import { limits } from '../../common/base/limits.js';
-import { declaredName, findInstanceSpec } from '../../common/model/instance-name.js';
-import { parseSessionName } from '../../common/model/session-name.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { Exploration } from '../../explore/exploration.js';
-import type { Edge, State } from '../../explore/search/state-graph.js';
-import { type DatabaseServer, EngineBroken, LimitExceeded, UnsupportedError } from '../../servers/postgres/database.js';
-import { type ErrorSite, findSite } from '../../servers/postgres/error-site.js';
-import { splitStatements } from '../../servers/postgres/sql/split.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { SetupStopped } from '../../simulator/engine/scenario-failed.js';
-import { StepRefused } from '../../simulator/engine/step-runner.js';
-import { findStatement } from '../../simulator/programs/inline/code.js';
-import { listProcessInstructions } from '../../simulator/programs/inline/programs.js';
-import { localText } from '../../simulator/report/picture/local-text.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { stopText } from '../../simulator/stored/problems/stop.js';
-import type { RunStopped } from '../../simulator/trace/end-event.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import { lineAt } from './code-errors.js';
-import { joinSentences } from './texts.js';
-import { undecidedTexts as texts } from './undecided-texts.js';
+import { limits } from '../../common/base/limits.ts';
+import { declaredName, findInstanceSpec } from '../../common/model/instance-name.ts';
+import { parseSessionName } from '../../common/model/session-name.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Exploration } from '../../explore/exploration.ts';
+import type { Edge, State } from '../../explore/search/state-graph.ts';
+import { type DatabaseServer, EngineBroken, LimitExceeded, UnsupportedError } from '../../servers/postgres/database.ts';
+import { type ErrorSite, findSite } from '../../servers/postgres/error-site.ts';
+import { splitStatements } from '../../servers/postgres/sql/split.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { SetupStopped } from '../../simulator/engine/scenario-failed.ts';
+import { StepRefused } from '../../simulator/engine/step-runner.ts';
+import { findStatement } from '../../simulator/programs/inline/code.ts';
+import { listProcessInstructions } from '../../simulator/programs/inline/programs.ts';
+import { localText } from '../../simulator/report/picture/local-text.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { stopText } from '../../simulator/stored/problems/stop.ts';
+import type { RunStopped } from '../../simulator/trace/end-event.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import { lineAt } from './code-errors.ts';
+import { joinSentences } from './texts.ts';
+import { undecidedTexts as texts } from './undecided-texts.ts';
 
 export interface Undecided {
   readonly kind: 'undecided';

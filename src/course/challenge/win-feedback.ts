@@ -1,22 +1,22 @@
 // Tells a student what a winning solution was tested with, and what it was not.
 
-import { limits } from '../../common/base/limits.js';
-import { defaultFaults, type FaultKind, isCrash, isError, isLoss } from '../../common/model/fault.js';
-import { recordName } from '../../common/model/record.js';
-import type { Condition } from '../../common/model/survives.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { FeedbackWording } from '../../explore/messages/cause.en.js';
-import { feedbackWordings } from '../../explore/messages/feedback-wordings.js';
-import { listTestedPrograms } from '../../simulator/catalog/catalog-entry.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { inputWordings } from '../../simulator/messages/challenge-inputs.js';
-import { requestTexts } from '../../simulator/programs/request.js';
-import { localText } from '../../simulator/report/picture/local-text.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { listUnspreadConsumers } from '../../simulator/scenario/warnings/unspread-races.js';
-import type { TraceEvent } from '../../simulator/trace/event.js';
-import { fetchedRecords } from '../../simulator/trace/fetched-records.js';
-import { conditionTexts } from '../messages/challenge-conditions.js';
+import { limits } from '../../common/base/limits.ts';
+import { defaultFaults, type FaultKind, isCrash, isError, isLoss } from '../../common/model/fault.ts';
+import { recordName } from '../../common/model/record.ts';
+import type { Condition } from '../../common/model/survives.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { FeedbackWording } from '../../explore/messages/cause.en.ts';
+import { feedbackWordings } from '../../explore/messages/feedback-wordings.ts';
+import { listTestedPrograms } from '../../simulator/catalog/catalog-entry.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { inputWordings } from '../../simulator/messages/challenge-inputs.ts';
+import { requestTexts } from '../../simulator/programs/request.ts';
+import { localText } from '../../simulator/report/picture/local-text.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { listUnspreadConsumers } from '../../simulator/scenario/warnings/unspread-races.ts';
+import type { TraceEvent } from '../../simulator/trace/event.ts';
+import { fetchedRecords } from '../../simulator/trace/fetched-records.ts';
+import { conditionTexts } from '../messages/challenge-conditions.ts';
 
 export interface Coverage {
   /** The fault-free run of each branch. */

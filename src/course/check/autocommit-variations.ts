@@ -1,9 +1,9 @@
-import { isSqlOperation } from '../../common/model/names.js';
-import { canDeferCommit } from '../../simulator/engine/operations/autocommit-writes.js';
-import type { Run } from '../../simulator/engine/run.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { groupBySteps, operationsSentByStep } from '../../simulator/trace/steps.js';
-import type { Variation } from './variations.js';
+import { isSqlOperation } from '../../common/model/names.ts';
+import { canDeferCommit } from '../../simulator/engine/operations/autocommit-writes.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { groupBySteps, operationsSentByStep } from '../../simulator/trace/steps.ts';
+import type { Variation } from './variations.ts';
 
 /**
  * A scenario stages a race by pausing a handler inside its transaction. A handler without a transaction has already

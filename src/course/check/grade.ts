@@ -1,24 +1,24 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { type ExternalHandler, externalHandlerVariantName } from '../../common/model/external-handler.js';
-import type { Fault } from '../../common/model/fault.js';
-import type { Operation } from '../../common/model/names.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { type BugPatternKind, findBugPatterns } from '../../simulator/bug-patterns/bug-patterns.js';
-import { canBuiltInRun } from '../../simulator/engine/external-handler/built-in-reference.js';
-import { type CheckedInvariant, type Run, runBranch } from '../../simulator/engine/run.js';
-import { StepRefused } from '../../simulator/engine/step-runner.js';
-import { matchesBuiltIn } from '../../simulator/invariants/matches-built-in.js';
-import type { SearchResult } from '../../simulator/report/reporters/search-result.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { type ExternalHandler, externalHandlerVariantName } from '../../common/model/external-handler.ts';
+import type { Fault } from '../../common/model/fault.ts';
+import type { Operation } from '../../common/model/names.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { type BugPatternKind, findBugPatterns } from '../../simulator/bug-patterns/bug-patterns.ts';
+import { canBuiltInRun } from '../../simulator/engine/external-handler/built-in-reference.ts';
+import { type CheckedInvariant, type Run, runBranch } from '../../simulator/engine/run.ts';
+import { StepRefused } from '../../simulator/engine/step-runner.ts';
+import { matchesBuiltIn } from '../../simulator/invariants/matches-built-in.ts';
+import type { SearchResult } from '../../simulator/report/reporters/search-result.ts';
 import {
   replacedProgram,
   withBuiltInHandlers,
   withExternalHandlers,
-} from '../../simulator/scenario/external-handlers.js';
-import { isSolvedByHandler, type Unsolvable } from '../../simulator/scenario/handler-challenge.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import { autocommitVariations } from './autocommit-variations.js';
-import { findRunDivergence, type RunDivergence } from './run-divergence.js';
+} from '../../simulator/scenario/external-handlers.ts';
+import { isSolvedByHandler, type Unsolvable } from '../../simulator/scenario/handler-challenge.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import { autocommitVariations } from './autocommit-variations.ts';
+import { findRunDivergence, type RunDivergence } from './run-divergence.ts';
 import {
   applyVariation,
   extraVariations,
@@ -28,7 +28,7 @@ import {
   runsProcess,
   singleFaultVariations,
   type Variation,
-} from './variations.js';
+} from './variations.ts';
 
 export interface LessonGrade {
   /** The first schedule that the program did not pass; null if it passed the lesson. */

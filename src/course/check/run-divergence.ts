@@ -1,6 +1,6 @@
-import type { Run } from '../../simulator/engine/run.js';
-import type { TraceEvent } from '../../simulator/trace/event.js';
-import { groupBySteps } from '../../simulator/trace/steps.js';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { TraceEvent } from '../../simulator/trace/event.ts';
+import { groupBySteps } from '../../simulator/trace/steps.ts';
 
 /** The first point at which a program acted differently in two runs of one schedule. */
 export interface RunDivergence {

@@ -1,20 +1,20 @@
 // The schedules that `check` runs in addition to a lesson's branches.
 
-import { externalHandlerVariantName } from '../../common/model/external-handler.js';
-import { effectOnRequest, type Fault, isCrash } from '../../common/model/fault.js';
-import { IMPLICIT_COMMIT, isSqlOperation, type Operation } from '../../common/model/names.js';
-import { recordName } from '../../common/model/record.js';
-import { extractDeliveries } from '../../simulator/bug-patterns/deliveries.js';
-import { canBuiltInRun } from '../../simulator/engine/external-handler/built-in-reference.js';
-import type { Run } from '../../simulator/engine/run.js';
+import { externalHandlerVariantName } from '../../common/model/external-handler.ts';
+import { effectOnRequest, type Fault, isCrash } from '../../common/model/fault.ts';
+import { IMPLICIT_COMMIT, isSqlOperation, type Operation } from '../../common/model/names.ts';
+import { recordName } from '../../common/model/record.ts';
+import { extractDeliveries } from '../../simulator/bug-patterns/deliveries.ts';
+import { canBuiltInRun } from '../../simulator/engine/external-handler/built-in-reference.ts';
+import type { Run } from '../../simulator/engine/run.ts';
 import type {
   OperationOccurrence,
   Schedule,
   ScheduledFault,
   ScheduledStep,
-} from '../../simulator/scenario/generate/schedule.js';
-import type { BranchSpec, Step } from '../../simulator/scenario/scenario.js';
-import { eventsOf, groupBySteps } from '../../simulator/trace/steps.js';
+} from '../../simulator/scenario/generate/schedule.ts';
+import type { BranchSpec, Step } from '../../simulator/scenario/scenario.ts';
+import { eventsOf, groupBySteps } from '../../simulator/trace/steps.ts';
 
 type StepFault = ScheduledFault & { readonly step: number };
 

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import { languageOption } from '../../cli/shared-options.js';
-import { courseCommandMessages } from '../messages/course-command-messages.js';
-import type { MenuFlags } from './menu.js';
+import { languageOption } from '../../cli/shared-options.ts';
+import { courseCommandMessages } from '../messages/course-command-messages.ts';
+import type { MenuFlags } from './menu.ts';
 
 /** The default command. Without a terminal it prints the help. */
 export function addMenu(program: Command, setExitCode: (code: number) => void): void {
@@ -13,7 +13,7 @@ export function addMenu(program: Command, setExitCode: (code: number) => void): 
     .option('--plain', help.menu.plain)
     .addOption(languageOption())
     .action(async (flags: MenuFlags) => {
-      if (process.stdin.isTTY && process.stdout.isTTY) setExitCode(await (await import('./menu.js')).menu(flags));
+      if (process.stdin.isTTY && process.stdout.isTTY) setExitCode(await (await import('./menu.ts')).menu(flags));
       else program.outputHelp();
     });
 }

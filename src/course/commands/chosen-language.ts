@@ -1,7 +1,7 @@
-import { openProgressFile } from '../../cli/progress.js';
-import { isInCi } from '../../cli/terminal/terminal.js';
-import { LANGUAGES } from '../../common/model/text.js';
-import { isMenuChild } from './menu-child.js';
+import { openProgressFile } from '../../cli/progress.ts';
+import { isInCi } from '../../cli/terminal/terminal.ts';
+import { LANGUAGES } from '../../common/model/text.ts';
+import { isMenuChild } from './menu-child.ts';
 
 /** Saves `--lang` for later commands in interactive use, just like a language chosen in the menu. */
 export function rememberLanguage(flags: { readonly lang?: string | undefined; readonly progress?: boolean }): void {

@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs';
 import { type Command, Option } from 'commander';
-import type { ForceFlag } from '../../cli/files/named-output.js';
-import { withoutSignalHandlers } from '../../cli/interrupt.js';
-import { cliMessages } from '../../cli/messages/cli-messages.js';
-import { forceOption, languageOption, separatorOption } from '../../cli/shared-options.js';
-import { writeStderr } from '../../cli/stderr.js';
-import { detectDiagnosticLayout } from '../../cli/terminal/terminal.js';
-import type { Separator } from '../../common/text/csv.js';
-import { setCustomCourse } from '../../simulator/catalog/current-course.js';
-import { courseCommandMessages } from '../messages/course-command-messages.js';
-import { courseMessages } from '../messages/course-messages.js';
+import type { ForceFlag } from '../../cli/files/named-output.ts';
+import { withoutSignalHandlers } from '../../cli/interrupt.ts';
+import { cliMessages } from '../../cli/messages/cli-messages.ts';
+import { forceOption, languageOption, separatorOption } from '../../cli/shared-options.ts';
+import { writeStderr } from '../../cli/stderr.ts';
+import { detectDiagnosticLayout } from '../../cli/terminal/terminal.ts';
+import type { Separator } from '../../common/text/csv.ts';
+import { setCustomCourse } from '../../simulator/catalog/current-course.ts';
+import { courseCommandMessages } from '../messages/course-command-messages.ts';
+import { courseMessages } from '../messages/course-messages.ts';
 
 export interface CourseFlags {
   readonly course?: string | undefined;
@@ -45,7 +45,7 @@ export function addCourseOption(program: Command): void {
 export async function useCourse(command: Command): Promise<void> {
   const path = command.opts<CourseFlags>().course;
   if (path === undefined) return warnAboutUnusedCourse(command);
-  const { loadCourseOrFail } = await import('../course-file/load-course.js');
+  const { loadCourseOrFail } = await import('../course-file/load-course.ts');
   const layout = detectDiagnosticLayout(process.stderr, process.env);
   setCustomCourse(await withoutSignalHandlers(() => loadCourseOrFail(path, layout)));
 }
@@ -56,7 +56,7 @@ async function warnAboutUnusedCourse(command: Command): Promise<void> {
   const takesWholeCourse =
     ['list', 'menu', 'site', 'results'].includes(name) || (name === 'open' && command.args.length === 0);
   if (!takesWholeCourse || !existsSync('course.yaml')) return;
-  const { hasUnusedLocalCourse } = await import('../../simulator/load/scenario-files.js');
+  const { hasUnusedLocalCourse } = await import('../../simulator/load/scenario-files.ts');
   if (hasUnusedLocalCourse()) writeStderr(`${courseMessages().bundledCourseNote}\n`);
 }
 

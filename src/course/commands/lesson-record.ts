@@ -1,10 +1,10 @@
-import { changeProgress, openProgressFile, progressIn } from '../../cli/progress.js';
-import { isInCi } from '../../cli/terminal/terminal.js';
-import { courseEntries, courseLessons } from '../../simulator/catalog/course.js';
-import { currentCourse } from '../../simulator/catalog/current-course.js';
-import { type AuthoredQuestion, questionSignature } from '../../simulator/catalog/questions.js';
-import type { RunFlags } from '../../simulator/commands/run/run-flags.js';
-import { withAnswer, withDone, withWin } from '../progress.js';
+import { changeProgress, openProgressFile, progressIn } from '../../cli/progress.ts';
+import { isInCi } from '../../cli/terminal/terminal.ts';
+import { courseEntries, courseLessons } from '../../simulator/catalog/course.ts';
+import { currentCourse } from '../../simulator/catalog/current-course.ts';
+import { type AuthoredQuestion, questionSignature } from '../../simulator/catalog/questions.ts';
+import type { RunFlags } from '../../simulator/commands/run/run-flags.ts';
+import { withAnswer, withDone, withWin } from '../progress.ts';
 
 /** Saves a student's progress in one lesson. */
 export interface LessonProgress {

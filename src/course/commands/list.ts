@@ -1,16 +1,16 @@
-import { exitCodes } from '../../cli/exit-codes.js';
-import { standardOutput } from '../../cli/output.js';
-import { openProgressFile, progressIn } from '../../cli/progress.js';
-import { detectDisplay } from '../../cli/terminal/terminal.js';
-import { launchCommand } from '../../common/api/launcher.js';
-import { currentLanguage } from '../../common/messages/language.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { suggestCommand } from '../../simulator/api/suggest-command.js';
-import type { Chapter, Course } from '../../simulator/catalog/course.js';
-import { currentCourse } from '../../simulator/catalog/current-course.js';
-import { courseMessages } from '../messages/course-messages.js';
-import type { CourseProgress } from '../progress.js';
+import { exitCodes } from '../../cli/exit-codes.ts';
+import { standardOutput } from '../../cli/output.ts';
+import { openProgressFile, progressIn } from '../../cli/progress.ts';
+import { detectDisplay } from '../../cli/terminal/terminal.ts';
+import { launchCommand } from '../../common/api/launcher.ts';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { suggestCommand } from '../../simulator/api/suggest-command.ts';
+import type { Chapter, Course } from '../../simulator/catalog/course.ts';
+import { currentCourse } from '../../simulator/catalog/current-course.ts';
+import { courseMessages } from '../messages/course-messages.ts';
+import type { CourseProgress } from '../progress.ts';
 import {
   renderCatalog,
   renderCatalogJson,
@@ -18,10 +18,10 @@ import {
   renderFurtherReading,
   renderHomework,
   renderOverview,
-} from '../report/lesson-list.js';
-import type { ListOptions } from '../report/list-layout.js';
-import { renderPath, renderRecap } from '../report/path-list.js';
-import type { CourseFlags, ListFlags } from './course-flags.js';
+} from '../report/lesson-list.ts';
+import type { ListOptions } from '../report/list-layout.ts';
+import { renderPath, renderRecap } from '../report/path-list.ts';
+import type { CourseFlags, ListFlags } from './course-flags.ts';
 
 /** `path` is the learning path, and `deeper` is the further reading: the chapters that follow it. */
 type CourseSection = Chapter | 'path' | 'recap' | 'deeper' | 'homework';

@@ -1,17 +1,17 @@
 // The menu labels for a course's lessons, challenges and chapters.
 
-import type { Choice } from '../../cli/terminal/prompter.js';
-import { type Language, type LocalText, toOneLine } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
+import type { Choice } from '../../cli/terminal/prompter.ts';
+import { type Language, type LocalText, toOneLine } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
 import {
   type CatalogEntry,
   type Chapter,
   type Course,
   chapterChallenges,
   isChallenge,
-} from '../../simulator/catalog/course.js';
-import { pathWordings } from '../messages/path-wordings.js';
-import type { CourseProgress } from '../progress.js';
+} from '../../simulator/catalog/course.ts';
+import { pathWordings } from '../messages/path-wordings.ts';
+import type { CourseProgress } from '../progress.ts';
 
 export function localizedLine(text: LocalText, lang: Language): string {
   return escapeControlChars(toOneLine(text[lang]));

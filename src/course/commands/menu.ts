@@ -1,21 +1,21 @@
-import { exitCodes } from '../../cli/exit-codes.js';
+import { exitCodes } from '../../cli/exit-codes.ts';
 import {
   changeProgress,
   inMemoryProgress,
   openProgressFile,
   type ProgressStore,
   progressIn,
-} from '../../cli/progress.js';
-import { Pager, pagerPrompt } from '../../cli/terminal/pager.js';
-import { PromptCancelled, unlessDismissed } from '../../cli/terminal/prompt-cancelled.js';
-import { type Choice, createPrompter, menuLines, type Prompter } from '../../cli/terminal/prompter.js';
-import { resolveLanguage } from '../../cli/terminal/terminal.js';
-import { launchCommand } from '../../common/api/launcher.js';
-import { setLanguage } from '../../common/messages/language.js';
-import type { Language } from '../../common/model/text.js';
-import { quoteArgument } from '../../common/text/shell.js';
-import { searchLessons } from '../../explain/lesson-search.js';
-import { courseLessonTexts } from '../../explain/lesson-texts.js';
+} from '../../cli/progress.ts';
+import { Pager, pagerPrompt } from '../../cli/terminal/pager.ts';
+import { PromptCancelled, unlessDismissed } from '../../cli/terminal/prompt-cancelled.ts';
+import { type Choice, createPrompter, menuLines, type Prompter } from '../../cli/terminal/prompter.ts';
+import { resolveLanguage } from '../../cli/terminal/terminal.ts';
+import { launchCommand } from '../../common/api/launcher.ts';
+import { setLanguage } from '../../common/messages/language.ts';
+import type { Language } from '../../common/model/text.ts';
+import { quoteArgument } from '../../common/text/shell.ts';
+import { searchLessons } from '../../explain/lesson-search.ts';
+import { courseLessonTexts } from '../../explain/lesson-texts.ts';
 import {
   type CatalogEntry,
   type Chapter,
@@ -24,20 +24,20 @@ import {
   findPathSuccessor,
   isChallenge,
   pathStops,
-} from '../../simulator/catalog/course.js';
-import { currentCourse } from '../../simulator/catalog/current-course.js';
-import { courseCommandMessages } from '../messages/course-command-messages.js';
-import { pathWordings } from '../messages/path-wordings.js';
-import { findPathPosition, totalMinutes } from '../path.js';
-import { computeScore, withDone } from '../progress.js';
-import { renderHomework } from '../report/lesson-list.js';
-import { renderRecap } from '../report/path-list.js';
-import { resultsFileName } from '../results-file.js';
-import { rememberLanguage } from './chosen-language.js';
-import { defaultTerminalRows, listOptions } from './list.js';
-import { runMenuChild } from './menu-child.js';
-import { chapterChoices, lessonChoice, localizedLine, nextLabel, pathChoices } from './menu-choices.js';
-import { askName } from './personal-results.js';
+} from '../../simulator/catalog/course.ts';
+import { currentCourse } from '../../simulator/catalog/current-course.ts';
+import { courseCommandMessages } from '../messages/course-command-messages.ts';
+import { pathWordings } from '../messages/path-wordings.ts';
+import { findPathPosition, totalMinutes } from '../path.ts';
+import { computeScore, withDone } from '../progress.ts';
+import { renderHomework } from '../report/lesson-list.ts';
+import { renderRecap } from '../report/path-list.ts';
+import { resultsFileName } from '../results-file.ts';
+import { rememberLanguage } from './chosen-language.ts';
+import { defaultTerminalRows, listOptions } from './list.ts';
+import { runMenuChild } from './menu-child.ts';
+import { chapterChoices, lessonChoice, localizedLine, nextLabel, pathChoices } from './menu-choices.ts';
+import { askName } from './personal-results.ts';
 
 export interface MenuFlags {
   readonly lang?: string;

@@ -1,24 +1,24 @@
-import { exitCodes } from '../../cli/exit-codes.js';
-import { openNamedOutput } from '../../cli/files/named-output.js';
-import { standardOutput } from '../../cli/output.js';
-import { openProgressFile, progressIn } from '../../cli/progress.js';
-import { PromptCancelled } from '../../cli/terminal/prompt-cancelled.js';
-import type { Prompter } from '../../cli/terminal/prompter.js';
-import { detectDisplay, isInCi } from '../../cli/terminal/terminal.js';
-import { currentLanguage } from '../../common/messages/language.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { suggestCommand } from '../../simulator/api/suggest-command.js';
-import { type Course, courseChallenges } from '../../simulator/catalog/course.js';
-import { currentCourse } from '../../simulator/catalog/current-course.js';
-import { courseInputPaths } from '../../simulator/commands/scenario-inputs.js';
-import { scoreCourse, supersedes } from '../gradebook/class-results.js';
-import { isEmpty, renderOwnResults } from '../gradebook/tables.js';
-import { courseMessages } from '../messages/course-messages.js';
-import type { CourseProgress } from '../progress.js';
-import { cleanName, renderResultsFile } from '../results-file.js';
-import type { ResultsFlags } from './course-flags.js';
-import { readClassFile } from './results-folder.js';
+import { exitCodes } from '../../cli/exit-codes.ts';
+import { openNamedOutput } from '../../cli/files/named-output.ts';
+import { standardOutput } from '../../cli/output.ts';
+import { openProgressFile, progressIn } from '../../cli/progress.ts';
+import { PromptCancelled } from '../../cli/terminal/prompt-cancelled.ts';
+import type { Prompter } from '../../cli/terminal/prompter.ts';
+import { detectDisplay, isInCi } from '../../cli/terminal/terminal.ts';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { suggestCommand } from '../../simulator/api/suggest-command.ts';
+import { type Course, courseChallenges } from '../../simulator/catalog/course.ts';
+import { currentCourse } from '../../simulator/catalog/current-course.ts';
+import { courseInputPaths } from '../../simulator/commands/scenario-inputs.ts';
+import { scoreCourse, supersedes } from '../gradebook/class-results.ts';
+import { isEmpty, renderOwnResults } from '../gradebook/tables.ts';
+import { courseMessages } from '../messages/course-messages.ts';
+import type { CourseProgress } from '../progress.ts';
+import { cleanName, renderResultsFile } from '../results-file.ts';
+import type { ResultsFlags } from './course-flags.ts';
+import { readClassFile } from './results-folder.ts';
 
 /**
  * Shows the user's progress in the terminal version of the course, and with `--save` writes it to a file. Returns the
@@ -87,7 +87,7 @@ async function resolveStudentName({ name = '' }: ResultsFlags): Promise<string |
   if (cleanName(name) !== '') return name;
   if (!(process.stdin.isTTY && process.stdout.isTTY) || isInCi(process.env))
     throw new UsageError(courseMessages().results.needsName);
-  const { createPrompter } = await import('../../cli/terminal/prompter.js');
+  const { createPrompter } = await import('../../cli/terminal/prompter.ts');
   try {
     return await askName(createPrompter(false));
   } catch (error) {

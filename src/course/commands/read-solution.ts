@@ -1,13 +1,13 @@
 import { readFileSync, statSync } from 'node:fs';
-import { fileErrorText } from '../../common/messages/common-messages.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
+import { fileErrorText } from '../../common/messages/common-messages.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
 import {
   type InvalidSolution,
   parseSolutionFile,
   type SolutionFile,
   toUnreadableSolution,
-} from '../challenge/solution-file.js';
-import { solutionMessages } from '../challenge/solution-texts.js';
+} from '../challenge/solution-file.ts';
+import { solutionMessages } from '../challenge/solution-texts.ts';
 
 export function readSolutionFile(
   path: string,

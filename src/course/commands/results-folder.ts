@@ -1,16 +1,16 @@
 import { readFileSync, statSync } from 'node:fs';
-import { expandWindowsWildcards } from '../../cli/files/wildcards.js';
-import { decodeText } from '../../common/base/encoding.js';
-import { fileErrorText } from '../../common/messages/common-messages.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { findChallengeId } from '../challenge/solution-format.js';
-import { solutionMessages } from '../challenge/solution-texts.js';
-import type { Submission } from '../gradebook/class-results.js';
-import { type GradeReport, parseGradeReport } from '../gradebook/grade-reports.js';
-import { courseLimits } from '../limits.js';
-import { courseMessages } from '../messages/course-messages.js';
-import { parseResultsFile, type Results } from '../results-file.js';
-import { listSubmittedFiles } from './submitted-files.js';
+import { expandWindowsWildcards } from '../../cli/files/wildcards.ts';
+import { decodeText } from '../../common/base/encoding.ts';
+import { fileErrorText } from '../../common/messages/common-messages.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { findChallengeId } from '../challenge/solution-format.ts';
+import { solutionMessages } from '../challenge/solution-texts.ts';
+import type { Submission } from '../gradebook/class-results.ts';
+import { type GradeReport, parseGradeReport } from '../gradebook/grade-reports.ts';
+import { courseLimits } from '../limits.ts';
+import { courseMessages } from '../messages/course-messages.ts';
+import { parseResultsFile, type Results } from '../results-file.ts';
+import { listSubmittedFiles } from './submitted-files.ts';
 
 export interface ResultsFolder {
   readonly submissions: readonly Submission[];

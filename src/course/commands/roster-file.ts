@@ -1,13 +1,13 @@
 import { readFileSync, statSync } from 'node:fs';
-import { decodeText } from '../../common/base/encoding.js';
-import { fileErrorText } from '../../common/messages/common-messages.js';
-import { UsageError } from '../../common/model/errors.js';
-import { mayBeFormula } from '../../common/text/csv.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { GradeSummary } from '../gradebook/grade-summary.js';
-import { parseRoster, type Roster, type RosterStudent } from '../gradebook/roster.js';
-import { courseLimits } from '../limits.js';
-import { courseMessages } from '../messages/course-messages.js';
+import { decodeText } from '../../common/base/encoding.ts';
+import { fileErrorText } from '../../common/messages/common-messages.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { mayBeFormula } from '../../common/text/csv.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { GradeSummary } from '../gradebook/grade-summary.ts';
+import { parseRoster, type Roster, type RosterStudent } from '../gradebook/roster.ts';
+import { courseLimits } from '../limits.ts';
+import { courseMessages } from '../messages/course-messages.ts';
 
 /** @throws UsageError */
 export function readRoster(path: string): Roster {

@@ -1,12 +1,12 @@
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkNameEncoding } from '../../cli/files/file-names.js';
-import { comparePaths } from '../../cli/files/path-order.js';
-import { commonMessages, fileErrorText } from '../../common/messages/common-messages.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { courseLimits } from '../limits.js';
-import { courseMessages } from '../messages/course-messages.js';
+import { checkNameEncoding } from '../../cli/files/file-names.ts';
+import { comparePaths } from '../../cli/files/path-order.ts';
+import { commonMessages, fileErrorText } from '../../common/messages/common-messages.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { courseLimits } from '../limits.ts';
+import { courseMessages } from '../messages/course-messages.ts';
 
 /**
  * Lists files recursively, sorted and without duplicates. Learning platforms export one folder per student.

@@ -1,9 +1,9 @@
 import { extname } from 'node:path';
-import { UsageError } from '../../common/model/errors.js';
-import type { Separator } from '../../common/text/csv.js';
-import { quoteArgument } from '../../common/text/shell.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { courseMessages } from '../messages/course-messages.js';
+import { UsageError } from '../../common/model/errors.ts';
+import type { Separator } from '../../common/text/csv.ts';
+import { quoteArgument } from '../../common/text/shell.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { courseMessages } from '../messages/course-messages.ts';
 
 export type TableFormat = 'text' | 'csv' | 'json';
 

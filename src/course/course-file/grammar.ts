@@ -1,7 +1,7 @@
-import { list, localText, mapping, oneOrMore, optional, required, withSpan } from '../../common/yaml/collections.js';
-import { described, integer, type Read, type Rule, textMatching } from '../../common/yaml/rules.js';
-import { courseLimits } from '../limits.js';
-import { expected } from './texts.js';
+import { list, localText, mapping, oneOrMore, optional, required, withSpan } from '../../common/yaml/collections.ts';
+import { described, integer, type Read, type Rule, textMatching } from '../../common/yaml/rules.ts';
+import { courseLimits } from '../limits.ts';
+import { expected } from './texts.ts';
 
 // The grammar checks only the shape of a course file. `link.ts` finds the lessons afterwards.
 

@@ -1,9 +1,9 @@
 import { platform } from '#platform';
-import type { FileProblem } from '../../common/model/diagnostic.js';
-import { LANGUAGES, type LocalText } from '../../common/model/text.js';
-import { toLocalText } from '../../common/yaml/collections.js';
-import { findSimilarNames } from '../../common/yaml/nearest.js';
-import type { Located, Reader } from '../../common/yaml/reader.js';
+import type { FileProblem } from '../../common/model/diagnostic.ts';
+import { LANGUAGES, type LocalText } from '../../common/model/text.ts';
+import { toLocalText } from '../../common/yaml/collections.ts';
+import { findSimilarNames } from '../../common/yaml/nearest.ts';
+import type { Located, Reader } from '../../common/yaml/reader.ts';
 import {
   type CatalogEntry,
   type ChallengeEntry,
@@ -13,11 +13,11 @@ import {
   isChallenge,
   type PathStop,
   type RecapRule,
-} from '../../simulator/catalog/course.js';
-import { courseLimits } from '../limits.js';
-import { wrapRecap } from '../recap.js';
-import type { ParsedChapter, ParsedCourse, ParsedRule, ParsedStop, ParsedTask } from './grammar.js';
-import { expected, lessonProblems } from './texts.js';
+} from '../../simulator/catalog/course.ts';
+import { courseLimits } from '../limits.ts';
+import { wrapRecap } from '../recap.ts';
+import type { ParsedChapter, ParsedCourse, ParsedRule, ParsedStop, ParsedTask } from './grammar.ts';
+import { expected, lessonProblems } from './texts.ts';
 
 export type LessonProblem = FileProblem | 'not-lesson' | 'invalid';
 

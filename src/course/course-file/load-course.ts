@@ -1,26 +1,26 @@
 import { platform } from '#platform';
-import { currentLanguage } from '../../common/messages/language.js';
-import type { Diagnostic } from '../../common/model/diagnostic.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { catalog } from '../../simulator/catalog/catalog.js';
-import { toCatalogEntry } from '../../simulator/catalog/catalog-entry.js';
-import type { CatalogEntry } from '../../simulator/catalog/course.js';
-import type { CustomCourse } from '../../simulator/catalog/current-course.js';
-import { parseFile } from '../../simulator/load/load.js';
+import { currentLanguage } from '../../common/messages/language.ts';
+import type { Diagnostic } from '../../common/model/diagnostic.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import { catalog } from '../../simulator/catalog/catalog.ts';
+import { toCatalogEntry } from '../../simulator/catalog/catalog-entry.ts';
+import type { CatalogEntry } from '../../simulator/catalog/course.ts';
+import type { CustomCourse } from '../../simulator/catalog/current-course.ts';
+import { parseFile } from '../../simulator/load/load.ts';
 import {
   looksLikePath,
   readScenario,
   relativeFileReader,
   type ScenarioFile,
-} from '../../simulator/load/scenario-files.js';
-import type { DiagnosticLayout } from '../../simulator/report/errors/diagnostics.js';
-import { renderValidation } from '../../simulator/report/errors/validation.js';
-import { detectFileKind } from '../../simulator/scenario/expand/definitions.js';
-import { courseMessages } from '../messages/course-messages.js';
-import type { LessonProblem } from './link.js';
-import { type LoadedCourse, loadCourse } from './load.js';
+} from '../../simulator/load/scenario-files.ts';
+import type { DiagnosticLayout } from '../../simulator/report/errors/diagnostics.ts';
+import { renderValidation } from '../../simulator/report/errors/validation.ts';
+import { detectFileKind } from '../../simulator/scenario/expand/definitions.ts';
+import { courseMessages } from '../messages/course-messages.ts';
+import type { LessonProblem } from './link.ts';
+import { type LoadedCourse, loadCourse } from './load.ts';
 
 const { files } = platform;
 

@@ -1,9 +1,9 @@
-import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
-import { openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
-import type { Course } from '../../simulator/catalog/course.js';
-import { courseFileGrammar } from './grammar.js';
-import { CourseLinker, type LessonSources } from './link.js';
-import { expected } from './texts.js';
+import { type Diagnostic, isWarning } from '../../common/model/diagnostic.ts';
+import { openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.ts';
+import type { Course } from '../../simulator/catalog/course.ts';
+import { courseFileGrammar } from './grammar.ts';
+import { CourseLinker, type LessonSources } from './link.ts';
+import { expected } from './texts.ts';
 
 export type LoadedCourse =
   | { readonly kind: 'course'; readonly course: Course; readonly warnings: readonly Diagnostic[] }

@@ -1,7 +1,7 @@
-import type { FileProblem } from '../../common/model/diagnostic.js';
-import { expectedText } from '../../common/model/expected.js';
-import type { LocalText } from '../../common/model/text.js';
-import { courseLimits } from '../limits.js';
+import type { FileProblem } from '../../common/model/diagnostic.ts';
+import { expectedText } from '../../common/model/expected.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { courseLimits } from '../limits.ts';
 
 /** Diagnostic fragments that follow the word "expected". */
 export const expected = {

@@ -1,7 +1,7 @@
-import { type Course, chapterChallenges, courseLessons } from '../../simulator/catalog/course.js';
-import type { CheckScore, CourseProgress } from '../progress.js';
-import { cleanName, type Results } from '../results-file.js';
-import { findCountedLessons, type LessonScores, type ScoredLesson, scoreLessons } from './lesson-scores.js';
+import { type Course, chapterChallenges, courseLessons } from '../../simulator/catalog/course.ts';
+import type { CheckScore, CourseProgress } from '../progress.ts';
+import { cleanName, type Results } from '../results-file.ts';
+import { findCountedLessons, type LessonScores, type ScoredLesson, scoreLessons } from './lesson-scores.ts';
 
 export interface CourseResult extends LessonScores {
   /** How many challenges the learning path has. */

@@ -1,10 +1,10 @@
-import type { Language } from '../../common/model/text.js';
-import { type Cell, renderCsv, type Separator } from '../../common/text/csv.js';
-import { type Course, courseLessons } from '../../simulator/catalog/course.js';
-import { courseWordings } from '../messages/course-wordings.js';
-import type { StudentResult } from './class-results.js';
-import type { Gradebook } from './gradebook.js';
-import { countLessons, describeResult, percent } from './tables.js';
+import type { Language } from '../../common/model/text.ts';
+import { type Cell, renderCsv, type Separator } from '../../common/text/csv.ts';
+import { type Course, courseLessons } from '../../simulator/catalog/course.ts';
+import { courseWordings } from '../messages/course-wordings.ts';
+import type { StudentResult } from './class-results.ts';
+import type { Gradebook } from './gradebook.ts';
+import { countLessons, describeResult, percent } from './tables.ts';
 
 /**
  * Renders CSV with one row per student: the name, the grades, and the self-reported columns. Without grades, the

@@ -1,9 +1,9 @@
 // Decides which grades of one assignment still count after a regrade.
 
-import { compareStrings } from '../../common/base/compare.js';
-import { groupBy } from '../../common/base/groups.js';
-import type { GradedFile, GradeReport } from './grade-reports.js';
-import { splitPath } from './moodle-participant.js';
+import { compareStrings } from '../../common/base/compare.ts';
+import { groupBy } from '../../common/base/groups.ts';
+import type { GradedFile, GradeReport } from './grade-reports.ts';
+import { splitPath } from './moodle-participant.ts';
 
 export interface DatedGrade extends GradedFile {
   /** Present if the grade is not for the current version of the challenge. */

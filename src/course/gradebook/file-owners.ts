@@ -1,10 +1,10 @@
 // Finds out whose work a graded file is. Only a results file contains a name, so the other files are known by path.
 
-import { groupBy } from '../../common/base/groups.js';
-import { cleanName } from '../results-file.js';
-import { nameKey, type StudentResult } from './class-results.js';
-import { findCommonKeys, findGroupFolders, isFullName, type Segment } from './folder-layout.js';
-import { findParticipant, splitPath } from './moodle-participant.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { cleanName } from '../results-file.ts';
+import { nameKey, type StudentResult } from './class-results.ts';
+import { findCommonKeys, findGroupFolders, isFullName, type Segment } from './folder-layout.ts';
+import { findParticipant, splitPath } from './moodle-participant.ts';
 
 type Student = Pick<StudentResult, 'name' | 'files'>;
 

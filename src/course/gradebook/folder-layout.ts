@@ -1,6 +1,6 @@
 // Tells the folders of groups from those of students, by the shape of the folder tree.
 
-import { groupBy } from '../../common/base/groups.js';
+import { groupBy } from '../../common/base/groups.ts';
 
 /** A folder or a file in a path. */
 export interface Segment {

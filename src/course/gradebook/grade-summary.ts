@@ -1,10 +1,10 @@
 // The short table for import into another gradebook. Self-reported scores never enter it.
 
-import { nameKey } from './class-results.js';
-import { type FileOwner, FileOwners, wordsKey } from './file-owners.js';
-import { bestGrades, type Gradebook, type MatchedGradebook, type OwnedGrade, type StudentGrade } from './gradebook.js';
-import { findParticipant, splitPath } from './moodle-participant.js';
-import type { Roster, RosterStudent } from './roster.js';
+import { nameKey } from './class-results.ts';
+import { type FileOwner, FileOwners, wordsKey } from './file-owners.ts';
+import { bestGrades, type Gradebook, type MatchedGradebook, type OwnedGrade, type StudentGrade } from './gradebook.ts';
+import { findParticipant, splitPath } from './moodle-participant.ts';
+import type { Roster, RosterStudent } from './roster.ts';
 
 interface SummaryRow {
   readonly name: string;

@@ -1,19 +1,19 @@
 // Joins what students report about themselves with the teacher's own grades.
 
-import { compareStrings } from '../../common/base/compare.js';
+import { compareStrings } from '../../common/base/compare.ts';
 import {
   type Course,
   courseChallenges,
   courseEntries,
   courseLessons,
   isChallenge,
-} from '../../simulator/catalog/course.js';
-import { nameKey, type StudentResult, type Submission, scoreClass, scoreCourse } from './class-results.js';
-import { type DatedGrade, findCurrentVersion, selectGrades } from './current-grades.js';
-import { type FileOwner, FileOwners, wordsKey } from './file-owners.js';
-import { type Assignment, GRADE_RESULTS, type GradeReport } from './grade-reports.js';
-import { splitPath } from './moodle-participant.js';
-import { Namesakes, replaceSharedNames } from './namesakes.js';
+} from '../../simulator/catalog/course.ts';
+import { nameKey, type StudentResult, type Submission, scoreClass, scoreCourse } from './class-results.ts';
+import { type DatedGrade, findCurrentVersion, selectGrades } from './current-grades.ts';
+import { type FileOwner, FileOwners, wordsKey } from './file-owners.ts';
+import { type Assignment, GRADE_RESULTS, type GradeReport } from './grade-reports.ts';
+import { splitPath } from './moodle-participant.ts';
+import { Namesakes, replaceSharedNames } from './namesakes.ts';
 
 interface GradebookAssignment extends Assignment {
   /** The challenge's id, or `check`, which is numbered if the reports ran different lessons. */

@@ -1,8 +1,8 @@
 // Scores a student's lessons for `results` and for the table of contents, so this file must not use `platform`.
 
-import { type CourseOutline, courseLessons } from '../../simulator/catalog/course.js';
-import type { CourseQuestion } from '../../simulator/catalog/questions.js';
-import { type CourseProgress, computeScore, type Score } from '../progress.js';
+import { type CourseOutline, courseLessons } from '../../simulator/catalog/course.ts';
+import type { CourseQuestion } from '../../simulator/catalog/questions.ts';
+import { type CourseProgress, computeScore, type Score } from '../progress.ts';
 
 export interface ScoredLesson {
   readonly id: string;

@@ -1,4 +1,4 @@
-import { cleanName } from '../results-file.js';
+import { cleanName } from '../results-file.ts';
 
 /** The student whose name Moodle put on a downloaded folder or file. */
 export interface Participant {

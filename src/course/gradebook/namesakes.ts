@@ -1,9 +1,9 @@
 // Separates students who have the same name, by the ids in Moodle's folder names.
 
-import { groupBy } from '../../common/base/groups.js';
-import type { Submission } from './class-results.js';
-import { type FileOwner, wordsKey } from './file-owners.js';
-import { findParticipant, isSameDownload, type Participant } from './moodle-participant.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { Submission } from './class-results.ts';
+import { type FileOwner, wordsKey } from './file-owners.ts';
+import { findParticipant, isSameDownload, type Participant } from './moodle-participant.ts';
 
 interface Work {
   readonly file: string;

@@ -1,7 +1,7 @@
 // Reads a class list, as Moodle exports it or as a teacher keeps it in a spreadsheet.
 
-import { parseCsv } from '../../common/text/csv.js';
-import { cleanName } from '../results-file.js';
+import { parseCsv } from '../../common/text/csv.ts';
+import { cleanName } from '../results-file.ts';
 
 export interface RosterStudent {
   readonly name: string;

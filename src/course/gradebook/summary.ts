@@ -1,7 +1,7 @@
-import type { Language } from '../../common/model/text.js';
-import { type Cell, mayBeFormula, renderCsv, type Separator } from '../../common/text/csv.js';
-import { courseWordings } from '../messages/course-wordings.js';
-import type { GradeSummary } from './grade-summary.js';
+import type { Language } from '../../common/model/text.ts';
+import { type Cell, mayBeFormula, renderCsv, type Separator } from '../../common/text/csv.ts';
+import { courseWordings } from '../messages/course-wordings.ts';
+import type { GradeSummary } from './grade-summary.ts';
 
 /** Moodle reads this as "no grade", for both a new and an existing grade item. */
 const noGrade: Cell = { verbatim: '-' };

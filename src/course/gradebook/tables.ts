@@ -1,14 +1,14 @@
-import { type Language, toOneLine } from '../../common/model/text.js';
-import { toEscapedJson } from '../../common/text/escaped-json.js';
-import { padEnd, widthOf, wrap, wrapParagraph } from '../../common/text/layout.js';
-import { type ColorLevel, createPalette } from '../../common/text/paint.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { type Course, courseLessons } from '../../simulator/catalog/course.js';
-import { courseWordings } from '../messages/course-wordings.js';
-import type { CheckScore } from '../progress.js';
-import type { CourseResult, StudentResult } from './class-results.js';
-import type { Gradebook, MatchedGradebook, StudentGrade } from './gradebook.js';
-import type { WrongAnswer } from './wrong-answers.js';
+import { type Language, toOneLine } from '../../common/model/text.ts';
+import { toEscapedJson } from '../../common/text/escaped-json.ts';
+import { padEnd, widthOf, wrap, wrapParagraph } from '../../common/text/layout.ts';
+import { type ColorLevel, createPalette } from '../../common/text/paint.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { type Course, courseLessons } from '../../simulator/catalog/course.ts';
+import { courseWordings } from '../messages/course-wordings.ts';
+import type { CheckScore } from '../progress.ts';
+import type { CourseResult, StudentResult } from './class-results.ts';
+import type { Gradebook, MatchedGradebook, StudentGrade } from './gradebook.ts';
+import type { WrongAnswer } from './wrong-answers.ts';
 
 const columnGap = '  ';
 const minFirstColumnWidth = 12;

@@ -1,7 +1,7 @@
-import type { LocalText } from '../../common/model/text.js';
-import { type Course, courseLessons } from '../../simulator/catalog/course.js';
-import { type AuthoredQuestion, questionSignature } from '../../simulator/catalog/questions.js';
-import { classAnswers, type Submission } from './class-results.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { type Course, courseLessons } from '../../simulator/catalog/course.ts';
+import { type AuthoredQuestion, questionSignature } from '../../simulator/catalog/questions.ts';
+import { classAnswers, type Submission } from './class-results.ts';
 
 export interface WrongAnswer {
   readonly lesson: string;

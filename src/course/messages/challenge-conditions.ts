@@ -1,7 +1,7 @@
 // What a student reads about the conditions of a fix challenge.
 
-import type { Condition } from '../../common/model/survives.js';
-import type { LocalText } from '../../common/model/text.js';
+import type { Condition } from '../../common/model/survives.ts';
+import type { LocalText } from '../../common/model/text.ts';
 
 export const conditionNames: Readonly<Record<Condition, LocalText>> = {
   duplicates: { en: 'duplicates', ru: 'дубли' },

@@ -1,6 +1,6 @@
 // What the terminal and the page say about the faulty line of a losing solution.
 
-import type { LocalText } from '../../common/model/text.js';
+import type { LocalText } from '../../common/model/text.ts';
 
 /** A place where one edit makes a losing solution win. It is plain data, and has none of the author's text. */
 export interface Culprit {

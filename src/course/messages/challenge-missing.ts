@@ -1,6 +1,6 @@
 // What a losing solution lacks, compared with the author's. The sentences contain none of the author's code.
 
-import type { LocalText } from '../../common/model/text.js';
+import type { LocalText } from '../../common/model/text.ts';
 
 /** Something that a process does and others can see. A write counts once it is committed. */
 export interface Action {

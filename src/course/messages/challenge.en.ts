@@ -1,5 +1,5 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
-import { faultMoves } from '../../simulator/messages/fault-names.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
+import { faultMoves } from '../../simulator/messages/fault-names.ts';
 
 /** Messages for challenges in the terminal. */
 export const challenge = {

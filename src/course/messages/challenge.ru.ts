@@ -1,6 +1,6 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import { faultMoves } from '../../simulator/messages/fault-names.js';
-import type { ChallengeWording } from './challenge.en.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import { faultMoves } from '../../simulator/messages/fault-names.ts';
+import type { ChallengeWording } from './challenge.en.ts';
 
 export const challenge: ChallengeWording = {
   kinds: { break: 'Сломайте', fix: 'Исправьте' },

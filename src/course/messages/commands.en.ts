@@ -1,6 +1,6 @@
-import { grade } from './grade.en.js';
-import { menu } from './menu.en.js';
-import { pages } from './pages.en.js';
+import { grade } from './grade.en.ts';
+import { menu } from './menu.en.ts';
+import { pages } from './pages.en.ts';
 
 /** The errors, help and prompts of the commands. Callers escape the names that they pass. */
 export const en = {

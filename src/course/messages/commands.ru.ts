@@ -1,7 +1,7 @@
-import type { en } from './commands.en.js';
-import { grade } from './grade.ru.js';
-import { menu } from './menu.ru.js';
-import { pages } from './pages.ru.js';
+import type { en } from './commands.en.ts';
+import { grade } from './grade.ru.ts';
+import { menu } from './menu.ru.ts';
+import { pages } from './pages.ru.ts';
 
 export const ru = {
   grade,

@@ -1,5 +1,5 @@
-import type { Language } from '../../common/model/text.js';
-import { type CourseWording, en } from './course.en.js';
-import { ru } from './course.ru.js';
+import type { Language } from '../../common/model/text.ts';
+import { type CourseWording, en } from './course.en.ts';
+import { ru } from './course.ru.ts';
 
 export const courseWordings: Readonly<Record<Language, CourseWording>> = { en, ru };

@@ -1,4 +1,4 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
 
 /**
  * Messages for `--course`, `list`, `results` and `new --template course`. Callers must escape the names that they pass.

@@ -1,5 +1,5 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import type { CourseWording } from './course.en.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import type { CourseWording } from './course.en.ts';
 
 export const ru: CourseWording = {
   help: {

@@ -1,5 +1,5 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import type { grade as english } from './grade.en.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import type { grade as english } from './grade.en.ts';
 
 export const grade = {
   help: {

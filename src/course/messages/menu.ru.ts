@@ -1,4 +1,4 @@
-import type * as en from './menu.en.js';
+import type * as en from './menu.en.ts';
 
 export const menu = {
   mainPrompt: 'Что будем делать?',

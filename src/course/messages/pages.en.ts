@@ -1,4 +1,4 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
 
 /** Messages for `open`, `site` and `run --format html`. */
 export const pages = {

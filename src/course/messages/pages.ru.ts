@@ -1,4 +1,4 @@
-import type { pages as en } from './pages.en.js';
+import type { pages as en } from './pages.en.ts';
 
 export const pages = {
   help: {

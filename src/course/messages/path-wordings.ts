@@ -1,5 +1,5 @@
-import type { Language } from '../../common/model/text.js';
-import { path as en } from './path.en.js';
-import { path as ru } from './path.ru.js';
+import type { Language } from '../../common/model/text.ts';
+import { path as en } from './path.en.ts';
+import { path as ru } from './path.ru.ts';
 
 export const pathWordings: Readonly<Record<Language, typeof en>> = { en, ru };

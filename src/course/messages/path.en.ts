@@ -1,4 +1,4 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
 
 /** Messages for the learning path, in the terminal and in the table of contents. */
 export const path = {

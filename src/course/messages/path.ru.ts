@@ -1,5 +1,5 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import type * as en from './path.en.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import type * as en from './path.en.ts';
 
 export const path = {
   title: 'Маршрут',

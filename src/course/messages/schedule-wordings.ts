@@ -1,7 +1,7 @@
 // Messages for schedule challenges, shared by the terminal and the page.
 
-import type { RowChange } from '../../common/model/sql.js';
-import type { ProcessPosition } from '../../simulator/picture/schedule-board.js';
+import type { RowChange } from '../../common/model/sql.ts';
+import type { ProcessPosition } from '../../simulator/picture/schedule-board.ts';
 
 const en = {
   question: 'Whose line runs next?',

@@ -1,21 +1,21 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { findDeclared } from '../../common/model/instance-name.js';
-import { isJsonObject, jsonText, parseJson } from '../../common/model/json.js';
-import { type Point, pointKey } from '../../explore/stepping/edit.js';
-import { type EditedRun, uneditedRun } from '../../explore/stepping/edited-run.js';
-import { findConcurrencyLesson } from '../../simulator/catalog/course.js';
-import { currentCourse } from '../../simulator/catalog/current-course.js';
-import { withScope } from '../../simulator/diagnosis/scope.js';
-import type { PageChallenge, PageMove, PageOperation } from '../../simulator/json-trace/page-challenge.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import type { Picture } from '../../simulator/picture/picture.js';
-import type { Report } from '../../simulator/report/report.js';
-import type { ChallengeMove } from '../../simulator/scenario/challenge.js';
-import { describeVocabulary } from '../challenge/fields.js';
-import { type BreakChallenge, findMoveTargets, moveToEdit } from '../challenge/moves.js';
-import { describeFoldedGoal } from '../report/challenge/conditions.js';
-import { indexMoments } from './choices.js';
-import { buildStartBoard } from './schedule.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { findDeclared } from '../../common/model/instance-name.ts';
+import { isJsonObject, jsonText, parseJson } from '../../common/model/json.ts';
+import { type Point, pointKey } from '../../explore/stepping/edit.ts';
+import { type EditedRun, uneditedRun } from '../../explore/stepping/edited-run.ts';
+import { findConcurrencyLesson } from '../../simulator/catalog/course.ts';
+import { currentCourse } from '../../simulator/catalog/current-course.ts';
+import { withScope } from '../../simulator/diagnosis/scope.ts';
+import type { PageChallenge, PageMove, PageOperation } from '../../simulator/json-trace/page-challenge.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import type { Picture } from '../../simulator/picture/picture.ts';
+import type { Report } from '../../simulator/report/report.ts';
+import type { ChallengeMove } from '../../simulator/scenario/challenge.ts';
+import { describeVocabulary } from '../challenge/fields.ts';
+import { type BreakChallenge, findMoveTargets, moveToEdit } from '../challenge/moves.ts';
+import { describeFoldedGoal } from '../report/challenge/conditions.ts';
+import { indexMoments } from './choices.ts';
+import { buildStartBoard } from './schedule.ts';
 
 /**
  * Builds the challenge data for the page, or returns undefined for an ordinary scenario. `picture` shows the report's

@@ -1,29 +1,29 @@
 // Evaluates a challenge attempt, and draws the resulting run.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { PostgresEngine } from '../../servers/engine.js';
-import { runBranch } from '../../simulator/engine/run.js';
-import type { PageMove, PageOperation } from '../../simulator/json-trace/page-challenge.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import type { Picture } from '../../simulator/picture/picture.js';
-import { localText } from '../../simulator/report/picture/local-text.js';
-import { buildPicture } from '../../simulator/report/picture/picture.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { Loss } from '../challenge/culprit/screening.js';
-import { canFindCulprit, findAdvice } from '../challenge/culprit/search.js';
-import { type DiagnosedResult, gradeAndDiagnose } from '../challenge/diagnose-verdict.js';
-import { applyPartTexts, type PartTexts } from '../challenge/edited-challenge.js';
-import { scoreMoves } from '../challenge/moves.js';
-import type { LossAdvice } from '../messages/challenge-culprit.js';
-import { describeMissedGoal } from '../report/challenge/ending.js';
-import { listFaultableOperations } from './challenge-page.js';
-import type { PlaygroundContext } from './context.js';
-import { skippedEditNotices } from './edit-texts.js';
-import { toDisplayPicture } from './edited-picture.js';
-import { executeSpec, withExplainedErrors } from './execute-spec.js';
-import type { Source } from './run-spec.js';
-import { loadSource } from './source.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { PostgresEngine } from '../../servers/engine.ts';
+import { runBranch } from '../../simulator/engine/run.ts';
+import type { PageMove, PageOperation } from '../../simulator/json-trace/page-challenge.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import type { Picture } from '../../simulator/picture/picture.ts';
+import { localText } from '../../simulator/report/picture/local-text.ts';
+import { buildPicture } from '../../simulator/report/picture/picture.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { Loss } from '../challenge/culprit/screening.ts';
+import { canFindCulprit, findAdvice } from '../challenge/culprit/search.ts';
+import { type DiagnosedResult, gradeAndDiagnose } from '../challenge/diagnose-verdict.ts';
+import { applyPartTexts, type PartTexts } from '../challenge/edited-challenge.ts';
+import { scoreMoves } from '../challenge/moves.ts';
+import type { LossAdvice } from '../messages/challenge-culprit.ts';
+import { describeMissedGoal } from '../report/challenge/ending.ts';
+import { listFaultableOperations } from './challenge-page.ts';
+import type { PlaygroundContext } from './context.ts';
+import { skippedEditNotices } from './edit-texts.ts';
+import { toDisplayPicture } from './edited-picture.ts';
+import { executeSpec, withExplainedErrors } from './execute-spec.ts';
+import type { Source } from './run-spec.ts';
+import { loadSource } from './source.ts';
 
 export interface BreakAttemptResult {
   readonly isWon: boolean;

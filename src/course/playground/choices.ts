@@ -1,16 +1,16 @@
 // The edits that a user can make to a run, at each moment of its picture. Moments are 1-based, as in the page URL.
 
-import type { FaultKind } from '../../common/model/fault.js';
-import type { LocalText } from '../../common/model/text.js';
-import { type Action, type Point, pointKey } from '../../explore/stepping/edit.js';
-import { type AppliedEdit, type EditedRun, isChanged, operationsIn } from '../../explore/stepping/edited-run.js';
-import { possibleFaults } from '../../explore/stepping/manual-run.js';
-import type { Picture } from '../../simulator/picture/picture.js';
-import { operationName } from '../../simulator/report/narration/reply.js';
-import type { OperationDone } from '../../simulator/trace/event.js';
-import { describeEdit, explainSkippedEdit } from './edit-texts.js';
-import { type EditVerdict, evaluateEdits, invariantNames, verdictNotes } from './edited-picture.js';
-import type { SpecResult } from './execute-spec.js';
+import type { FaultKind } from '../../common/model/fault.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { type Action, type Point, pointKey } from '../../explore/stepping/edit.ts';
+import { type AppliedEdit, type EditedRun, isChanged, operationsIn } from '../../explore/stepping/edited-run.ts';
+import { possibleFaults } from '../../explore/stepping/manual-run.ts';
+import type { Picture } from '../../simulator/picture/picture.ts';
+import { operationName } from '../../simulator/report/narration/reply.ts';
+import type { OperationDone } from '../../simulator/trace/event.ts';
+import { describeEdit, explainSkippedEdit } from './edit-texts.ts';
+import { type EditVerdict, evaluateEdits, invariantNames, verdictNotes } from './edited-picture.ts';
+import type { SpecResult } from './execute-spec.ts';
 
 /** An operation that a fault can hit. */
 export interface FaultTarget {

@@ -1,5 +1,5 @@
-import type { Language } from '../../common/model/text.js';
-import type { PostgresEngine } from '../../servers/engine.js';
+import type { Language } from '../../common/model/text.ts';
+import type { PostgresEngine } from '../../servers/engine.ts';
 
 /** The context passed to every playground method. */
 export interface PlaygroundContext<Progress = never> {

@@ -1,16 +1,16 @@
-import { escapeControlChars } from '../../common/text/visible.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { LimitExceeded } from '../../servers/postgres/database.js';
-import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-failed.js';
-import { StepRefused } from '../../simulator/engine/step-runner.js';
-import type { Wording } from '../../simulator/messages/wordings.js';
-import { limitText, problemText, unsupportedSentence } from '../../simulator/report/errors/failures.js';
-import { listVariantNames } from '../../simulator/suite/cases.js';
-import { runAllBranches } from '../../simulator/suite/run-all-branches.js';
-import type { PlaygroundContext } from './context.js';
-import type { RunSpec } from './run-spec.js';
-import { loadSource } from './source.js';
-import { findFailureSpan, inBothLanguages, type TextProblem } from './text-problem.js';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import { LimitExceeded } from '../../servers/postgres/database.ts';
+import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-failed.ts';
+import { StepRefused } from '../../simulator/engine/step-runner.ts';
+import type { Wording } from '../../simulator/messages/wordings.ts';
+import { limitText, problemText, unsupportedSentence } from '../../simulator/report/errors/failures.ts';
+import { listVariantNames } from '../../simulator/suite/cases.ts';
+import { runAllBranches } from '../../simulator/suite/run-all-branches.ts';
+import type { PlaygroundContext } from './context.ts';
+import type { RunSpec } from './run-spec.ts';
+import { loadSource } from './source.ts';
+import { findFailureSpan, inBothLanguages, type TextProblem } from './text-problem.ts';
 
 /** Reruns a valid scenario after `play` failed, to locate the cause in the text. Returns nothing if it runs. */
 export async function diagnoseRun(

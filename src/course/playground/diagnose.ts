@@ -1,14 +1,14 @@
-import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
-import type { Language } from '../../common/model/text.js';
-import { diagnoseScenario } from '../../simulator/diagnosis/scenario.js';
-import { explainFile, parseFile } from '../../simulator/load/load.js';
-import { includedPrefix } from '../../simulator/report/errors/diagnostic-location.js';
-import { diagnosticSentence } from '../../simulator/report/errors/diagnostics.js';
-import { editMessages } from './edit-texts.js';
-import type { Source } from './run-spec.js';
-import { toScenarioFile } from './source.js';
-import { withoutStaleExpectations } from './stale-expectations.js';
-import type { TextProblem } from './text-problem.js';
+import { type Diagnostic, isWarning } from '../../common/model/diagnostic.ts';
+import type { Language } from '../../common/model/text.ts';
+import { diagnoseScenario } from '../../simulator/diagnosis/scenario.ts';
+import { explainFile, parseFile } from '../../simulator/load/load.ts';
+import { includedPrefix } from '../../simulator/report/errors/diagnostic-location.ts';
+import { diagnosticSentence } from '../../simulator/report/errors/diagnostics.ts';
+import { editMessages } from './edit-texts.ts';
+import type { Source } from './run-spec.ts';
+import { toScenarioFile } from './source.ts';
+import { withoutStaleExpectations } from './stale-expectations.ts';
+import type { TextProblem } from './text-problem.ts';
 
 /** The loader's errors and warnings, in the order of the text. Does not need PostgreSQL. */
 export async function diagnose({ source }: { readonly source: Source }): Promise<TextProblem[]> {

@@ -1,11 +1,11 @@
-import type { Language, LocalText } from '../../common/model/text.js';
-import { explainStepFailure } from '../../explore/error-texts.js';
-import type { AppliedEdit, EditedRun } from '../../explore/stepping/edited-run.js';
-import { edits as en } from '../../simulator/messages/edits.en.js';
-import { edits as ru } from '../../simulator/messages/edits.ru.js';
-import { stepping as steppingEn } from '../../simulator/messages/stepping.en.js';
-import { stepping as steppingRu } from '../../simulator/messages/stepping.ru.js';
-import { operationName } from '../../simulator/report/narration/reply.js';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import { explainStepFailure } from '../../explore/error-texts.ts';
+import type { AppliedEdit, EditedRun } from '../../explore/stepping/edited-run.ts';
+import { edits as en } from '../../simulator/messages/edits.en.ts';
+import { edits as ru } from '../../simulator/messages/edits.ru.ts';
+import { stepping as steppingEn } from '../../simulator/messages/stepping.en.ts';
+import { stepping as steppingRu } from '../../simulator/messages/stepping.ru.ts';
+import { operationName } from '../../simulator/report/narration/reply.ts';
 
 export const editMessages = { en: { ...en, stepping: steppingEn }, ru: { ...ru, stepping: steppingRu } };
 

@@ -1,19 +1,19 @@
 // Builds the picture of an edited run. Only invariants are checked, because the author's expectations describe the
 // original steps.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { LocalText } from '../../common/model/text.js';
-import { decideVerdict } from '../../common/model/verdict.js';
-import { type EditedRun, isChanged } from '../../explore/stepping/edited-run.js';
-import { isCutShort, type Run } from '../../simulator/engine/run.js';
-import type { Picture } from '../../simulator/picture/picture.js';
-import { sentences } from '../../simulator/report/picture/local-text.js';
-import { buildPicture } from '../../simulator/report/picture/picture.js';
-import { stopText } from '../../simulator/stored/problems/stop.js';
-import { eventsOf, groupBySteps } from '../../simulator/trace/steps.js';
-import { type editMessages, editText } from './edit-texts.js';
-import { isStopped, type SpecResult } from './execute-spec.js';
-import { listRecovering } from './pending-work.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { decideVerdict } from '../../common/model/verdict.ts';
+import { type EditedRun, isChanged } from '../../explore/stepping/edited-run.ts';
+import { isCutShort, type Run } from '../../simulator/engine/run.ts';
+import type { Picture } from '../../simulator/picture/picture.ts';
+import { sentences } from '../../simulator/report/picture/local-text.ts';
+import { buildPicture } from '../../simulator/report/picture/picture.ts';
+import { stopText } from '../../simulator/stored/problems/stop.ts';
+import { eventsOf, groupBySteps } from '../../simulator/trace/steps.ts';
+import { type editMessages, editText } from './edit-texts.ts';
+import { isStopped, type SpecResult } from './execute-spec.ts';
+import { listRecovering } from './pending-work.ts';
 
 export type EditVerdict = keyof typeof editMessages.en.summary;
 

@@ -1,20 +1,20 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { maxEdits, readEdits, renameInEdit } from '../../explore/stepping/edit.js';
-import { type EditedRun, uneditedRun, withEdit } from '../../explore/stepping/edited-run.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Run } from '../../simulator/engine/run.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import { checkVariant } from '../../simulator/load/variants.js';
-import type { Report } from '../../simulator/report/report.js';
-import { explainError } from '../../simulator/run/error-texts.js';
-import { runLoadedScenario } from '../../simulator/run/run-branches.js';
-import { toCurrentName } from '../../simulator/scenario/former-names.js';
-import type { PlaygroundContext } from './context.js';
-import { editMessages } from './edit-texts.js';
-import type { RunSpec } from './run-spec.js';
-import { loadSource } from './source.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { maxEdits, readEdits, renameInEdit } from '../../explore/stepping/edit.ts';
+import { type EditedRun, uneditedRun, withEdit } from '../../explore/stepping/edited-run.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import { checkVariant } from '../../simulator/load/variants.ts';
+import type { Report } from '../../simulator/report/report.ts';
+import { explainError } from '../../simulator/run/error-texts.ts';
+import { runLoadedScenario } from '../../simulator/run/run-branches.ts';
+import { toCurrentName } from '../../simulator/scenario/former-names.ts';
+import type { PlaygroundContext } from './context.ts';
+import { editMessages } from './edit-texts.ts';
+import type { RunSpec } from './run-spec.ts';
+import { loadSource } from './source.ts';
 
 export interface SpecResult {
   readonly loaded: LoadedScenario;

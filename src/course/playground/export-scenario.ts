@@ -1,13 +1,13 @@
-import { describeRun } from '../../explore/counterexample/description.js';
-import { scheduleToYaml } from '../../explore/counterexample/schedule-yaml.js';
-import { scenarioToSave } from '../../explore/stepping/manual-run.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import type { PlaygroundContext } from './context.js';
-import { editMessages } from './edit-texts.js';
-import { invariantNames } from './edited-picture.js';
-import { executeSpec, withExplainedErrors } from './execute-spec.js';
-import type { RunSpec } from './run-spec.js';
+import { describeRun } from '../../explore/counterexample/description.ts';
+import { scheduleToYaml } from '../../explore/counterexample/schedule-yaml.ts';
+import { scenarioToSave } from '../../explore/stepping/manual-run.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import type { PlaygroundContext } from './context.ts';
+import { editMessages } from './edit-texts.ts';
+import { invariantNames } from './edited-picture.ts';
+import { executeSpec, withExplainedErrors } from './execute-spec.ts';
+import type { RunSpec } from './run-spec.ts';
 
 /**
  * Exports the edited run as a scenario whose expectations match what happened. Skipped steps are kept only if removing

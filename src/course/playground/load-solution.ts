@@ -1,20 +1,20 @@
-import { limits } from '../../common/base/limits.js';
-import type { PageMove } from '../../simulator/json-trace/page-challenge.js';
-import type { PartTexts } from '../challenge/edited-challenge.js';
-import { gradeMoves } from '../challenge/grade-moves.js';
+import { limits } from '../../common/base/limits.ts';
+import type { PageMove } from '../../simulator/json-trace/page-challenge.ts';
+import type { PartTexts } from '../challenge/edited-challenge.ts';
+import { gradeMoves } from '../challenge/grade-moves.ts';
 import {
   describeSolutionError,
   type InvalidSolution,
   locateMoveError,
   parseSolutionFile,
-} from '../challenge/solution-file.js';
-import { solutionMessages } from '../challenge/solution-texts.js';
-import { toPageMove } from './challenge-page.js';
-import type { PlaygroundContext } from './context.js';
-import { executeSpec, withExplainedErrors } from './execute-spec.js';
-import type { Source } from './run-spec.js';
-import { playSchedule } from './schedule.js';
-import { loadSource } from './source.js';
+} from '../challenge/solution-file.ts';
+import { solutionMessages } from '../challenge/solution-texts.ts';
+import { toPageMove } from './challenge-page.ts';
+import type { PlaygroundContext } from './context.ts';
+import { executeSpec, withExplainedErrors } from './execute-spec.ts';
+import type { Source } from './run-spec.ts';
+import { playSchedule } from './schedule.ts';
+import { loadSource } from './source.ts';
 
 export interface PageSolution {
   readonly texts: PartTexts;

@@ -1,8 +1,8 @@
-import type { Run } from '../../simulator/engine/run.js';
-import { findUnreadEvents } from '../../simulator/invariants/data/in-transit.js';
-import { programOf } from '../../simulator/programs/registry.js';
-import type { ProcessSpec } from '../../simulator/scenario/setup.js';
-import type { TraceEvent } from '../../simulator/trace/event.js';
+import type { Run } from '../../simulator/engine/run.ts';
+import { findUnreadEvents } from '../../simulator/invariants/data/in-transit.ts';
+import { programOf } from '../../simulator/programs/registry.ts';
+import type { ProcessSpec } from '../../simulator/scenario/setup.ts';
+import type { TraceEvent } from '../../simulator/trace/event.ts';
 
 /**
  * The consumers and pollers that an edit has left with work to do. That work may still violate an invariant, as a

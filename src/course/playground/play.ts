@@ -1,19 +1,19 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { LocalText } from '../../common/model/text.js';
-import { uneditedRun } from '../../explore/stepping/edited-run.js';
-import type { TraceDocument } from '../../simulator/json-trace/document.js';
-import { findScenarioVariant } from '../../simulator/load/variants.js';
-import { traceDocument } from '../../simulator/report/json-trace.js';
-import type { VariantInfo } from '../../simulator/scenario/variants.js';
-import { listVariantNames } from '../../simulator/suite/cases.js';
-import { withoutTestSolutions } from '../challenge/public-source.js';
-import { type Choices, listEditChoices } from './choices.js';
-import type { PlaygroundContext } from './context.js';
-import { skippedEditNotices } from './edit-texts.js';
-import { toDisplayPicture, toDisplayRun } from './edited-picture.js';
-import { executeSpec, type SpecResult } from './execute-spec.js';
-import { type RunMarks, runMarks } from './run-marks.js';
-import type { RunSpec } from './run-spec.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { uneditedRun } from '../../explore/stepping/edited-run.ts';
+import type { TraceDocument } from '../../simulator/json-trace/document.ts';
+import { findScenarioVariant } from '../../simulator/load/variants.ts';
+import { traceDocument } from '../../simulator/report/json-trace.ts';
+import type { VariantInfo } from '../../simulator/scenario/variants.ts';
+import { listVariantNames } from '../../simulator/suite/cases.ts';
+import { withoutTestSolutions } from '../challenge/public-source.ts';
+import { type Choices, listEditChoices } from './choices.ts';
+import type { PlaygroundContext } from './context.ts';
+import { skippedEditNotices } from './edit-texts.ts';
+import { toDisplayPicture, toDisplayRun } from './edited-picture.ts';
+import { executeSpec, type SpecResult } from './execute-spec.ts';
+import { type RunMarks, runMarks } from './run-marks.ts';
+import type { RunSpec } from './run-spec.ts';
 
 export interface PlaygroundRunResult {
   /** The trace of all branches, or only of the edited one. */

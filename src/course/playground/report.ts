@@ -1,9 +1,9 @@
-import { checkVariant } from '../../simulator/load/variants.js';
-import { renderText } from '../../simulator/report/run-report/render.js';
-import { runLoadedScenario } from '../../simulator/run/run-branches.js';
-import type { PlaygroundContext } from './context.js';
-import type { RunSpec } from './run-spec.js';
-import { loadSource } from './source.js';
+import { checkVariant } from '../../simulator/load/variants.ts';
+import { renderText } from '../../simulator/report/run-report/render.ts';
+import { runLoadedScenario } from '../../simulator/run/run-branches.ts';
+import type { PlaygroundContext } from './context.ts';
+import type { RunSpec } from './run-spec.ts';
+import { loadSource } from './source.ts';
 
 interface ReportRequest extends Pick<RunSpec, 'source' | 'variant'> {
   /** Like `--branch all`. */

@@ -1,14 +1,14 @@
-import { limits } from '../../common/base/limits.js';
-import type { Language } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import type { Run } from '../../simulator/engine/run.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import { wordings } from '../../simulator/messages/wordings.js';
-import { describeSqlError } from '../../simulator/report/errors/sql-error.js';
-import { runFindings } from '../../simulator/stored/problems/run-findings.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import { type FailureLocation, findFailureSpan, inBothLanguages, type TextProblem } from './text-problem.js';
+import { limits } from '../../common/base/limits.ts';
+import type { Language } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import { wordings } from '../../simulator/messages/wordings.ts';
+import { describeSqlError } from '../../simulator/report/errors/sql-error.ts';
+import { runFindings } from '../../simulator/stored/problems/run-findings.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import { type FailureLocation, findFailureSpan, inBothLanguages, type TextProblem } from './text-problem.ts';
 
 /** The editor annotations for a scenario after it has run. */
 export interface RunMarks {

@@ -1,7 +1,7 @@
 // Describes a playground run as plain data. It is stored in the URL and sent with every worker call, so the worker can
 // be terminated at any time without losing the user's work.
 
-import type { Edit } from '../../explore/stepping/edit.js';
+import type { Edit } from '../../explore/stepping/edit.ts';
 
 /** A bundled lesson by its id, or the YAML of any scenario with the files that it reads. */
 export type Source =

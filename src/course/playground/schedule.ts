@@ -1,15 +1,15 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { Picture } from '../../simulator/picture/picture.js';
-import { buildBoard, type ScheduleBoard } from '../../simulator/picture/schedule-board.js';
-import { operationOf } from '../../simulator/programs/inline/code.js';
-import { listProcessInstructions } from '../../simulator/programs/inline/programs.js';
-import type { ScheduleChallenge } from '../../simulator/scenario/challenge.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { gradeSchedule, type ScheduleGrade } from '../challenge/schedule.js';
-import type { PlaygroundContext } from './context.js';
-import { withExplainedErrors } from './execute-spec.js';
-import type { Source } from './run-spec.js';
-import { loadSource } from './source.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { Picture } from '../../simulator/picture/picture.ts';
+import { buildBoard, type ScheduleBoard } from '../../simulator/picture/schedule-board.ts';
+import { operationOf } from '../../simulator/programs/inline/code.ts';
+import { listProcessInstructions } from '../../simulator/programs/inline/programs.ts';
+import type { ScheduleChallenge } from '../../simulator/scenario/challenge.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { gradeSchedule, type ScheduleGrade } from '../challenge/schedule.ts';
+import type { PlaygroundContext } from './context.ts';
+import { withExplainedErrors } from './execute-spec.ts';
+import type { Source } from './run-spec.ts';
+import { loadSource } from './source.ts';
 
 /** @throws UsageError or SetupAborted */
 export async function playSchedule(

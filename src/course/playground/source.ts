@@ -1,14 +1,14 @@
-import { limits } from '../../common/base/limits.js';
-import { UsageError } from '../../common/model/errors.js';
-import type { Language } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { findSimilarNames } from '../../common/yaml/nearest.js';
-import { catalog } from '../../simulator/catalog/catalog.js';
-import { type LoadedScenario, loadFile, parseFile } from '../../simulator/load/load.js';
-import { readScenario, type ScenarioFile } from '../../simulator/load/scenario-files.js';
-import { simulatorMessages } from '../../simulator/messages/simulator-messages.js';
-import type { Source } from './run-spec.js';
-import { withoutStaleExpectations } from './stale-expectations.js';
+import { limits } from '../../common/base/limits.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import type { Language } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { findSimilarNames } from '../../common/yaml/nearest.ts';
+import { catalog } from '../../simulator/catalog/catalog.ts';
+import { type LoadedScenario, loadFile, parseFile } from '../../simulator/load/load.ts';
+import { readScenario, type ScenarioFile } from '../../simulator/load/scenario-files.ts';
+import { simulatorMessages } from '../../simulator/messages/simulator-messages.ts';
+import type { Source } from './run-spec.ts';
+import { withoutStaleExpectations } from './stale-expectations.ts';
 
 const mebibyte = 1024 * 1024;
 

@@ -1,8 +1,8 @@
-import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { parseFile } from '../../simulator/load/load.js';
-import type { ScenarioFile } from '../../simulator/load/scenario-files.js';
-import { blankExpectations } from '../../simulator/scenario/blank-expectations.js';
+import { type Diagnostic, isWarning } from '../../common/model/diagnostic.ts';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import { parseFile } from '../../simulator/load/load.ts';
+import type { ScenarioFile } from '../../simulator/load/scenario-files.ts';
+import { blankExpectations } from '../../simulator/scenario/blank-expectations.ts';
 
 /**
  * Removes expectations that refer to something that an edit deleted, so that the playground can still run the scenario.

@@ -1,8 +1,8 @@
-import type { Span } from '../../common/model/diagnostic.js';
-import { textOffset } from '../../common/model/sql.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { FailedStatement } from '../../simulator/engine/scenario-failed.js';
-import { type Wording, wordings } from '../../simulator/messages/wordings.js';
+import type { Span } from '../../common/model/diagnostic.ts';
+import { textOffset } from '../../common/model/sql.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { FailedStatement } from '../../simulator/engine/scenario-failed.ts';
+import { type Wording, wordings } from '../../simulator/messages/wordings.ts';
 
 /** A message about a scenario's text. */
 export interface TextProblem {

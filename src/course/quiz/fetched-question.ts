@@ -1,9 +1,9 @@
-import { fetchedRecords } from '../../simulator/trace/fetched-records.js';
-import { isAborted, isCommitted } from '../../simulator/trace/partition-state.js';
-import { emptyFetchReason } from '../../simulator/trace/step-facts.js';
-import { operationsSentByStep, type StepEvents } from '../../simulator/trace/steps.js';
-import type { WorldState } from '../../simulator/trace/world-state.js';
-import { numberOptions } from './number-options.js';
+import { fetchedRecords } from '../../simulator/trace/fetched-records.ts';
+import { isAborted, isCommitted } from '../../simulator/trace/partition-state.ts';
+import { emptyFetchReason } from '../../simulator/trace/step-facts.ts';
+import { operationsSentByStep, type StepEvents } from '../../simulator/trace/steps.ts';
+import type { WorldState } from '../../simulator/trace/world-state.ts';
+import { numberOptions } from './number-options.ts';
 
 /**
  * Asks how many records an actor's fetch returns, if that depends on its isolation level. `world` is the state after

@@ -1,18 +1,18 @@
-import { isLoss } from '../../common/model/fault.js';
-import { OUTCOMES } from '../../common/model/names.js';
-import type { PartitionRef } from '../../common/model/place-text.js';
-import { parseRowCount } from '../../common/model/sql.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { QUESTION_KINDS, type QuestionKind } from '../../simulator/messages/question-kinds.js';
-import { statementKindOf } from '../../simulator/programs/operations.js';
-import type { OperationDone, RecordRef, StepBegan, TraceEvent } from '../../simulator/trace/event.js';
-import { fetchedRecords } from '../../simulator/trace/fetched-records.js';
-import type { PartitionState } from '../../simulator/trace/partition-state.js';
-import { isOneWay } from '../../simulator/trace/step-facts.js';
-import { eventsOf, groupBySteps, type StepEvents } from '../../simulator/trace/steps.js';
-import { WorldState } from '../../simulator/trace/world-state.js';
-import { fetchedQuestion } from './fetched-question.js';
-import { numberOptions } from './number-options.js';
+import { isLoss } from '../../common/model/fault.ts';
+import { OUTCOMES } from '../../common/model/names.ts';
+import type { PartitionRef } from '../../common/model/place-text.ts';
+import { parseRowCount } from '../../common/model/sql.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { QUESTION_KINDS, type QuestionKind } from '../../simulator/messages/question-kinds.ts';
+import { statementKindOf } from '../../simulator/programs/operations.ts';
+import type { OperationDone, RecordRef, StepBegan, TraceEvent } from '../../simulator/trace/event.ts';
+import { fetchedRecords } from '../../simulator/trace/fetched-records.ts';
+import type { PartitionState } from '../../simulator/trace/partition-state.ts';
+import { isOneWay } from '../../simulator/trace/step-facts.ts';
+import { eventsOf, groupBySteps, type StepEvents } from '../../simulator/trace/steps.ts';
+import { WorldState } from '../../simulator/trace/world-state.ts';
+import { fetchedQuestion } from './fetched-question.ts';
+import { numberOptions } from './number-options.ts';
 
 /** A question whose answer is in the trace. */
 export interface Question {

@@ -1,13 +1,13 @@
-import type { AuthoredQuestion } from '../../simulator/catalog/questions.js';
-import { runsDefaultVariants } from '../../simulator/engine/participants/running-variants.js';
-import type { Run } from '../../simulator/engine/run.js';
-import type { Formatter } from '../../simulator/report/formatter.js';
-import { stepText } from '../../simulator/report/listing/step-text.js';
-import { toSentence } from '../../simulator/report/quiz-answer.js';
-import type { RunReport } from '../../simulator/report/run-report/run-report.js';
-import { statementLines } from '../../simulator/report/run-report/step.js';
-import { groupBySteps } from '../../simulator/trace/steps.js';
-import { generateQuestions, type Question } from './question.js';
+import type { AuthoredQuestion } from '../../simulator/catalog/questions.ts';
+import { runsDefaultVariants } from '../../simulator/engine/participants/running-variants.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { Formatter } from '../../simulator/report/formatter.ts';
+import { stepText } from '../../simulator/report/listing/step-text.ts';
+import { toSentence } from '../../simulator/report/quiz-answer.ts';
+import type { RunReport } from '../../simulator/report/run-report/run-report.ts';
+import { statementLines } from '../../simulator/report/run-report/step.ts';
+import { groupBySteps } from '../../simulator/trace/steps.ts';
+import { generateQuestions, type Question } from './question.ts';
 
 /** A possible answer. `code` selects it when answers come from a file or a pipe. */
 interface Option {

@@ -1,14 +1,14 @@
 // The output of `list`. Lesson summaries are shown only with `isLong`, because they reveal quiz answers.
 
-import { type Language, toOneLine } from '../../common/model/text.js';
-import { wrapHanging, wrapParagraph } from '../../common/text/layout.js';
-import { createPalette } from '../../common/text/paint.js';
-import { adaptExample } from '../../common/text/shell.js';
-import { shorten } from '../../common/text/shorten.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { type CatalogEntry, type Chapter, type Course, courseLessons } from '../../simulator/catalog/course.js';
-import { courseWordings } from '../messages/course-wordings.js';
-import { pathWordings } from '../messages/path-wordings.js';
+import { type Language, toOneLine } from '../../common/model/text.ts';
+import { wrapHanging, wrapParagraph } from '../../common/text/layout.ts';
+import { createPalette } from '../../common/text/paint.ts';
+import { adaptExample } from '../../common/text/shell.ts';
+import { shorten } from '../../common/text/shorten.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { type CatalogEntry, type Chapter, type Course, courseLessons } from '../../simulator/catalog/course.ts';
+import { courseWordings } from '../messages/course-wordings.ts';
+import { pathWordings } from '../messages/path-wordings.ts';
 import {
   firstThatFits,
   type Hint,
@@ -17,7 +17,7 @@ import {
   lessonLines,
   runArguments,
   toText,
-} from './list-layout.js';
+} from './list-layout.ts';
 import {
   formatChallenge,
   furtherReadingLines,
@@ -25,7 +25,7 @@ import {
   pathOverviews,
   recapHints,
   renderPath,
-} from './path-list.js';
+} from './path-list.ts';
 
 /** The lessons in course order, as JSON. */
 export function renderCatalogJson(chapters: readonly Pick<Chapter, 'id' | 'lessons'>[], language: Language): string {

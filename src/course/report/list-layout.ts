@@ -1,9 +1,9 @@
 // Layout helpers shared by the sections of `list`.
 
-import { type Language, toOneLine } from '../../common/model/text.js';
-import { padEnd, wrapHanging, wrapParagraph } from '../../common/text/layout.js';
-import { type ColorLevel, createPalette } from '../../common/text/paint.js';
-import type { CatalogEntry } from '../../simulator/catalog/course.js';
+import { type Language, toOneLine } from '../../common/model/text.ts';
+import { padEnd, wrapHanging, wrapParagraph } from '../../common/text/layout.ts';
+import { type ColorLevel, createPalette } from '../../common/text/paint.ts';
+import type { CatalogEntry } from '../../simulator/catalog/course.ts';
 
 export interface ListOptions {
   readonly language: Language;

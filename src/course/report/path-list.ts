@@ -1,9 +1,9 @@
 // Renders the learning path for `list`.
 
-import { toOneLine } from '../../common/model/text.js';
-import { padEnd, widthOf, wrapHanging, wrapParagraph } from '../../common/text/layout.js';
-import { createPalette } from '../../common/text/paint.js';
-import { shorten } from '../../common/text/shorten.js';
+import { toOneLine } from '../../common/model/text.ts';
+import { padEnd, widthOf, wrapHanging, wrapParagraph } from '../../common/text/layout.ts';
+import { createPalette } from '../../common/text/paint.ts';
+import { shorten } from '../../common/text/shorten.ts';
 import {
   type CatalogEntry,
   type Course,
@@ -12,11 +12,11 @@ import {
   type PathStop,
   pathStops,
   stopEntries,
-} from '../../simulator/catalog/course.js';
-import { courseWordings } from '../messages/course-wordings.js';
-import { pathWordings } from '../messages/path-wordings.js';
-import { findPathPosition, totalMinutes } from '../path.js';
-import { wrapRecap } from '../recap.js';
+} from '../../simulator/catalog/course.ts';
+import { courseWordings } from '../messages/course-wordings.ts';
+import { pathWordings } from '../messages/path-wordings.ts';
+import { findPathPosition, totalMinutes } from '../path.ts';
+import { wrapRecap } from '../recap.ts';
 import {
   firstThatFits,
   type Hint,
@@ -25,7 +25,7 @@ import {
   lessonLines,
   runArguments,
   toText,
-} from './list-layout.js';
+} from './list-layout.ts';
 
 /** Caps the width to keep lesson durations close to their titles. */
 const maxOverviewWidth = 100;

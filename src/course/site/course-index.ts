@@ -1,11 +1,11 @@
-import { escapeHtml, htmlDocument, type PageCode } from '../../common/html/markup.js';
-import { LANGUAGES, type Language, type LocalText } from '../../common/model/text.js';
-import { bundledCourseId, type Chapter, type Course, courseLessons } from '../../simulator/catalog/course.js';
-import { toAnswerKey } from '../gradebook/lesson-scores.js';
-import { maxNameLength } from '../results-file.js';
-import { lessonAttributes, lessonLink, lessonUrl, renderBilingual } from './course-markup.js';
-import { backToPath, challengeLine, pathParts } from './course-path.js';
-import { renderDuplicatePicture } from './duplicate-picture.js';
+import { escapeHtml, htmlDocument, type PageCode } from '../../common/html/markup.ts';
+import { LANGUAGES, type Language, type LocalText } from '../../common/model/text.ts';
+import { bundledCourseId, type Chapter, type Course, courseLessons } from '../../simulator/catalog/course.ts';
+import { toAnswerKey } from '../gradebook/lesson-scores.ts';
+import { maxNameLength } from '../results-file.ts';
+import { lessonAttributes, lessonLink, lessonUrl, renderBilingual } from './course-markup.ts';
+import { backToPath, challengeLine, pathParts } from './course-path.ts';
+import { renderDuplicatePicture } from './duplicate-picture.ts';
 
 const labels = {
   start: { en: 'Start the first lesson', ru: 'Начать с первого урока' },

@@ -1,8 +1,8 @@
 // Markup helpers shared by the sections of the table of contents.
 
-import { escapeHtml } from '../../common/html/markup.js';
-import { LANGUAGES, type LocalText, toOneLine } from '../../common/model/text.js';
-import type { CatalogEntry } from '../../simulator/catalog/course.js';
+import { escapeHtml } from '../../common/html/markup.ts';
+import { LANGUAGES, type LocalText, toOneLine } from '../../common/model/text.ts';
+import type { CatalogEntry } from '../../simulator/catalog/course.ts';
 
 export function lessonUrl(id: string): string {
   return `${id}.html`;

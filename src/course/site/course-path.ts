@@ -1,6 +1,6 @@
 // Renders the learning path in a site's table of contents.
 
-import type { Language } from '../../common/model/text.js';
+import type { Language } from '../../common/model/text.ts';
 import {
   type CatalogEntry,
   type Course,
@@ -8,10 +8,10 @@ import {
   type FinalStop,
   type PathStop,
   pathStops,
-} from '../../simulator/catalog/course.js';
-import { pathWordings } from '../messages/path-wordings.js';
-import { totalMinutes } from '../path.js';
-import { lessonAttributes, lessonLink, renderBilingual } from './course-markup.js';
+} from '../../simulator/catalog/course.ts';
+import { pathWordings } from '../messages/path-wordings.ts';
+import { totalMinutes } from '../path.ts';
+import { lessonAttributes, lessonLink, renderBilingual } from './course-markup.ts';
 
 const labels = {
   back: { en: 'The path continues:', ru: 'Дальше по маршруту:' },

@@ -1,20 +1,20 @@
-import type { PostgresEngine } from '../../servers/engine.js';
-import { catalog } from '../../simulator/catalog/catalog.js';
-import { currentCourse, customCourse } from '../../simulator/catalog/current-course.js';
-import { overallVerdict } from '../../simulator/engine/run.js';
-import { filesToAttach } from '../../simulator/load/attached-files.js';
-import { type LoadedScenario, loadFile } from '../../simulator/load/load.js';
-import { readScenario } from '../../simulator/load/scenario-files.js';
-import { traceDocument } from '../../simulator/report/json-trace.js';
-import type { Report } from '../../simulator/report/report.js';
-import { declaredVariants, runVariants } from '../../simulator/run/run-variants.js';
-import { listVariantNames } from '../../simulator/suite/cases.js';
-import { repeatsSolution, withoutSolutions, withoutTestSolutions } from '../challenge/public-source.js';
-import { checkSubtests } from '../challenge/skipped-subtests.js';
-import { courseCommandMessages } from '../messages/course-command-messages.js';
-import { courseMessages } from '../messages/course-messages.js';
-import { toPageChallenge } from '../playground/challenge-page.js';
-import { type CourseOptions, courseSite, type PlaygroundScenario, type Site } from './site.js';
+import type { PostgresEngine } from '../../servers/engine.ts';
+import { catalog } from '../../simulator/catalog/catalog.ts';
+import { currentCourse, customCourse } from '../../simulator/catalog/current-course.ts';
+import { overallVerdict } from '../../simulator/engine/run.ts';
+import { filesToAttach } from '../../simulator/load/attached-files.ts';
+import { type LoadedScenario, loadFile } from '../../simulator/load/load.ts';
+import { readScenario } from '../../simulator/load/scenario-files.ts';
+import { traceDocument } from '../../simulator/report/json-trace.ts';
+import type { Report } from '../../simulator/report/report.ts';
+import { declaredVariants, runVariants } from '../../simulator/run/run-variants.ts';
+import { listVariantNames } from '../../simulator/suite/cases.ts';
+import { repeatsSolution, withoutSolutions, withoutTestSolutions } from '../challenge/public-source.ts';
+import { checkSubtests } from '../challenge/skipped-subtests.ts';
+import { courseCommandMessages } from '../messages/course-command-messages.ts';
+import { courseMessages } from '../messages/course-messages.ts';
+import { toPageChallenge } from '../playground/challenge-page.ts';
+import { type CourseOptions, courseSite, type PlaygroundScenario, type Site } from './site.ts';
 
 /** Returns the site for the current course. Its lessons share one PostgreSQL instance, so they run one at a time. */
 export function currentCourseSite(

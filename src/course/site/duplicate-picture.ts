@@ -1,7 +1,7 @@
 // The picture on the first screen of the bundled course: one record is delivered twice, so Boris pays twice.
 
-import type { LocalText } from '../../common/model/text.js';
-import { renderBilingual } from './course-markup.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { renderBilingual } from './course-markup.ts';
 
 const labels = {
   first: { en: 'charges, then crashes', ru: 'списал и упал' },

@@ -1,5 +1,5 @@
-import { escapeHtml } from '../../common/html/markup.js';
-import { LANGUAGES, type LocalText } from '../../common/model/text.js';
+import { escapeHtml } from '../../common/html/markup.ts';
+import { LANGUAGES, type LocalText } from '../../common/model/text.ts';
 
 /** The inbox-sim package tarball, stored next to the site's pages. */
 export const tarballFileName = 'inbox-sim.tgz';

@@ -1,8 +1,8 @@
 // Describes a site's files to its service worker, which uses that to reject an outdated or half-uploaded file.
 
 import { platform } from '#platform';
-import { readBundle } from '../../simulator/report/html/page.js';
-import type { OfflineFiles, OfflineVersion } from './offline.js';
+import { readBundle } from '../../simulator/report/html/page.ts';
+import type { OfflineFiles, OfflineVersion } from './offline.ts';
 
 export type Content = string | Uint8Array;
 type MakeContent = () => Content | Promise<Content>;

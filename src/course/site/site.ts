@@ -1,24 +1,24 @@
 // The files of a site. `inbox-sim site` writes them and `inbox-sim open` serves them.
 
 import { platform } from '#platform';
-import { plainCode, playgroundCode } from '../../common/html/markup.js';
-import type { Language } from '../../common/model/text.js';
-import { type Course, courseEntries, courseLessons, stopEntries } from '../../simulator/catalog/course.js';
+import { plainCode, playgroundCode } from '../../common/html/markup.ts';
+import type { Language } from '../../common/model/text.ts';
+import { type Course, courseEntries, courseLessons, stopEntries } from '../../simulator/catalog/course.ts';
 import {
   lessonAfterChallenge,
   nextInCourse,
   nextOnPath,
   type Suggestion,
-} from '../../simulator/catalog/course-suggestions.js';
-import type { PageCourse, PageData } from '../../simulator/json-trace/page-data.js';
-import { readBundle, renderPage } from '../../simulator/report/html/page.js';
-import { localText, sentence } from '../../simulator/report/picture/local-text.js';
-import { pathWordings } from '../messages/path-wordings.js';
-import { renderCourseIndex } from './course-index.js';
-import { lessonUrl } from './course-markup.js';
-import { installSection, tarballFileName } from './install-section.js';
-import { serviceWorkerAddress } from './offline.js';
-import { type Content, renderServiceWorker, trackRevisions } from './site-version.js';
+} from '../../simulator/catalog/course-suggestions.ts';
+import type { PageCourse, PageData } from '../../simulator/json-trace/page-data.ts';
+import { readBundle, renderPage } from '../../simulator/report/html/page.ts';
+import { localText, sentence } from '../../simulator/report/picture/local-text.ts';
+import { pathWordings } from '../messages/path-wordings.ts';
+import { renderCourseIndex } from './course-index.ts';
+import { lessonUrl } from './course-markup.ts';
+import { installSection, tarballFileName } from './install-section.ts';
+import { serviceWorkerAddress } from './offline.ts';
+import { type Content, renderServiceWorker, trackRevisions } from './site-version.ts';
 
 export type { Content };
 

@@ -1,11 +1,11 @@
 import { platform } from '#platform';
-import { commonMessages, fileErrorText } from '../../common/messages/common-messages.js';
-import { currentLanguage } from '../../common/messages/language.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { TraceDocument } from '../../simulator/json-trace/document.js';
-import { readTraceDocument, type TraceReadResult, traceSizeProblem } from '../../simulator/json-trace/read-document.js';
-import { courseCommandMessages } from '../messages/course-command-messages.js';
+import { commonMessages, fileErrorText } from '../../common/messages/common-messages.ts';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { TraceDocument } from '../../simulator/json-trace/document.ts';
+import { readTraceDocument, type TraceReadResult, traceSizeProblem } from '../../simulator/json-trace/read-document.ts';
+import { courseCommandMessages } from '../messages/course-command-messages.ts';
 
 /** @throws UsageError if the file is not a JSON trace. */
 export function readTraceFile(path: string): TraceDocument {

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import { languageOption } from '../../cli/shared-options.js';
-import { explainMessages } from '../messages/explain-messages.js';
-import type { ExplainFlags } from './explain.js';
+import { languageOption } from '../../cli/shared-options.ts';
+import { explainMessages } from '../messages/explain-messages.ts';
+import type { ExplainFlags } from './explain.ts';
 
 export function addExplain(program: Command, setExitCode: (code: number) => void): void {
   const { help } = explainMessages();
@@ -11,6 +11,6 @@ export function addExplain(program: Command, setExitCode: (code: number) => void
     .argument('[term...]', help.explain.term)
     .addOption(languageOption())
     .action(async (term: string[], flags: ExplainFlags) =>
-      setExitCode(await (await import('./explain.js')).explain(term, flags)),
+      setExitCode(await (await import('./explain.ts')).explain(term, flags)),
     );
 }

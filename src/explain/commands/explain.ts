@@ -1,17 +1,17 @@
-import { standardOutput } from '../../cli/output.js';
-import { detectDisplay, findChosenLanguage, resolveLanguage } from '../../cli/terminal/terminal.js';
-import { withLauncher } from '../../common/api/launcher.js';
-import { UsageError } from '../../common/model/errors.js';
-import type { Language } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { findSimilarNames } from '../../common/yaml/nearest.js';
-import { catalog } from '../../simulator/catalog/catalog.js';
-import { renderFoundLessons, renderTermList, renderTerms } from '../explain.js';
-import { searchLessons } from '../lesson-search.js';
-import { bundledLessonTexts } from '../lesson-texts.js';
-import { findMeanings, isKey, suggestedNames } from '../meanings.js';
-import { explainWordings, findTerms } from '../terms.js';
-import { isVerifyTerm } from '../verify-terms.js';
+import { standardOutput } from '../../cli/output.ts';
+import { detectDisplay, findChosenLanguage, resolveLanguage } from '../../cli/terminal/terminal.ts';
+import { withLauncher } from '../../common/api/launcher.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import type { Language } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { findSimilarNames } from '../../common/yaml/nearest.ts';
+import { catalog } from '../../simulator/catalog/catalog.ts';
+import { renderFoundLessons, renderTermList, renderTerms } from '../explain.ts';
+import { searchLessons } from '../lesson-search.ts';
+import { bundledLessonTexts } from '../lesson-texts.ts';
+import { findMeanings, isKey, suggestedNames } from '../meanings.ts';
+import { explainWordings, findTerms } from '../terms.ts';
+import { isVerifyTerm } from '../verify-terms.ts';
 
 export interface ExplainFlags {
   readonly lang?: string;

@@ -1,8 +1,8 @@
-import type { PlaygroundContext } from '../../course/playground/context.js';
-import { describeWord } from './descriptions.js';
-import { type Cursor, ITEM, MERGE, Outline, pathOf } from './outline.js';
-import { allowedTypes, childSchema, type SchemaNode, schemaNodeAt } from './schema-place.js';
-import { type CompletionContext, commandsAt, keysAt, valuesAt, type Word } from './words.js';
+import type { PlaygroundContext } from '../../course/playground/context.ts';
+import { describeWord } from './descriptions.ts';
+import { type Cursor, ITEM, MERGE, Outline, pathOf } from './outline.ts';
+import { allowedTypes, childSchema, type SchemaNode, schemaNodeAt } from './schema-place.ts';
+import { type CompletionContext, commandsAt, keysAt, valuesAt, type Word } from './words.ts';
 
 export interface Suggestion extends Omit<Word, 'meaning'> {
   readonly kind: 'key' | 'value';

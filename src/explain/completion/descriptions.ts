@@ -1,6 +1,6 @@
-import type { Language } from '../../common/model/text.js';
-import { allMeanings } from '../meanings.js';
-import type { Term } from '../term.js';
+import type { Language } from '../../common/model/text.ts';
+import { allMeanings } from '../meanings.ts';
+import type { Term } from '../term.ts';
 
 const termsByLanguage: Partial<Record<Language, ReadonlyMap<string, readonly Term[]>>> = {};
 

@@ -1,7 +1,7 @@
 // Reads the nesting of half-typed YAML. A YAML parser lets an open quote or bracket swallow the lines below it; here a
 // value always ends where its indentation ends.
 
-import { runKeys } from '../../simulator/scenario/grammar/step.js';
+import { runKeys } from '../../simulator/scenario/grammar/step.ts';
 
 export const ITEM = '-';
 export const MERGE = '<<';

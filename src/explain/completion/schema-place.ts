@@ -1,6 +1,6 @@
-import type { JsonSchema } from '../../common/yaml/rules.js';
-import { scenario } from '../../simulator/scenario/grammar/scenario.js';
-import { ITEM } from './outline.js';
+import type { JsonSchema } from '../../common/yaml/rules.ts';
+import { scenario } from '../../simulator/scenario/grammar/scenario.ts';
+import { ITEM } from './outline.ts';
 
 /** What the scenario's JSON Schema allows at a path. */
 export interface SchemaNode {

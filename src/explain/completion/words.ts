@@ -1,23 +1,23 @@
 // The words that are valid at a position: those in the JSON Schema, and names that only the linker checks.
 
-import { limits } from '../../common/base/limits.js';
-import { DELAY_KINDS } from '../../common/model/fault.js';
-import { nameInstances } from '../../common/model/instance-name.js';
-import { INVARIANTS, NEXT_LINE, RESET_POLICIES } from '../../common/model/names.js';
-import type { LocalText } from '../../common/model/text.js';
-import { brokerSettings, topicSettings } from '../../servers/kafka/config/broker-config.js';
-import { consumerSettings, producerSettings } from '../../servers/kafka/config/client-config.js';
-import type { Settings } from '../../servers/kafka/config/settings.js';
-import { tableKeys } from '../../simulator/invariants/data/spec.js';
-import { listCommands } from '../../simulator/programs/inline/commands.js';
-import { inlinePrograms } from '../../simulator/programs/inline/programs.js';
-import { sqlVerbs } from '../../simulator/programs/inline/sql-words.js';
-import { allOperations, programOperations } from '../../simulator/programs/operations.js';
-import { programs } from '../../simulator/programs/registry.js';
-import { builtInSchemas } from '../../simulator/programs/schemas.js';
-import { ruleByProgram } from '../../simulator/scenario/grammar/process.js';
-import { nodesAt, type OutlineNode } from './outline.js';
-import { allowedKeys, allowedValues, type SchemaNode } from './schema-place.js';
+import { limits } from '../../common/base/limits.ts';
+import { DELAY_KINDS } from '../../common/model/fault.ts';
+import { nameInstances } from '../../common/model/instance-name.ts';
+import { INVARIANTS, NEXT_LINE, RESET_POLICIES } from '../../common/model/names.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { brokerSettings, topicSettings } from '../../servers/kafka/config/broker-config.ts';
+import { consumerSettings, producerSettings } from '../../servers/kafka/config/client-config.ts';
+import type { Settings } from '../../servers/kafka/config/settings.ts';
+import { tableKeys } from '../../simulator/invariants/data/spec.ts';
+import { listCommands } from '../../simulator/programs/inline/commands.ts';
+import { inlinePrograms } from '../../simulator/programs/inline/programs.ts';
+import { sqlVerbs } from '../../simulator/programs/inline/sql-words.ts';
+import { allOperations, programOperations } from '../../simulator/programs/operations.ts';
+import { programs } from '../../simulator/programs/registry.ts';
+import { builtInSchemas } from '../../simulator/programs/schemas.ts';
+import { ruleByProgram } from '../../simulator/scenario/grammar/process.ts';
+import { nodesAt, type OutlineNode } from './outline.ts';
+import { allowedKeys, allowedValues, type SchemaNode } from './schema-place.ts';
 
 export interface Word {
   readonly label: string;

@@ -1,4 +1,4 @@
-import type * as en from './basics.en.js';
+import type * as en from './basics.en.ts';
 
 export const basics = {
   serve: {

@@ -1,4 +1,4 @@
-import type { DiagnosticCode } from '../../common/model/diagnostic.js';
+import type { DiagnosticCode } from '../../common/model/diagnostic.ts';
 
 /** What a diagnostic means, and why it matters. */
 export interface Meaning {

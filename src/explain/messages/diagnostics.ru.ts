@@ -1,4 +1,4 @@
-import type * as en from './diagnostics.en.js';
+import type * as en from './diagnostics.en.ts';
 
 export const diagnostics = {
   'yaml-syntax': {

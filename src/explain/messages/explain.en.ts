@@ -1,14 +1,14 @@
-import type { Outcome } from '../../common/model/names.js';
-import type { TermKind } from '../term-kinds.js';
-import { diagnostics } from './diagnostics.en.js';
-import { identifiers } from './identifiers.en.js';
-import { operations } from './operations.en.js';
-import { sqlStates } from './postgres.en.js';
-import { settings } from './settings.en.js';
-import { setupKeys } from './setup-keys.en.js';
-import { stepKeys } from './step-keys.en.js';
-import { verify } from './verify.en.js';
-import { words } from './words.en.js';
+import type { Outcome } from '../../common/model/names.ts';
+import type { TermKind } from '../term-kinds.ts';
+import { diagnostics } from './diagnostics.en.ts';
+import { identifiers } from './identifiers.en.ts';
+import { operations } from './operations.en.ts';
+import { sqlStates } from './postgres.en.ts';
+import { settings } from './settings.en.ts';
+import { setupKeys } from './setup-keys.en.ts';
+import { stepKeys } from './step-keys.en.ts';
+import { verify } from './verify.en.ts';
+import { words } from './words.en.ts';
 
 const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: string }>> = {
   word: { one: 'term', many: 'terms' },

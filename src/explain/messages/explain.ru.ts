@@ -1,14 +1,14 @@
-import { diagnostics } from './diagnostics.ru.js';
-import type { en } from './explain.en.js';
-import { identifiers } from './identifiers.ru.js';
-import { operations } from './operations.ru.js';
-import { sqlStates } from './postgres.ru.js';
-import { serviceKeys } from './service-keys.ru.js';
-import { settings } from './settings.ru.js';
-import { setupKeys } from './setup-keys.ru.js';
-import { stepKeys } from './step-keys.ru.js';
-import { verify } from './verify.ru.js';
-import { words } from './words.ru.js';
+import { diagnostics } from './diagnostics.ru.ts';
+import type { en } from './explain.en.ts';
+import { identifiers } from './identifiers.ru.ts';
+import { operations } from './operations.ru.ts';
+import { sqlStates } from './postgres.ru.ts';
+import { serviceKeys } from './service-keys.ru.ts';
+import { settings } from './settings.ru.ts';
+import { setupKeys } from './setup-keys.ru.ts';
+import { stepKeys } from './step-keys.ru.ts';
+import { verify } from './verify.ru.ts';
+import { words } from './words.ru.ts';
 
 export const ru = {
   kinds: {

@@ -1,4 +1,4 @@
-import type * as en from './identifiers.en.js';
+import type * as en from './identifiers.en.ts';
 
 export const identifiers = {
   ProcessHistoryOnce:

@@ -1,4 +1,4 @@
-import type { CommandOperation } from '../../common/model/names.js';
+import type { CommandOperation } from '../../common/model/names.ts';
 
 /** What each operation does, including the named statements of programs. */
 export const operations: Readonly<Record<string, string> & Record<CommandOperation, string>> = {

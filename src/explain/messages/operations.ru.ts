@@ -1,4 +1,4 @@
-import type { CommandOperation } from '../../common/model/names.js';
+import type { CommandOperation } from '../../common/model/names.ts';
 
 export const operations: Readonly<Record<string, string> & Record<CommandOperation, string>> = {
   begin: 'Открывает транзакцию в PostgreSQL.',

@@ -1,4 +1,4 @@
-import type * as en from './patterns.en.js';
+import type * as en from './patterns.en.ts';
 
 export const patterns = {
   'fault injection': {

@@ -1,4 +1,4 @@
-import type * as en from './postgres.en.js';
+import type * as en from './postgres.en.ts';
 
 export const postgresWords = {
   'isolation level': {

@@ -1,4 +1,4 @@
-import { kinds } from '../../verify/messages/kinds.en.js';
+import { kinds } from '../../verify/messages/kinds.en.ts';
 
 /** Descriptions of `verify` outcomes and schedule kinds. */
 export const verify = {

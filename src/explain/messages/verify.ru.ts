@@ -1,5 +1,5 @@
-import { kinds } from '../../verify/messages/kinds.ru.js';
-import type { verify as en } from './verify.en.js';
+import { kinds } from '../../verify/messages/kinds.ru.ts';
+import type { verify as en } from './verify.en.ts';
 
 export const verify = {
   concepts: {

@@ -1,8 +1,8 @@
-import { FAULT_KINDS } from '../../common/model/fault.js';
-import { glossary } from '../../simulator/messages/glossary.en.js';
-import { basics } from './basics.en.js';
-import { patterns } from './patterns.en.js';
-import { postgresWords } from './postgres.en.js';
+import { FAULT_KINDS } from '../../common/model/fault.ts';
+import { glossary } from '../../simulator/messages/glossary.en.ts';
+import { basics } from './basics.en.ts';
+import { patterns } from './patterns.en.ts';
+import { postgresWords } from './postgres.en.ts';
 
 /** Messaging and simulator terms, in the order in which `explain` lists them. */
 export const words = {

@@ -1,9 +1,9 @@
-import { FAULT_KINDS } from '../../common/model/fault.js';
-import { glossary } from '../../simulator/messages/glossary.ru.js';
-import { basics } from './basics.ru.js';
-import { patterns } from './patterns.ru.js';
-import { postgresWords } from './postgres.ru.js';
-import type * as en from './words.en.js';
+import { FAULT_KINDS } from '../../common/model/fault.ts';
+import { glossary } from '../../simulator/messages/glossary.ru.ts';
+import { basics } from './basics.ru.ts';
+import { patterns } from './patterns.ru.ts';
+import { postgresWords } from './postgres.ru.ts';
+import type * as en from './words.en.ts';
 
 export const words = {
   ...glossary,

@@ -1,6 +1,6 @@
-import type { SearchFault } from '../../common/model/fault.js';
-import type { Condition } from '../../common/model/survives.js';
-import type { ScenarioOptions } from '../../simulator/api/scenario-types.js';
+import type { SearchFault } from '../../common/model/fault.ts';
+import type { Condition } from '../../common/model/survives.ts';
+import type { ScenarioOptions } from '../../simulator/api/scenario-types.ts';
 
 /** The options and their defaults match the flags of `inbox-sim explore`. */
 export interface ExploreOptions

@@ -8,33 +8,33 @@ import {
   type OptionChecks,
   shapeCheck,
   stringCheck,
-} from '../../common/api/arguments.js';
-import { enableYielding } from '../../common/base/event-loop.js';
-import { ModuleStopped } from '../../common/model/errors.js';
-import { SEARCH_FAULTS } from '../../common/model/fault.js';
-import { escapeMultiline } from '../../common/text/visible.js';
-import { listEntries, withPrograms } from '../../javascript/api/with-programs.js';
-import { limitRanges, withoutScenarioTimeout } from '../../servers/postgres/limit-options.js';
-import { scenarioChecks } from '../../simulator/api/run-scenario.js';
-import { withServer } from '../../simulator/api/scenario-server.js';
-import { inlineName } from '../../simulator/api/scenario-source.js';
-import type { ScenarioSource } from '../../simulator/api/scenario-types.js';
-import { pathArgument, suggestCommand } from '../../simulator/api/suggest-command.js';
-import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.js';
-import type { LoadedScenario } from '../../simulator/load/load.js';
-import { explainError } from '../../simulator/run/error-texts.js';
-import { explainStoppedSearch } from '../error-texts.js';
-import { exploreBounds } from '../explore-defaults.js';
-import { listFailures } from '../report/checked.js';
-import { type ExplorationWithToken, explorationDocument } from '../report/json.js';
-import { renderExploration } from '../report/text.js';
-import { withReplays } from '../report/uncaught.js';
-import { judgeExploration } from '../report/verdict.js';
-import { baseToExplore } from '../search-scenario.js';
-import { violatedInvariants } from '../violations.js';
-import type { ExplorationResult, ExploreOptions } from './exploration-types.js';
-import { searchSchedules } from './search-schedules.js';
-import { findWorkerObstacle } from './workers/worker-count.js';
+} from '../../common/api/arguments.ts';
+import { enableYielding } from '../../common/base/event-loop.ts';
+import { ModuleStopped } from '../../common/model/errors.ts';
+import { SEARCH_FAULTS } from '../../common/model/fault.ts';
+import { escapeMultiline } from '../../common/text/visible.ts';
+import { listEntries, withPrograms } from '../../javascript/api/with-programs.ts';
+import { limitRanges, withoutScenarioTimeout } from '../../servers/postgres/limit-options.ts';
+import { scenarioChecks } from '../../simulator/api/run-scenario.ts';
+import { withServer } from '../../simulator/api/scenario-server.ts';
+import { inlineName } from '../../simulator/api/scenario-source.ts';
+import type { ScenarioSource } from '../../simulator/api/scenario-types.ts';
+import { pathArgument, suggestCommand } from '../../simulator/api/suggest-command.ts';
+import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.ts';
+import type { LoadedScenario } from '../../simulator/load/load.ts';
+import { explainError } from '../../simulator/run/error-texts.ts';
+import { explainStoppedSearch } from '../error-texts.ts';
+import { exploreBounds } from '../explore-defaults.ts';
+import { listFailures } from '../report/checked.ts';
+import { type ExplorationWithToken, explorationDocument } from '../report/json.ts';
+import { renderExploration } from '../report/text.ts';
+import { withReplays } from '../report/uncaught.ts';
+import { judgeExploration } from '../report/verdict.ts';
+import { baseToExplore } from '../search-scenario.ts';
+import { violatedInvariants } from '../violations.ts';
+import type { ExplorationResult, ExploreOptions } from './exploration-types.ts';
+import { searchSchedules } from './search-schedules.ts';
+import { findWorkerObstacle } from './workers/worker-count.ts';
 
 const checks: OptionChecks<ExploreOptions> = {
   variant: scenarioChecks.variant,

@@ -1,27 +1,27 @@
-import { yieldIfDue } from '../../common/base/event-loop.js';
-import { limits } from '../../common/base/limits.js';
-import { nodeHost } from '../../common/platform/node/host.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { BugPatternKind } from '../../simulator/bug-patterns/bug-patterns.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { ChoiceOptions } from '../condition-choice.js';
-import type { Counterexample } from '../counterexample/counterexample.js';
-import { listUncaughtExamples } from '../counterexample/failed-module.js';
-import type { ExploreOptions, Progress } from '../exploration.js';
-import { explore } from '../explore.js';
-import type { ConditionOptions, SubtestProgress } from '../explore-conditions.js';
-import { type Budget, defaultBudget, defaultStatelessBudget } from '../explore-defaults.js';
-import type { FreeRun } from '../free-run/free-run.js';
-import { encodeReplayToken } from '../replay.js';
-import { findHandlerBugs } from '../report/bug-patterns.js';
-import type { ExplorationWithToken } from '../report/json.js';
-import { createSeededChooser } from '../search/seeded-chooser.js';
-import { exploredName, resolveBound, searchScenario } from '../search-scenario.js';
-import { exploreStateless } from '../stateless/explore-stateless.js';
-import type { ExternalHandlers } from '../stateless/program-setup.js';
-import { type ChosenBound, toWrittenBase } from '../written-steps.js';
-import type { SearchWorkers, WorkerSettings } from './workers/search-workers.js';
+import { yieldIfDue } from '../../common/base/event-loop.ts';
+import { limits } from '../../common/base/limits.ts';
+import { nodeHost } from '../../common/platform/node/host.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { BugPatternKind } from '../../simulator/bug-patterns/bug-patterns.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { ChoiceOptions } from '../condition-choice.ts';
+import type { Counterexample } from '../counterexample/counterexample.ts';
+import { listUncaughtExamples } from '../counterexample/failed-module.ts';
+import type { ExploreOptions, Progress } from '../exploration.ts';
+import { explore } from '../explore.ts';
+import type { ConditionOptions, SubtestProgress } from '../explore-conditions.ts';
+import { type Budget, defaultBudget, defaultStatelessBudget } from '../explore-defaults.ts';
+import type { FreeRun } from '../free-run/free-run.ts';
+import { encodeReplayToken } from '../replay.ts';
+import { findHandlerBugs } from '../report/bug-patterns.ts';
+import type { ExplorationWithToken } from '../report/json.ts';
+import { createSeededChooser } from '../search/seeded-chooser.ts';
+import { exploredName, resolveBound, searchScenario } from '../search-scenario.ts';
+import { exploreStateless } from '../stateless/explore-stateless.ts';
+import type { ExternalHandlers } from '../stateless/program-setup.ts';
+import { type ChosenBound, toWrittenBase } from '../written-steps.ts';
+import type { SearchWorkers, WorkerSettings } from './workers/search-workers.ts';
 
 export interface SearchSettings extends ChosenBound, Omit<ChoiceOptions, 'isSampled'> {
   /** Set if the search runs on a real server, which cannot restore a saved state. */
@@ -62,7 +62,7 @@ function watchDeadline(deadline: number, signal: AbortSignal): () => boolean {
 async function openWorkers(settings: SearchSettings): Promise<SearchWorkers | undefined> {
   const { workerSettings, budget = defaultBudget, signal } = settings;
   if (!workerSettings || workerSettings.count === 1) return undefined;
-  const { SearchWorkers } = await import('./workers/search-workers.js');
+  const { SearchWorkers } = await import('./workers/search-workers.ts');
   const maxSchedules = 'schedules' in budget ? budget.schedules : Number.POSITIVE_INFINITY;
   return new SearchWorkers(workerSettings, { bound: resolveBound(settings), maxSchedules }, signal);
 }

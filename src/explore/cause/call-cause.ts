@@ -1,12 +1,12 @@
 // Explains why an external service applied a call twice, or ignored one.
 
-import { quoteBlank } from '../../common/text/visible.js';
-import { explainRedelivery, isSameRecord } from './duplicate-cause.js';
-import { type ExecutedLine, type Iteration, isApplied } from './iterations.js';
-import type { LossExplainer } from './loss-explainer.js';
-import { findStaleRead } from './related-writes.js';
-import { describeStaleRead } from './row-cause.js';
-import { findFailure, suppliesValue } from './writes.js';
+import { quoteBlank } from '../../common/text/visible.ts';
+import { explainRedelivery, isSameRecord } from './duplicate-cause.ts';
+import { type ExecutedLine, type Iteration, isApplied } from './iterations.ts';
+import type { LossExplainer } from './loss-explainer.ts';
+import { findStaleRead } from './related-writes.ts';
+import { describeStaleRead } from './row-cause.ts';
+import { findFailure, suppliesValue } from './writes.ts';
 
 interface Call {
   readonly iteration: Iteration;

@@ -1,17 +1,17 @@
 // Chooses the explanation for a harm. Each sentence states only what the trace shows.
 
-import { invariantTraits } from '../../simulator/invariants/registry.js';
-import { explainRepeatedCall } from './call-cause.js';
-import { explainOutdatedCopy } from './copy-cause.js';
-import { explainDuplicate, explainRedelivery } from './duplicate-cause.js';
-import { type Iteration, isApplied, rowCount } from './iterations.js';
-import type { LossExplainer } from './loss-explainer.js';
-import { describeSend, explainMissing, explainPending } from './missing-cause.js';
-import { explainOtherHarm } from './other-cause.js';
-import { listOutboxTables } from './outbox.js';
-import { describeEventWrite, describeResult, describeWrite, explainStaleWrite } from './row-cause.js';
-import { explainSleep } from './sleep.js';
-import { findFailure, findGuard, flatten, listWrites } from './writes.js';
+import { invariantTraits } from '../../simulator/invariants/registry.ts';
+import { explainRepeatedCall } from './call-cause.ts';
+import { explainOutdatedCopy } from './copy-cause.ts';
+import { explainDuplicate, explainRedelivery } from './duplicate-cause.ts';
+import { type Iteration, isApplied, rowCount } from './iterations.ts';
+import type { LossExplainer } from './loss-explainer.ts';
+import { describeSend, explainMissing, explainPending } from './missing-cause.ts';
+import { explainOtherHarm } from './other-cause.ts';
+import { listOutboxTables } from './outbox.ts';
+import { describeEventWrite, describeResult, describeWrite, explainStaleWrite } from './row-cause.ts';
+import { explainSleep } from './sleep.ts';
+import { findFailure, findGuard, flatten, listWrites } from './writes.ts';
 
 /** Returns sentences without a capital letter or a period; none if no known pattern fits. */
 export function explainCause(explainer: LossExplainer): string[] {

@@ -1,9 +1,9 @@
 // Explains why a copy does not match the event with the highest version.
 
-import { type Iteration, rowCount } from './iterations.js';
-import type { LossExplainer } from './loss-explainer.js';
-import { explainMissing } from './missing-cause.js';
-import { findStaleRead } from './related-writes.js';
+import { type Iteration, rowCount } from './iterations.ts';
+import type { LossExplainer } from './loss-explainer.ts';
+import { explainMissing } from './missing-cause.ts';
+import { findStaleRead } from './related-writes.ts';
 import {
   describeEventWrite,
   describeResult,
@@ -11,8 +11,8 @@ import {
   describeWrite,
   explainStaleWrite,
   findOrigin,
-} from './row-cause.js';
-import { eventOf, findCheck, findFailure, ignoresTables, isQuery, listWrites, type Write, writesTo } from './writes.js';
+} from './row-cause.ts';
+import { eventOf, findCheck, findFailure, ignoresTables, isQuery, listWrites, type Write, writesTo } from './writes.ts';
 
 export function explainOutdatedCopy(
   explainer: LossExplainer,

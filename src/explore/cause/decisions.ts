@@ -1,14 +1,14 @@
 // A trace has the lines that sent operations, but no `if` and no loop. The results of those lines determine the rest.
 
-import { parseRowCount } from '../../common/model/sql.js';
+import { parseRowCount } from '../../common/model/sql.ts';
 import {
   type Code,
   hasTrait,
   type Instruction,
   listInstructions,
   setsRows,
-} from '../../simulator/programs/inline/code.js';
-import type { OperationDone } from '../../simulator/trace/event.js';
+} from '../../simulator/programs/inline/code.ts';
+import type { OperationDone } from '../../simulator/trace/event.ts';
 
 interface SentLine {
   readonly instruction: Instruction;

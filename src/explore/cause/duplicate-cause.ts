@@ -1,11 +1,11 @@
 // Explains why an event was applied twice.
 
-import { recordName } from '../../common/model/record.js';
-import { findErrorSection } from '../../simulator/programs/inline/execution.js';
-import { type ExecutedLine, type Iteration, rowCount } from './iterations.js';
-import type { LossExplainer } from './loss-explainer.js';
-import { findStaleRead, listRelatedWrites } from './related-writes.js';
-import { describeResult, describeWrite, explainEmptyLock, explainStaleWrite } from './row-cause.js';
+import { recordName } from '../../common/model/record.ts';
+import { findErrorSection } from '../../simulator/programs/inline/execution.ts';
+import { type ExecutedLine, type Iteration, rowCount } from './iterations.ts';
+import type { LossExplainer } from './loss-explainer.ts';
+import { findStaleRead, listRelatedWrites } from './related-writes.ts';
+import { describeResult, describeWrite, explainEmptyLock, explainStaleWrite } from './row-cause.ts';
 import {
   findCheck,
   findFailure,
@@ -17,7 +17,7 @@ import {
   sqlWords,
   suppliesValue,
   type Write,
-} from './writes.js';
+} from './writes.ts';
 
 export function explainDuplicate(explainer: LossExplainer, first: Write, second: Write): string[] {
   const { texts, event } = explainer;

@@ -1,12 +1,12 @@
 // Finds the two bugs that leave the tables correct: a lock wait that never ends, and a relay that never stops sending.
 
-import { quoteBlank } from '../../common/text/visible.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { hasTrait, type Instruction } from '../../simulator/programs/inline/code.js';
-import type { FeedbackWording } from '../messages/cause.en.js';
-import { type CodeProcess, type ExecutedLine, type Iteration, isApplied } from './iterations.js';
-import type { LossExplainer } from './loss-explainer.js';
-import { findFailure, flatten, isQuery, sqlWords } from './writes.js';
+import { quoteBlank } from '../../common/text/visible.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { hasTrait, type Instruction } from '../../simulator/programs/inline/code.ts';
+import type { FeedbackWording } from '../messages/cause.en.ts';
+import { type CodeProcess, type ExecutedLine, type Iteration, isApplied } from './iterations.ts';
+import type { LossExplainer } from './loss-explainer.ts';
+import { findFailure, flatten, isQuery, sqlWords } from './writes.ts';
 
 export interface EndlessWork {
   /** The process whose code is responsible. */

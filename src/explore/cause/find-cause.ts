@@ -1,16 +1,16 @@
 // The grader's explanation of a failure, for inline code outside a challenge.
 
-import { findDeclared, listDeclared } from '../../common/model/instance-name.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { localText } from '../../simulator/report/picture/local-text.js';
-import { withBranchCode } from '../../simulator/scenario/scenario.js';
-import type { Exploration } from '../exploration.js';
-import { explainCause } from './cause.js';
-import { findHarm } from './harm.js';
-import { listCodeProcesses, traceIterations } from './iterations.js';
-import { findResponsible, toSentence } from './loss.js';
-import { LossExplainer } from './loss-explainer.js';
+import { findDeclared, listDeclared } from '../../common/model/instance-name.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { localText } from '../../simulator/report/picture/local-text.ts';
+import { withBranchCode } from '../../simulator/scenario/scenario.ts';
+import type { Exploration } from '../exploration.ts';
+import { explainCause } from './cause.ts';
+import { findHarm } from './harm.ts';
+import { listCodeProcesses, traceIterations } from './iterations.ts';
+import { findResponsible, toSentence } from './loss.ts';
+import { LossExplainer } from './loss-explainer.ts';
 
 /** Names the lines of the user's file. Returns null if no known pattern fits. */
 export function findCause(run: Run, { base, branch, scenario: searched }: Exploration): LocalText | null {

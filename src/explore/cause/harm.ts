@@ -1,14 +1,14 @@
 // Reduces the violations of a run, which often describe the same problem, to one harm: what happened to which event.
 
-import type { Row } from '../../common/model/sql.js';
-import { quoteBlank, quoteBlankFields } from '../../common/text/visible.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { type FieldReader, parseFields, valuesText } from '../../simulator/invariants/data/fields.js';
-import type { Evidence } from '../../simulator/invariants/invariant.js';
-import { type EvidenceCode, hasEvidenceTrait, invariantTraits } from '../../simulator/invariants/registry.js';
-import { requestTexts } from '../../simulator/programs/request.js';
-import { LOSS_KINDS, type LossKind, type LossMessage } from '../../simulator/scenario/challenge.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
+import type { Row } from '../../common/model/sql.ts';
+import { quoteBlank, quoteBlankFields } from '../../common/text/visible.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { type FieldReader, parseFields, valuesText } from '../../simulator/invariants/data/fields.ts';
+import type { Evidence } from '../../simulator/invariants/invariant.ts';
+import { type EvidenceCode, hasEvidenceTrait, invariantTraits } from '../../simulator/invariants/registry.ts';
+import { requestTexts } from '../../simulator/programs/request.ts';
+import { LOSS_KINDS, type LossKind, type LossMessage } from '../../simulator/scenario/challenge.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
 
 export interface Harm {
   readonly invariant: string;

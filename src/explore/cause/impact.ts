@@ -1,7 +1,7 @@
-import type { Run } from '../../simulator/engine/run.js';
-import type { Formatter } from '../../simulator/report/formatter.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import { feedbackWordings } from '../messages/feedback-wordings.js';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { Formatter } from '../../simulator/report/formatter.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import { feedbackWordings } from '../messages/feedback-wordings.ts';
 
 /**
  * Describes the impact, or returns null if there is none. Several invariants often report the same problem, so this

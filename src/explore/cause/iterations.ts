@@ -1,14 +1,14 @@
 // Groups the operations of a trace into iterations of inline code.
 
-import { findInstanceSpec } from '../../common/model/instance-name.js';
-import { IMPLICIT_COMMIT } from '../../common/model/names.js';
-import { parseRowCount, type RowChange } from '../../common/model/sql.js';
-import { type Code, type Instruction, listInstructions, parseCode } from '../../simulator/programs/inline/code.js';
-import type { CodeRole } from '../../simulator/programs/inline/commands.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { OperationDone, RecordRef, TraceEvent } from '../../simulator/trace/event.js';
-import { fetchedRecords } from '../../simulator/trace/fetched-records.js';
-import { type Decision, findDecisions } from './decisions.js';
+import { findInstanceSpec } from '../../common/model/instance-name.ts';
+import { IMPLICIT_COMMIT } from '../../common/model/names.ts';
+import { parseRowCount, type RowChange } from '../../common/model/sql.ts';
+import { type Code, type Instruction, listInstructions, parseCode } from '../../simulator/programs/inline/code.ts';
+import type { CodeRole } from '../../simulator/programs/inline/commands.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { OperationDone, RecordRef, TraceEvent } from '../../simulator/trace/event.ts';
+import { fetchedRecords } from '../../simulator/trace/fetched-records.ts';
+import { type Decision, findDecisions } from './decisions.ts';
 
 /** All trace events of one operation. Positions are indexes into the trace. */
 interface TracedOperation {

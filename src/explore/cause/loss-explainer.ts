@@ -1,14 +1,14 @@
-import { effectOnRequest, isCrash, isLoss } from '../../common/model/fault.js';
-import { recordName } from '../../common/model/record.js';
-import type { Language } from '../../common/model/text.js';
-import { quoteBlank } from '../../common/text/visible.js';
-import type { Run } from '../../simulator/engine/run.js';
-import type { Instruction } from '../../simulator/programs/inline/code.js';
-import type { FeedbackWording } from '../messages/cause.en.js';
-import { feedbackWordings } from '../messages/feedback-wordings.js';
-import { type Harm, isAffectedRow, nameAffectedEvent } from './harm.js';
-import type { CodeProcess, ExecutedLine, Iteration } from './iterations.js';
-import { listWrites, type Write } from './writes.js';
+import { effectOnRequest, isCrash, isLoss } from '../../common/model/fault.ts';
+import { recordName } from '../../common/model/record.ts';
+import type { Language } from '../../common/model/text.ts';
+import { quoteBlank } from '../../common/text/visible.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { Instruction } from '../../simulator/programs/inline/code.ts';
+import type { FeedbackWording } from '../messages/cause.en.ts';
+import { feedbackWordings } from '../messages/feedback-wordings.ts';
+import { type Harm, isAffectedRow, nameAffectedEvent } from './harm.ts';
+import type { CodeProcess, ExecutedLine, Iteration } from './iterations.ts';
+import { listWrites, type Write } from './writes.ts';
 
 /** Describes what one process did with the affected event, and collects the lines that it mentions. */
 export class LossExplainer {

@@ -1,27 +1,27 @@
 // Tells a student what went wrong in a run, and why.
 
-import { declaredName, listDeclared } from '../../common/model/instance-name.js';
-import { type LocalText, toOneLine } from '../../common/model/text.js';
-import { quoteBlank } from '../../common/text/visible.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { invariantTraits } from '../../simulator/invariants/registry.js';
-import type { Instruction } from '../../simulator/programs/inline/code.js';
-import type { Formatter } from '../../simulator/report/formatter.js';
-import { localText, sentence } from '../../simulator/report/picture/local-text.js';
-import { type FixChallenge, lossPlaceholder } from '../../simulator/scenario/challenge.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import { feedbackWordings } from '../messages/feedback-wordings.js';
-import { explainCause, explainHowItGotStuck } from './cause.js';
-import { findEndlessSend, findEndlessWait } from './endless-work.js';
-import { affectedRows, findHarm, type Harm, isLossFor, nameAffectedEvent } from './harm.js';
-import { describeImpact } from './impact.js';
-import { type CodeProcess, type Iteration, listCodeProcesses, traceIterations } from './iterations.js';
-import { LossExplainer } from './loss-explainer.js';
-import { describeModuleFaults } from './module.js';
-import { listOutboxTables } from './outbox.js';
-import { findEndlessPolling } from './sleep.js';
-import { listWrites } from './writes.js';
+import { declaredName, listDeclared } from '../../common/model/instance-name.ts';
+import { type LocalText, toOneLine } from '../../common/model/text.ts';
+import { quoteBlank } from '../../common/text/visible.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { invariantTraits } from '../../simulator/invariants/registry.ts';
+import type { Instruction } from '../../simulator/programs/inline/code.ts';
+import type { Formatter } from '../../simulator/report/formatter.ts';
+import { localText, sentence } from '../../simulator/report/picture/local-text.ts';
+import { type FixChallenge, lossPlaceholder } from '../../simulator/scenario/challenge.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import { feedbackWordings } from '../messages/feedback-wordings.ts';
+import { explainCause, explainHowItGotStuck } from './cause.ts';
+import { findEndlessSend, findEndlessWait } from './endless-work.ts';
+import { affectedRows, findHarm, type Harm, isLossFor, nameAffectedEvent } from './harm.ts';
+import { describeImpact } from './impact.ts';
+import { type CodeProcess, type Iteration, listCodeProcesses, traceIterations } from './iterations.ts';
+import { LossExplainer } from './loss-explainer.ts';
+import { describeModuleFaults } from './module.ts';
+import { listOutboxTables } from './outbox.ts';
+import { findEndlessPolling } from './sleep.ts';
+import { listWrites } from './writes.ts';
 
 export interface LossFeedback {
   /** What went wrong, in the author's words if there are any. */

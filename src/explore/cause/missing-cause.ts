@@ -1,15 +1,15 @@
 // Explains why an event was never written to a table, or never sent.
 
-import type { RowChange } from '../../common/model/sql.js';
-import { quoteBlank } from '../../common/text/visible.js';
-import { hasTrait, type Instruction } from '../../simulator/programs/inline/code.js';
-import { receivedResponse } from '../../simulator/trace/step-facts.js';
-import { explainIgnoredCall } from './call-cause.js';
-import { type ExecutedLine, type Iteration, isApplied, rowCount } from './iterations.js';
-import type { LossExplainer } from './loss-explainer.js';
-import { explainUnselectedRow } from './outbox.js';
-import { findStaleRead } from './related-writes.js';
-import { describeResult, describeStaleRead, describeWrite, explainOrigin, findOrigin } from './row-cause.js';
+import type { RowChange } from '../../common/model/sql.ts';
+import { quoteBlank } from '../../common/text/visible.ts';
+import { hasTrait, type Instruction } from '../../simulator/programs/inline/code.ts';
+import { receivedResponse } from '../../simulator/trace/step-facts.ts';
+import { explainIgnoredCall } from './call-cause.ts';
+import { type ExecutedLine, type Iteration, isApplied, rowCount } from './iterations.ts';
+import type { LossExplainer } from './loss-explainer.ts';
+import { explainUnselectedRow } from './outbox.ts';
+import { findStaleRead } from './related-writes.ts';
+import { describeResult, describeStaleRead, describeWrite, explainOrigin, findOrigin } from './row-cause.ts';
 import {
   findCheck,
   findFailure,
@@ -21,7 +21,7 @@ import {
   sqlWords,
   type Write,
   writesTo,
-} from './writes.js';
+} from './writes.ts';
 
 /** The work that was not done: a write to one of the tables, a send or an external call. */
 export interface MissingWork {

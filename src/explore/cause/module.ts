@@ -1,13 +1,13 @@
 // Feedback for a solution that is a module. Its code cannot be read, so only the trace explains a loss.
 
-import { faultTexts } from '../../common/model/fault-descriptions.js';
-import { isModulePoller } from '../../common/model/program-module.js';
-import type { Language, LocalText } from '../../common/model/text.js';
-import { quoteBlank } from '../../common/text/visible.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { operationName } from '../../simulator/report/narration/reply.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
+import { faultTexts } from '../../common/model/fault-descriptions.ts';
+import { isModulePoller } from '../../common/model/program-module.ts';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import { quoteBlank } from '../../common/text/visible.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { operationName } from '../../simulator/report/narration/reply.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
 
 /** One sentence for each fault, with its place in the source. */
 export function describeModuleFaults({ trace }: Run, language: Language): string[] {

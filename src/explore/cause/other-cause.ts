@@ -1,10 +1,10 @@
 // Explains a violation that does not say what went wrong with which event.
 
-import { explainDuplicate, explainRace, explainRedelivery } from './duplicate-cause.js';
-import { type ExecutedLine, type Iteration, rowCount } from './iterations.js';
-import type { LossExplainer } from './loss-explainer.js';
-import { explainMissing, findDecisiveLine } from './missing-cause.js';
-import { listRelatedWrites } from './related-writes.js';
+import { explainDuplicate, explainRace, explainRedelivery } from './duplicate-cause.ts';
+import { type ExecutedLine, type Iteration, rowCount } from './iterations.ts';
+import type { LossExplainer } from './loss-explainer.ts';
+import { explainMissing, findDecisiveLine } from './missing-cause.ts';
+import { listRelatedWrites } from './related-writes.ts';
 import {
   changesValues,
   describeEventWrite,
@@ -13,8 +13,8 @@ import {
   explainContention,
   explainStaleWrite,
   findOrigin,
-} from './row-cause.js';
-import { eventOf, findCheck, findFailure, listWrites, type Write } from './writes.js';
+} from './row-cause.ts';
+import { eventOf, findCheck, findFailure, listWrites, type Write } from './writes.ts';
 
 /** Explains a wrong counter, a custom invariant or an unmet expectation from how often each event changed the tables. */
 export function explainOtherHarm(explainer: LossExplainer, tables: readonly string[]): string[] {

@@ -1,10 +1,10 @@
-import type { Run } from '../../simulator/engine/run.js';
-import { listInstructions } from '../../simulator/programs/inline/code.js';
-import type { CodeRole } from '../../simulator/programs/inline/commands.js';
-import type { Iteration } from './iterations.js';
-import type { LossExplainer } from './loss-explainer.js';
-import { describeWrite } from './row-cause.js';
-import { isQuery, listWrites, sqlWords, targetsTable, type Write, writesTo } from './writes.js';
+import type { Run } from '../../simulator/engine/run.ts';
+import { listInstructions } from '../../simulator/programs/inline/code.ts';
+import type { CodeRole } from '../../simulator/programs/inline/commands.ts';
+import type { Iteration } from './iterations.ts';
+import type { LossExplainer } from './loss-explainer.ts';
+import { describeWrite } from './row-cause.ts';
+import { isQuery, listWrites, sqlWords, targetsTable, type Write, writesTo } from './writes.ts';
 
 /**
  * Names the outbox tables of a database. If the student creates the tables, they have no roles. An outbox is then a table

@@ -1,9 +1,9 @@
 // Connects a statement with the changes that other iterations made to the rows that it looked for.
 
-import type { Row, RowChange, SqlValue } from '../../common/model/sql.js';
-import type { ExecutedLine, Iteration } from './iterations.js';
-import type { LossExplainer } from './loss-explainer.js';
-import { findSnapshot, isQuery, listWrites, sqlWords, suppliesValue, type Write } from './writes.js';
+import type { Row, RowChange, SqlValue } from '../../common/model/sql.ts';
+import type { ExecutedLine, Iteration } from './iterations.ts';
+import type { LossExplainer } from './loss-explainer.ts';
+import { findSnapshot, isQuery, listWrites, sqlWords, suppliesValue, type Write } from './writes.ts';
 
 /** A result that the code relied on, and the change that made it stale. */
 export interface StaleRead {

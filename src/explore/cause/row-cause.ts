@@ -1,11 +1,11 @@
 // Explains a result by the history of its row: which read became stale, who changed the row, and in which order.
 
-import type { Row } from '../../common/model/sql.js';
-import { isSameRow } from '../../simulator/picture/scene.js';
-import { type ExecutedLine, type Iteration, rowCount } from './iterations.js';
-import type { LossExplainer } from './loss-explainer.js';
-import { findStaleRead, listRelatedWrites, type StaleRead } from './related-writes.js';
-import { eventOf, findCheck, isQuery, listWrites, sqlWords, type Write, writesTo } from './writes.js';
+import type { Row } from '../../common/model/sql.ts';
+import { isSameRow } from '../../simulator/picture/scene.ts';
+import { type ExecutedLine, type Iteration, rowCount } from './iterations.ts';
+import type { LossExplainer } from './loss-explainer.ts';
+import { findStaleRead, listRelatedWrites, type StaleRead } from './related-writes.ts';
+import { eventOf, findCheck, isQuery, listWrites, sqlWords, type Write, writesTo } from './writes.ts';
 
 /** Returns a clause that says whether a statement found or changed a row. */
 export function describeResult(explainer: LossExplainer, line: ExecutedLine): string {

@@ -1,12 +1,12 @@
 // Finds the two bugs of a poller that waits for notifications: it never sleeps, or it sleeps while a row is pending.
 
-import { declaredName } from '../../common/model/instance-name.js';
-import type { FixChallenge } from '../../simulator/scenario/challenge.js';
-import type { EndlessWork } from './endless-work.js';
-import { isAffectedRow } from './harm.js';
-import { type ExecutedLine, type Iteration, isApplied, rowCount } from './iterations.js';
-import type { LossExplainer } from './loss-explainer.js';
-import { findFailure, flatten, isQuery, listWrites, sqlWords } from './writes.js';
+import { declaredName } from '../../common/model/instance-name.ts';
+import type { FixChallenge } from '../../simulator/scenario/challenge.ts';
+import type { EndlessWork } from './endless-work.ts';
+import { isAffectedRow } from './harm.ts';
+import { type ExecutedLine, type Iteration, isApplied, rowCount } from './iterations.ts';
+import type { LossExplainer } from './loss-explainer.ts';
+import { findFailure, flatten, isQuery, listWrites, sqlWords } from './writes.ts';
 
 const isWait = ({ instruction }: ExecutedLine) => instruction.kind === 'wait';
 

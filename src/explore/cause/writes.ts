@@ -1,8 +1,8 @@
 // Finds the lines that write a table, and the checks that decide whether they run.
 
-import type { RowChange } from '../../common/model/sql.js';
-import type { Instruction } from '../../simulator/programs/inline/code.js';
-import { type ExecutedLine, type Iteration, isApplied, rowCount } from './iterations.js';
+import type { RowChange } from '../../common/model/sql.ts';
+import type { Instruction } from '../../simulator/programs/inline/code.ts';
+import { type ExecutedLine, type Iteration, isApplied, rowCount } from './iterations.ts';
 
 /** A committed row change. In autocommit mode, `line` and `commit` are the same. */
 export interface Write {

@@ -1,14 +1,14 @@
 import { type Command, Option } from 'commander';
-import { parseInteger, parseMemoryLimit, parseTimeout } from '../../cli/flag-parsers.js';
-import { exitCodesHelp } from '../../cli/help.js';
-import { cliMessages } from '../../cli/messages/cli-messages.js';
-import { forceOption, languageOption, postgresOption } from '../../cli/shared-options.js';
-import { defaultSearchFaults } from '../../common/model/fault.js';
-import { entryOption, moduleOption, withModuleFlag } from '../../javascript/commands/module-option.js';
-import { programOption, programTimeoutOption } from '../../simulator/commands/external-handler/program-options.js';
-import { exploreBounds } from '../explore-defaults.js';
-import { exploreMessages } from '../messages/explore-messages.js';
-import { type ExploreFlags, parseBudget, parseFaults, parseProcesses } from './explore-flags.js';
+import { parseInteger, parseMemoryLimit, parseTimeout } from '../../cli/flag-parsers.ts';
+import { exitCodesHelp } from '../../cli/help.ts';
+import { cliMessages } from '../../cli/messages/cli-messages.ts';
+import { forceOption, languageOption, postgresOption } from '../../cli/shared-options.ts';
+import { defaultSearchFaults } from '../../common/model/fault.ts';
+import { entryOption, moduleOption, withModuleFlag } from '../../javascript/commands/module-option.ts';
+import { programOption, programTimeoutOption } from '../../simulator/commands/external-handler/program-options.ts';
+import { exploreBounds } from '../explore-defaults.ts';
+import { exploreMessages } from '../messages/explore-messages.ts';
+import { type ExploreFlags, parseBudget, parseFaults, parseProcesses } from './explore-flags.ts';
 
 export function addExplore(program: Command, setExitCode: (code: number) => void): void {
   const { help } = exploreMessages();
@@ -57,7 +57,7 @@ export function addExplore(program: Command, setExitCode: (code: number) => void
     .option('--memory-limit <MiB>', cliMessages().help.shared.memoryLimit, parseMemoryLimit)
     .addHelpText('after', exitCodesHelp(help.exitCodes.explore))
     .action(async (scenario: string, flags: ExploreFlags) => {
-      const start = async () => (await import('./explore.js')).explore(scenario, flags);
+      const start = async () => (await import('./explore.ts')).explore(scenario, flags);
       setExitCode(await withModuleFlag(flags, { target: scenario, showsConsole: false, reportsCrashes: true }, start));
     });
 }

@@ -1,11 +1,11 @@
 import { InvalidArgumentError } from 'commander';
-import { parseInteger } from '../../cli/flag-parsers.js';
-import { cliMessages } from '../../cli/messages/cli-messages.js';
-import { parseDuration } from '../../common/base/time.js';
-import { SEARCH_FAULTS, type SearchFault } from '../../common/model/fault.js';
-import type { LimitOptions } from '../../servers/postgres/limit-options.js';
-import type { ProgramFlags } from '../../simulator/commands/external-handler/program-options.js';
-import { type Budget, exploreBounds } from '../explore-defaults.js';
+import { parseInteger } from '../../cli/flag-parsers.ts';
+import { cliMessages } from '../../cli/messages/cli-messages.ts';
+import { parseDuration } from '../../common/base/time.ts';
+import { SEARCH_FAULTS, type SearchFault } from '../../common/model/fault.ts';
+import type { LimitOptions } from '../../servers/postgres/limit-options.ts';
+import type { ProgramFlags } from '../../simulator/commands/external-handler/program-options.ts';
+import { type Budget, exploreBounds } from '../explore-defaults.ts';
 
 export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'>, ProgramFlags {
   readonly postgres?: string;

@@ -1,9 +1,9 @@
-import type { Language } from '../../common/model/text.js';
-import type { Progress } from '../exploration.js';
-import type { SubtestProgress } from '../explore-conditions.js';
-import type { Budget } from '../explore-defaults.js';
-import { exploreWordings } from '../messages/explore-wordings.js';
-import { formatCount } from '../report/summary.js';
+import type { Language } from '../../common/model/text.ts';
+import type { Progress } from '../exploration.ts';
+import type { SubtestProgress } from '../explore-conditions.ts';
+import type { Budget } from '../explore-defaults.ts';
+import { exploreWordings } from '../messages/explore-wordings.ts';
+import { formatCount } from '../report/summary.ts';
 
 export function progressText(progress: Progress, milliseconds: number, budget: Budget, lang: Language): string {
   const { executedSchedules: executedCount, states, foundViolation, queued } = progress;

@@ -1,11 +1,11 @@
 import { availableParallelism } from 'node:os';
-import { ownsProcess } from '../../cli/interrupt.js';
-import type { LocalText } from '../../common/model/text.js';
-import { reduceOptimization } from '../../common/platform/node/compiler-flags.js';
-import type { ScenarioCommand } from '../../simulator/commands/scenario-command.js';
-import type { WorkerSettings } from '../api/workers/search-workers.js';
-import { findWorkerObstacle } from '../api/workers/worker-count.js';
-import type { ExploreFlags } from './explore-flags.js';
+import { ownsProcess } from '../../cli/interrupt.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { reduceOptimization } from '../../common/platform/node/compiler-flags.ts';
+import type { ScenarioCommand } from '../../simulator/commands/scenario-command.ts';
+import type { WorkerSettings } from '../api/workers/search-workers.ts';
+import { findWorkerObstacle } from '../api/workers/worker-count.ts';
+import type { ExploreFlags } from './explore-flags.ts';
 
 /** Calls `onNote` if the search cannot have as many workers as `--workers` asks for. */
 export function chooseWorkers(

@@ -1,12 +1,12 @@
 // Gives the planner the branches and the keys of a fix challenge.
 
-import { declaredName } from '../../common/model/instance-name.js';
-import type { Condition } from '../../common/model/survives.js';
-import { type FixChallenge, listRequiredConditions } from '../../simulator/scenario/challenge.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { planConditions } from './plan.js';
-import type { ConditionPlan, PlanOverrides, Subtest } from './subtest.js';
+import { declaredName } from '../../common/model/instance-name.ts';
+import type { Condition } from '../../common/model/survives.ts';
+import { type FixChallenge, listRequiredConditions } from '../../simulator/scenario/challenge.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { planConditions } from './plan.ts';
+import type { ConditionPlan, PlanOverrides, Subtest } from './subtest.ts';
 
 /** The other conditions are single runs, which need only the inputs of the first branch. */
 const searchedConditions: readonly Condition[] = ['duplicates', 'races', 'pauses'];

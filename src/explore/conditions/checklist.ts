@@ -1,16 +1,16 @@
 // Runs the plan after the ordinary search, and sums up each condition.
 
-import { CONDITIONS, type Condition, listConditions, type SurvivesItem } from '../../common/model/survives.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import { hasUndecided } from '../coverage.js';
-import type { Exploration } from '../exploration.js';
-import { violatedInvariants } from '../violations.js';
-import type { DelegatedPlan, SubtestDelegate, SubtestDepths, SubtestRequest } from './delegation.js';
-import { inSearchOrder, planConditions, withinDepth } from './plan.js';
-import { listViolated } from './search-subtest.js';
-import type { ConditionPlan, Prerequisite, Subtest, SubtestFailure, SubtestOutcome } from './subtest.js';
-import { type DeepeningContext, SubtestLog } from './subtest-log.js';
+import { CONDITIONS, type Condition, listConditions, type SurvivesItem } from '../../common/model/survives.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import { hasUndecided } from '../coverage.ts';
+import type { Exploration } from '../exploration.ts';
+import { violatedInvariants } from '../violations.ts';
+import type { DelegatedPlan, SubtestDelegate, SubtestDepths, SubtestRequest } from './delegation.ts';
+import { inSearchOrder, planConditions, withinDepth } from './plan.ts';
+import { listViolated } from './search-subtest.ts';
+import type { ConditionPlan, Prerequisite, Subtest, SubtestFailure, SubtestOutcome } from './subtest.ts';
+import { type DeepeningContext, SubtestLog } from './subtest-log.ts';
 
 export interface ConditionResult {
   readonly condition: Condition;

@@ -1,10 +1,10 @@
 // Other workers may perform subtests ahead of time. The checklist still goes through all subtests in order, and adopts
 // a worker's result only if it would have got the same one itself.
 
-import type { Condition } from '../../common/model/survives.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { FinishedWork } from '../free-run/work-log.js';
-import type { Gap, SubtestOutcome } from './subtest.js';
+import type { Condition } from '../../common/model/survives.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { FinishedWork } from '../free-run/work-log.ts';
+import type { Gap, SubtestOutcome } from './subtest.ts';
 
 export interface SubtestDepths {
   readonly search: number;

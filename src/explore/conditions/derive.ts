@@ -1,15 +1,15 @@
-import { assert, assertDefined } from '../../common/base/assert.js';
-import { limits } from '../../common/base/limits.js';
-import { isoInstant, scenarioStart } from '../../common/base/time.js';
-import { readScalar, withBlocks } from '../../common/yaml/rewrite.js';
-import { quoteTable } from '../../servers/postgres/table.js';
-import { withSessionPath } from '../../simulator/engine/world/databases.js';
-import type { Copies, Derivation, TableOutage } from '../../simulator/scenario/generate/derivation.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.js';
-import { inventCopy } from './identity.js';
-import { readWorkload, toStep, type Workload } from './inputs.js';
-import { loadScript, writeScript } from './single-run.js';
+import { assert, assertDefined } from '../../common/base/assert.ts';
+import { limits } from '../../common/base/limits.ts';
+import { isoInstant, scenarioStart } from '../../common/base/time.ts';
+import { readScalar, withBlocks } from '../../common/yaml/rewrite.ts';
+import { quoteTable } from '../../servers/postgres/table.ts';
+import { withSessionPath } from '../../simulator/engine/world/databases.ts';
+import type { Copies, Derivation, TableOutage } from '../../simulator/scenario/generate/derivation.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.ts';
+import { inventCopy } from './identity.ts';
+import { readWorkload, toStep, type Workload } from './inputs.ts';
+import { loadScript, writeScript } from './single-run.ts';
 
 export const diskFull = '53100';
 

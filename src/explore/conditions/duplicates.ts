@@ -1,15 +1,15 @@
 // A producer or a client sends an input again: at once, after the other inputs, or because its request failed.
 
-import type { LocalText } from '../../common/model/text.js';
-import { quoteBlank } from '../../common/text/visible.js';
-import { findCopyGap } from './gaps.js';
-import { identify } from './identity.js';
-import { type Input, repeatOf, toSteps, type Workload } from './inputs.js';
-import { listPairs, toPairSearch } from './pairs.js';
-import { listSamples, noteInputLimit, selectInputs } from './samples.js';
-import { createSearchSubtest, type SearchSpec } from './search-subtest.js';
-import type { ConditionPlan, PlanContext } from './subtest.js';
-import { finishWorkFirst, interleaveWithNeighbors, receiveInputsFirst } from './turn-order.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { quoteBlank } from '../../common/text/visible.ts';
+import { findCopyGap } from './gaps.ts';
+import { identify } from './identity.ts';
+import { type Input, repeatOf, toSteps, type Workload } from './inputs.ts';
+import { listPairs, toPairSearch } from './pairs.ts';
+import { listSamples, noteInputLimit, selectInputs } from './samples.ts';
+import { createSearchSubtest, type SearchSpec } from './search-subtest.ts';
+import type { ConditionPlan, PlanContext } from './subtest.ts';
+import { finishWorkFirst, interleaveWithNeighbors, receiveInputsFirst } from './turn-order.ts';
 
 const texts = {
   noInput: { en: 'The scenario has no requests or records.', ru: 'В сценарии нет ни запросов, ни записей.' },

@@ -1,9 +1,9 @@
 // The reasons that several conditions have for testing nothing.
 
-import type { LocalText } from '../../common/model/text.js';
-import { identify } from './identity.js';
-import type { Workload } from './inputs.js';
-import type { Gap } from './subtest.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { identify } from './identity.ts';
+import type { Workload } from './inputs.ts';
+import type { Gap } from './subtest.ts';
 
 const texts = {
   noInput: {

@@ -1,9 +1,9 @@
 // What tells one input from another. A repeat keeps it, and a copy changes it.
 
-import { defaultEventIdPath, extractEventId } from '../../common/model/event-id.js';
-import { getJsonField, jsonText, parseJson, stringifyJson, withJsonField } from '../../common/model/json.js';
-import type { FactSpec } from '../../simulator/invariants/data/spec.js';
-import { fieldsOf, type Input, type Workload } from './inputs.js';
+import { defaultEventIdPath, extractEventId } from '../../common/model/event-id.ts';
+import { getJsonField, jsonText, parseJson, stringifyJson, withJsonField } from '../../common/model/json.ts';
+import type { FactSpec } from '../../simulator/invariants/data/spec.ts';
+import { fieldsOf, type Input, type Workload } from './inputs.ts';
 
 /** A request has no `event-id` key, so the name of a field has to say that it identifies the request. */
 const requestIdPattern = /^(?:(?:event|message|request)[_-]?id|idempotency[_-]?key)$/i;

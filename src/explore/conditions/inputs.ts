@@ -1,19 +1,19 @@
 // Reads a branch as the inputs that a condition can repeat, copy or leave out.
 
-import { isJsonObject, parseJson, stringifyJson } from '../../common/model/json.js';
-import { numberedRecord } from '../../common/model/numbered-record.js';
-import type { NewRecord } from '../../common/model/record.js';
-import type { Request } from '../../simulator/programs/ports.js';
-import { requestTexts } from '../../simulator/programs/request.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.js';
-import { constantPayload } from '../../simulator/scenario/grammar/values.js';
-import { type BranchSpec, type Scenario, type Step, withBranchCode } from '../../simulator/scenario/scenario.js';
-import type { TopicSpec } from '../../simulator/scenario/setup.js';
-import { topicsOf } from '../../simulator/trace/world-event.js';
-import { isCrashOrRestart } from '../free-run/actor-plan.js';
-import { buildScript } from '../free-run/script.js';
-import { selectedBranch } from '../free-run/setup.js';
+import { isJsonObject, parseJson, stringifyJson } from '../../common/model/json.ts';
+import { numberedRecord } from '../../common/model/numbered-record.ts';
+import type { NewRecord } from '../../common/model/record.ts';
+import type { Request } from '../../simulator/programs/ports.ts';
+import { requestTexts } from '../../simulator/programs/request.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.ts';
+import { constantPayload } from '../../simulator/scenario/grammar/values.ts';
+import { type BranchSpec, type Scenario, type Step, withBranchCode } from '../../simulator/scenario/scenario.ts';
+import type { TopicSpec } from '../../simulator/scenario/setup.ts';
+import { topicsOf } from '../../simulator/trace/world-event.ts';
+import { isCrashOrRestart } from '../free-run/actor-plan.ts';
+import { buildScript } from '../free-run/script.ts';
+import { selectedBranch } from '../free-run/setup.ts';
 
 export type Input = {
   /** The endpoint that gets the request, or the producer of the record. */

@@ -1,21 +1,21 @@
 // After a fault, code may move past an input that it has not handled. The final restart of a search would deliver that
 // input again. In production, the next input arrives first, and its offset commit or its cursor makes the loss permanent.
 
-import { limits } from '../../common/base/limits.js';
-import { isEntryConsumer } from '../../common/model/program-module.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { usesAutoCommit } from '../../simulator/scenario/consumer-defaults.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import { findCopyGap } from './gaps.js';
-import { identify, inventCopy } from './identity.js';
-import { type Input, toSteps, type Workload } from './inputs.js';
-import { createRunSubtest, type Runner } from './runs/runner.js';
-import { listWorkers } from './runs/workers.js';
-import { describeKind, listSamples, type Sample } from './samples.js';
-import { performSearch, type SearchSpec } from './search-subtest.js';
-import type { PlanContext, Subtest, SubtestOutcome } from './subtest.js';
-import { fillBatches } from './turn-order.js';
+import { limits } from '../../common/base/limits.ts';
+import { isEntryConsumer } from '../../common/model/program-module.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { usesAutoCommit } from '../../simulator/scenario/consumer-defaults.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import { findCopyGap } from './gaps.ts';
+import { identify, inventCopy } from './identity.ts';
+import { type Input, toSteps, type Workload } from './inputs.ts';
+import { createRunSubtest, type Runner } from './runs/runner.ts';
+import { listWorkers } from './runs/workers.ts';
+import { describeKind, listSamples, type Sample } from './samples.ts';
+import { performSearch, type SearchSpec } from './search-subtest.ts';
+import type { PlanContext, Subtest, SubtestOutcome } from './subtest.ts';
+import { fillBatches } from './turn-order.ts';
 
 const texts = {
   tested: { en: 'another input after a fault', ru: 'следующий запрос или запись после сбоя' },

@@ -1,12 +1,12 @@
 // Some bugs need a fault while a second input is at hand, such as a transaction that covers only the first row of a batch.
 
-import type { LocalText } from '../../common/model/text.js';
-import { explainFailedCopy, findCopyGap } from './gaps.js';
-import { identify, inventCopy, listIdentityFields } from './identity.js';
-import { fieldsOf, type Input, toSteps, type Workload } from './inputs.js';
-import { describeKind, findDestination, listSamples } from './samples.js';
-import type { Control, SearchSpec } from './search-subtest.js';
-import { fillBatches } from './turn-order.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { explainFailedCopy, findCopyGap } from './gaps.ts';
+import { identify, inventCopy, listIdentityFields } from './identity.ts';
+import { fieldsOf, type Input, toSteps, type Workload } from './inputs.ts';
+import { describeKind, findDestination, listSamples } from './samples.ts';
+import type { Control, SearchSpec } from './search-subtest.ts';
+import { fillBatches } from './turn-order.ts';
 
 export const secondIsCopy: LocalText = {
   en: 'The second input is a copy of the first, with a new identity.',

@@ -1,17 +1,17 @@
 // Decides whether records can go to different partitions: for two instances of a consumer, or for one that reads them all.
 
-import { findDeclared } from '../../common/model/instance-name.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { Derivation, PartitionSplit } from '../../simulator/scenario/generate/derivation.js';
-import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.js';
-import type { BranchSpec } from '../../simulator/scenario/scenario.js';
-import type { ConsumerSpec, TopicSpec } from '../../simulator/scenario/setup.js';
-import { topicsOf } from '../../simulator/trace/world-event.js';
-import { toSteps, type Workload } from './inputs.js';
-import type { Racer } from './racers.js';
-import { type Control, createSearchSubtest } from './search-subtest.js';
-import type { PlanContext, Subtest } from './subtest.js';
-import { receiveInputsFirst } from './turn-order.js';
+import { findDeclared } from '../../common/model/instance-name.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Derivation, PartitionSplit } from '../../simulator/scenario/generate/derivation.ts';
+import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.ts';
+import type { BranchSpec } from '../../simulator/scenario/scenario.ts';
+import type { ConsumerSpec, TopicSpec } from '../../simulator/scenario/setup.ts';
+import { topicsOf } from '../../simulator/trace/world-event.ts';
+import { toSteps, type Workload } from './inputs.ts';
+import type { Racer } from './racers.ts';
+import { type Control, createSearchSubtest } from './search-subtest.ts';
+import type { PlanContext, Subtest } from './subtest.ts';
+import { receiveInputsFirst } from './turn-order.ts';
 
 const explainOrder = (topics: string, invariant: string): LocalText => ({
   en: `The records of ${topics} were not spread over partitions, because ${invariant} depends on their order.`,

@@ -1,22 +1,22 @@
 // Time passes once, between any two operations: before a retry, between the inputs, or while another instance works.
 
-import { limits } from '../../common/base/limits.js';
-import type { LocalText } from '../../common/model/text.js';
-import { findSqlIntervals, hasTimers, sqlMayReadClock } from '../../simulator/scenario/clock-use.js';
-import type { Derivation } from '../../simulator/scenario/generate/derivation.js';
-import { prepareSetup } from '../free-run/setup.js';
-import { describeRepeat } from './duplicates.js';
-import { findCopyGap } from './gaps.js';
-import { identify } from './identity.js';
-import { type Input, repeatOf, toSteps, type Workload } from './inputs.js';
-import { listPairs, toPairSearch } from './pairs.js';
-import { listOrderControls, planSplit } from './partition-split.js';
-import { pauseStep } from './pause-step.js';
-import { deriveRace, describeRace, isRequestTo, listRacers, type Racer } from './racers.js';
-import { listSamples, noteInputLimit, type Sample } from './samples.js';
-import { performSearch, type SearchSpec } from './search-subtest.js';
-import type { ConditionPlan, PlanContext, Prerequisite, Subtest, SubtestContext, SubtestOutcome } from './subtest.js';
-import { finishWorkFirst, interleaveInstances, receiveInputsFirst } from './turn-order.js';
+import { limits } from '../../common/base/limits.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { findSqlIntervals, hasTimers, sqlMayReadClock } from '../../simulator/scenario/clock-use.ts';
+import type { Derivation } from '../../simulator/scenario/generate/derivation.ts';
+import { prepareSetup } from '../free-run/setup.ts';
+import { describeRepeat } from './duplicates.ts';
+import { findCopyGap } from './gaps.ts';
+import { identify } from './identity.ts';
+import { type Input, repeatOf, toSteps, type Workload } from './inputs.ts';
+import { listPairs, toPairSearch } from './pairs.ts';
+import { listOrderControls, planSplit } from './partition-split.ts';
+import { pauseStep } from './pause-step.ts';
+import { deriveRace, describeRace, isRequestTo, listRacers, type Racer } from './racers.ts';
+import { listSamples, noteInputLimit, type Sample } from './samples.ts';
+import { performSearch, type SearchSpec } from './search-subtest.ts';
+import type { ConditionPlan, PlanContext, Prerequisite, Subtest, SubtestContext, SubtestOutcome } from './subtest.ts';
+import { finishWorkFirst, interleaveInstances, receiveInputsFirst } from './turn-order.ts';
 
 const texts = {
   noClock: { en: 'nothing reads the clock', ru: 'код не зависит от времени' },

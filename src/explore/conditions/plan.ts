@@ -1,16 +1,16 @@
 // The planner that `explore` and the grader share. It turns each condition into subtests, and runs nothing.
 
-import type { Condition } from '../../common/model/survives.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import { planDuplicates } from './duplicates.js';
-import { readWorkload } from './inputs.js';
-import { planPauses } from './pauses.js';
-import { planRaces } from './races.js';
-import { planBacklog } from './runs/backlog.js';
-import { planOutages } from './runs/outages.js';
-import { planReplay } from './runs/replay.js';
-import type { ConditionPlan, Gap, PlanContext, PlanOverrides } from './subtest.js';
+import type { Condition } from '../../common/model/survives.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import { planDuplicates } from './duplicates.ts';
+import { readWorkload } from './inputs.ts';
+import { planPauses } from './pauses.ts';
+import { planRaces } from './races.ts';
+import { planBacklog } from './runs/backlog.ts';
+import { planOutages } from './runs/outages.ts';
+import { planReplay } from './runs/replay.ts';
+import type { ConditionPlan, Gap, PlanContext, PlanOverrides } from './subtest.ts';
 
 /** In the order in which the grader runs them: each after its prerequisites. */
 const planners: readonly (readonly [Condition, (context: PlanContext) => ConditionPlan])[] = [

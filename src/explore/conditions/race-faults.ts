@@ -1,9 +1,9 @@
 // Some races do harm only if the winner then fails, as when the loser skips a record whose lock is taken. These searches
 // combine one fault with one deviation, on as few inputs as possible.
 
-import type { LocalText } from '../../common/model/text.js';
-import { createSearchSubtest, type SearchSpec } from './search-subtest.js';
-import type { PlanContext, Subtest } from './subtest.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { createSearchSubtest, type SearchSpec } from './search-subtest.ts';
+import type { PlanContext, Subtest } from './subtest.ts';
 
 /** A fault, and a deviation. */
 const depth = 2;

@@ -1,14 +1,14 @@
 // The programs that can run twice, and how their two instances get the inputs.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { declaredName } from '../../common/model/instance-name.js';
-import type { LocalText } from '../../common/model/text.js';
-import { programOf } from '../../simulator/programs/registry.js';
-import type { Derivation } from '../../simulator/scenario/generate/derivation.js';
-import { groupInstances, isScalable, nameExtraInstances } from '../../simulator/scenario/generate/instances.js';
-import type { ProcessSpec } from '../../simulator/scenario/setup.js';
-import { type Input, toSteps, type Workload } from './inputs.js';
-import type { PlanContext } from './subtest.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { declaredName } from '../../common/model/instance-name.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { programOf } from '../../simulator/programs/registry.ts';
+import type { Derivation } from '../../simulator/scenario/generate/derivation.ts';
+import { groupInstances, isScalable, nameExtraInstances } from '../../simulator/scenario/generate/instances.ts';
+import type { ProcessSpec } from '../../simulator/scenario/setup.ts';
+import { type Input, toSteps, type Workload } from './inputs.ts';
+import type { PlanContext } from './subtest.ts';
 
 export interface Racer {
   /** The key under `processes`. */

@@ -1,23 +1,23 @@
 // Each program in turn gets a second instance. The exhaustive searches inject no faults, which keeps them small.
 // The consumer of an entry also goes through a rebalance, with a single instance.
 
-import { REBALANCE } from '../../common/model/fault.js';
-import { declaredName } from '../../common/model/instance-name.js';
-import { isEntryConsumer } from '../../common/model/program-module.js';
-import type { LocalText } from '../../common/model/text.js';
-import { describeRepeat } from './duplicates.js';
-import { hasScriptedReader } from './gaps.js';
-import { identify, inventCopy } from './identity.js';
-import { type Input, repeatOf, toSteps, type Workload } from './inputs.js';
-import { secondIsCopy } from './pairs.js';
-import { listOrderControls, listReadTopics, planSplit, planSpread } from './partition-split.js';
-import { addFault } from './race-faults.js';
-import { deriveRace, describeRace, isRequestTo, listRacers, type Racer } from './racers.js';
-import { planRestartRaces } from './runs/restart-race.js';
-import { listSamples, noteInputLimit, selectInputs } from './samples.js';
-import { createSearchSubtest, type SearchSpec } from './search-subtest.js';
-import type { ConditionPlan, PlanContext, Subtest } from './subtest.js';
-import { interleaveWithNeighbors } from './turn-order.js';
+import { REBALANCE } from '../../common/model/fault.ts';
+import { declaredName } from '../../common/model/instance-name.ts';
+import { isEntryConsumer } from '../../common/model/program-module.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { describeRepeat } from './duplicates.ts';
+import { hasScriptedReader } from './gaps.ts';
+import { identify, inventCopy } from './identity.ts';
+import { type Input, repeatOf, toSteps, type Workload } from './inputs.ts';
+import { secondIsCopy } from './pairs.ts';
+import { listOrderControls, listReadTopics, planSplit, planSpread } from './partition-split.ts';
+import { addFault } from './race-faults.ts';
+import { deriveRace, describeRace, isRequestTo, listRacers, type Racer } from './racers.ts';
+import { planRestartRaces } from './runs/restart-race.ts';
+import { listSamples, noteInputLimit, selectInputs } from './samples.ts';
+import { createSearchSubtest, type SearchSpec } from './search-subtest.ts';
+import type { ConditionPlan, PlanContext, Subtest } from './subtest.ts';
+import { interleaveWithNeighbors } from './turn-order.ts';
 
 const texts = {
   noRacer: { en: 'Every program runs as one instance.', ru: 'Каждая программа работает в одном инстансе.' },

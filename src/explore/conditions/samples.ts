@@ -1,9 +1,9 @@
 // A search with a fault or a pause stays small because it gets one input. These functions choose those inputs.
 
-import { limits } from '../../common/base/limits.js';
-import type { LocalText } from '../../common/model/text.js';
-import { listIdentityFields } from './identity.js';
-import { fieldsOf, type Input, type Workload } from './inputs.js';
+import { limits } from '../../common/base/limits.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { listIdentityFields } from './identity.ts';
+import { fieldsOf, type Input, type Workload } from './inputs.ts';
 
 export interface Sample {
   readonly input: Input;

@@ -1,13 +1,13 @@
 // A subtest that is one small search. A failure counts only if the same inputs pass without the condition.
 
-import { listUncaughtErrors } from '../../common/model/program-module.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { Derivation } from '../../simulator/scenario/generate/derivation.js';
-import { listInvariants } from '../../simulator/scenario/scenario.js';
-import { hasUndecided } from '../coverage.js';
-import { type Exploration, isFinished } from '../exploration.js';
-import { deriveScenario } from './derive.js';
-import type { PlanContext, Subtest, SubtestBound, SubtestContext, SubtestFailure, SubtestOutcome } from './subtest.js';
+import { listUncaughtErrors } from '../../common/model/program-module.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Derivation } from '../../simulator/scenario/generate/derivation.ts';
+import { listInvariants } from '../../simulator/scenario/scenario.ts';
+import { hasUndecided } from '../coverage.ts';
+import { type Exploration, isFinished } from '../exploration.ts';
+import { deriveScenario } from './derive.ts';
+import type { PlanContext, Subtest, SubtestBound, SubtestContext, SubtestFailure, SubtestOutcome } from './subtest.ts';
 
 const texts = {
   needsOtherSteps: (invariants: string) => ({

@@ -1,12 +1,12 @@
 // Outages, backlogs and replays are single runs of generated scenarios, so a loss can be repeated like any other.
 
-import { assert, assertDefined } from '../../common/base/assert.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { type BaseScenario, generateScenarioYaml } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.js';
-import { loadScenario } from '../../simulator/scenario/load.js';
-import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
+import { assert, assertDefined } from '../../common/base/assert.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { type BaseScenario, generateScenarioYaml } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.ts';
+import { loadScenario } from '../../simulator/scenario/load.ts';
+import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
 
 export function hasFailed({ trace, invariants }: Run): boolean {
   return (

@@ -1,11 +1,11 @@
 // A subtest may be performed several times, each time with deeper searches. They continue where they had stopped.
 
-import { countStatements } from '../../common/model/program-module.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { Exploration } from '../exploration.js';
-import type { ClaimedSubtest, SearchRequest, SubtestDepths } from './delegation.js';
-import { listViolated } from './search-subtest.js';
-import type { Subtest, SubtestBound, SubtestContext, SubtestOutcome } from './subtest.js';
+import { countStatements } from '../../common/model/program-module.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { Exploration } from '../exploration.ts';
+import type { ClaimedSubtest, SearchRequest, SubtestDepths } from './delegation.ts';
+import { listViolated } from './search-subtest.ts';
+import type { Subtest, SubtestBound, SubtestContext, SubtestOutcome } from './subtest.ts';
 
 export interface SubtestResult {
   readonly outcome: SubtestOutcome;

@@ -1,17 +1,17 @@
 // A condition is tested by a few small subtests. A subtest is a search or some single runs, of a scenario that is
 // derived from the user's.
 
-import type { SearchFault } from '../../common/model/fault.js';
-import type { Condition } from '../../common/model/survives.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Run } from '../../simulator/engine/run.js';
-import type { OutageTarget } from '../../simulator/scenario/challenge.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { Counterexample } from '../counterexample/counterexample.js';
-import type { Exploration } from '../exploration.js';
-import type { FinishedWork } from '../free-run/work-log.js';
-import type { Workload } from './inputs.js';
+import type { SearchFault } from '../../common/model/fault.ts';
+import type { Condition } from '../../common/model/survives.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { OutageTarget } from '../../simulator/scenario/challenge.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { Counterexample } from '../counterexample/counterexample.ts';
+import type { Exploration } from '../exploration.ts';
+import type { FinishedWork } from '../free-run/work-log.ts';
+import type { Workload } from './inputs.ts';
 
 /** What a challenge's own keys set. Each one replaces what the planner would derive. */
 export interface PlanOverrides {

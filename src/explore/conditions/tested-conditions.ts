@@ -1,13 +1,13 @@
 // Finds out which conditions a fix challenge really tests, so that its goal promises no others.
 
-import { CONDITIONS, type Condition } from '../../common/model/survives.js';
-import { listTestedProcesses } from '../../simulator/catalog/catalog-entry.js';
-import type { FixChallenge } from '../../simulator/scenario/challenge.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { listSubtestBases, planChallengeBranch } from './challenge-plan.js';
-import { identify } from './identity.js';
-import { readWorkload } from './inputs.js';
+import { CONDITIONS, type Condition } from '../../common/model/survives.ts';
+import { listTestedProcesses } from '../../simulator/catalog/catalog-entry.ts';
+import type { FixChallenge } from '../../simulator/scenario/challenge.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { listSubtestBases, planChallengeBranch } from './challenge-plan.ts';
+import { identify } from './identity.ts';
+import { readWorkload } from './inputs.ts';
 
 export interface TestedConditions {
   readonly conditions: readonly Condition[];

@@ -1,9 +1,9 @@
 // A derived search stays small because some processes move only when no other can. These functions name them.
 
-import { declaredName, listDeclared } from '../../common/model/instance-name.js';
-import { programOf } from '../../simulator/programs/registry.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { ProcessSpec } from '../../simulator/scenario/setup.js';
+import { declaredName, listDeclared } from '../../common/model/instance-name.ts';
+import { programOf } from '../../simulator/programs/registry.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { ProcessSpec } from '../../simulator/scenario/setup.ts';
 
 function listNames({ processes }: Scenario, isLast: (spec: ProcessSpec) => unknown): string[] {
   return [...new Set(processes.filter(isLast).map(declaredName))];

@@ -1,16 +1,16 @@
 // Operations take no virtual time, so all statements between two moves of the clock get the same `now()`. On a real server
 // such a tie is rare. A run in which PostgreSQL's clock ticks shows whether a violation needs one.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { ModuleFailed } from '../../common/model/program-module.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { type Run, runBranch } from '../../simulator/engine/run.js';
-import { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
-import { StepRefused } from '../../simulator/engine/step-runner.js';
-import type { World } from '../../simulator/engine/world/world.js';
-import { sqlMayReadClock } from '../../simulator/scenario/clock-use.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { GeneratedRun } from './generated-run.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { ModuleFailed } from '../../common/model/program-module.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { type Run, runBranch } from '../../simulator/engine/run.ts';
+import { ScenarioFailed } from '../../simulator/engine/scenario-failed.ts';
+import { StepRefused } from '../../simulator/engine/step-runner.ts';
+import type { World } from '../../simulator/engine/world/world.ts';
+import { sqlMayReadClock } from '../../simulator/scenario/clock-use.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { GeneratedRun } from './generated-run.ts';
 
 interface ViolatingRun extends GeneratedRun {
   readonly violated: readonly string[];

@@ -1,7 +1,7 @@
-import type { LocalText } from '../../common/model/text.js';
-import type { Run } from '../../simulator/engine/run.js';
-import type { BaseScenario, ScenarioScript } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { Scenario, Step } from '../../simulator/scenario/scenario.js';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { BaseScenario, ScenarioScript } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { Scenario, Step } from '../../simulator/scenario/scenario.ts';
 
 export type Description = Pick<ScenarioScript, 'title' | 'teaches'>;
 

@@ -3,17 +3,17 @@ import {
   isReplayable,
   listUncaughtErrors,
   type UncaughtError,
-} from '../../common/model/program-module.js';
-import { type DatabaseServer, LimitExceeded } from '../../servers/postgres/database.js';
-import { InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.js';
-import { SetupStopped } from '../../simulator/engine/scenario-failed.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { Move } from '../free-run/move.js';
-import { prepareSetup, type RunSetup, startRun } from '../free-run/setup.js';
-import type { CrashPath } from '../free-run/work-log.js';
-import { encodeReplayToken } from '../replay.js';
-import { ScheduleRecorder } from './schedule-recorder.js';
-import { scheduleToYaml } from './schedule-yaml.js';
+} from '../../common/model/program-module.ts';
+import { type DatabaseServer, LimitExceeded } from '../../servers/postgres/database.ts';
+import { InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.ts';
+import { SetupStopped } from '../../simulator/engine/scenario-failed.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { Move } from '../free-run/move.ts';
+import { prepareSetup, type RunSetup, startRun } from '../free-run/setup.ts';
+import type { CrashPath } from '../free-run/work-log.ts';
+import { encodeReplayToken } from '../replay.ts';
+import { ScheduleRecorder } from './schedule-recorder.ts';
+import { scheduleToYaml } from './schedule-yaml.ts';
 
 /** If `error` is a failure of a module or invalid SQL, adds the schedule that led to it. Returns the same error. */
 export async function withFailedSchedule(

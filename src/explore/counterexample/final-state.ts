@@ -1,6 +1,6 @@
-import type { StoredMarker, StoredRecord } from '../../simulator/trace/partition-state.js';
-import { topicsOf } from '../../simulator/trace/world-event.js';
-import type { WorldState } from '../../simulator/trace/world-state.js';
+import type { StoredMarker, StoredRecord } from '../../simulator/trace/partition-state.ts';
+import { topicsOf } from '../../simulator/trace/world-event.ts';
+import type { WorldState } from '../../simulator/trace/world-state.ts';
 
 /**
  * Tables, offsets, logs and effects, in the form of a scenario's final expectations. It omits the tables that differ in

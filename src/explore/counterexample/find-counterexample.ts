@@ -1,17 +1,17 @@
-import { limits } from '../../common/base/limits.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { loadScenario } from '../../simulator/scenario/load.js';
-import type { Move } from '../free-run/move.js';
-import { type RunSetup, runsBuggyVariant, startRun } from '../free-run/setup.js';
-import type { CachingServer } from '../reply-cache/caching-server.js';
-import { postOrder, type State, violatedWithoutFaults } from '../search/state-graph.js';
-import { checkTies, listViolatedWithoutTies } from './clock-ties.js';
-import { type Counterexample, shrink, type ViolatingSteps } from './counterexample.js';
-import { groupByImpact } from './impact.js';
-import { sampleViolatingPaths } from './random-paths.js';
-import { ScheduleRecorder } from './schedule-recorder.js';
-import { scheduleToYaml } from './schedule-yaml.js';
-import { shortestPaths } from './shortest-paths.js';
+import { limits } from '../../common/base/limits.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { loadScenario } from '../../simulator/scenario/load.ts';
+import type { Move } from '../free-run/move.ts';
+import { type RunSetup, runsBuggyVariant, startRun } from '../free-run/setup.ts';
+import type { CachingServer } from '../reply-cache/caching-server.ts';
+import { postOrder, type State, violatedWithoutFaults } from '../search/state-graph.ts';
+import { checkTies, listViolatedWithoutTies } from './clock-ties.ts';
+import { type Counterexample, shrink, type ViolatingSteps } from './counterexample.ts';
+import { groupByImpact } from './impact.ts';
+import { sampleViolatingPaths } from './random-paths.ts';
+import { ScheduleRecorder } from './schedule-recorder.ts';
+import { scheduleToYaml } from './schedule-yaml.ts';
+import { shortestPaths } from './shortest-paths.ts';
 
 /**
  * Finds the shortest schedule that shows the clearest impact, shrinks it and confirms it on the uncached `server`. With

@@ -1,11 +1,11 @@
 // Finds the errors that nobody injected. They violate no invariant, but a user of the service would see them.
 
-import { canonicalJson } from '../../common/base/canonical.js';
-import type { UninjectedError } from '../free-run/error-tracker.js';
-import type { Move } from '../free-run/move.js';
-import { listFaultFreeStates, type State } from '../search/state-graph.js';
-import type { Counterexample } from './counterexample.js';
-import { shortestPaths } from './shortest-paths.js';
+import { canonicalJson } from '../../common/base/canonical.ts';
+import type { UninjectedError } from '../free-run/error-tracker.ts';
+import type { Move } from '../free-run/move.ts';
+import { listFaultFreeStates, type State } from '../search/state-graph.ts';
+import type { Counterexample } from './counterexample.ts';
+import { shortestPaths } from './shortest-paths.ts';
 
 export interface ErrorExample {
   readonly error: UninjectedError;

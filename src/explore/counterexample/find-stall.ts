@@ -1,13 +1,13 @@
 // The drain restarts every process, which releases all locks. So no invariant notices a lock that is never released.
 
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { CachingServer } from '../reply-cache/caching-server.js';
-import type { Explorer } from '../search/explorer.js';
-import type { SearchState } from '../search/search-state.js';
-import type { State } from '../search/state-graph.js';
-import { type Counterexample, toScenario } from './counterexample.js';
-import { recordSteps } from './schedule-recorder.js';
-import { shortestPaths } from './shortest-paths.js';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { CachingServer } from '../reply-cache/caching-server.ts';
+import type { Explorer } from '../search/explorer.ts';
+import type { SearchState } from '../search/search-state.ts';
+import type { State } from '../search/state-graph.ts';
+import { type Counterexample, toScenario } from './counterexample.ts';
+import { recordSteps } from './schedule-recorder.ts';
+import { shortestPaths } from './shortest-paths.ts';
 
 /**
  * Finds the shortest schedule after which a process waits for a lock, and nobody else can move. The scenario has no

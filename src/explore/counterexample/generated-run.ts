@@ -1,8 +1,8 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { type Run, runBranch } from '../../simulator/engine/run.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { KafkaLosses, type LossRule } from '../free-run/kafka-losses.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { type Run, runBranch } from '../../simulator/engine/run.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { KafkaLosses, type LossRule } from '../free-run/kafka-losses.ts';
 
 /** A schedule that was run as an ordinary scenario. */
 export interface GeneratedRun {

@@ -1,5 +1,5 @@
-import { invariantTraits } from '../../simulator/invariants/registry.js';
-import { listExempt, type RunSetup } from '../free-run/setup.js';
+import { invariantTraits } from '../../simulator/invariants/registry.ts';
+import { listExempt, type RunSetup } from '../free-run/setup.ts';
 
 /** A lower rank shows the impact of a bug more clearly. */
 const impactRanks = { 'incorrect-data': 0, 'stuck-work': 1, 'early-warning': 2, 'not-guaranteed': 3 };

@@ -1,7 +1,7 @@
-import type { Run } from '../../simulator/engine/run.js';
-import { autoCommitsByDefault } from '../../simulator/scenario/consumer-defaults.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { polledRecords } from '../../simulator/trace/fetched-records.js';
+import type { Run } from '../../simulator/engine/run.ts';
+import { autoCommitsByDefault } from '../../simulator/scenario/consumer-defaults.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { polledRecords } from '../../simulator/trace/fetched-records.ts';
 
 /** Whether a `restart` cuts a batch short that the search's `shutdown` would have finished. */
 export function interruptsBatch({ trace }: Run, scenario: Scenario): boolean {

@@ -1,8 +1,8 @@
-import { limits } from '../../common/base/limits.js';
-import type { Move } from '../free-run/move.js';
-import { countsAsFault } from '../search/bound.js';
-import { createSeededChooser } from '../search/seeded-chooser.js';
-import type { Edge, State } from '../search/state-graph.js';
+import { limits } from '../../common/base/limits.ts';
+import type { Move } from '../free-run/move.ts';
+import { countsAsFault } from '../search/bound.ts';
+import { createSeededChooser } from '../search/seeded-chooser.ts';
+import type { Edge, State } from '../search/state-graph.ts';
 
 /**
  * Returns up to `count` different paths to a violation, which are the same in every search. Unlike the shortest paths, they

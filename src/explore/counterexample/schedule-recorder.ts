@@ -1,21 +1,21 @@
-import { assert, assertDefined } from '../../common/base/assert.js';
-import { formatDuration } from '../../common/base/time.js';
-import { type DelayKind, type FaultKind, isDelay, REBALANCE, SHUTDOWN } from '../../common/model/fault.js';
-import { IMPLICIT_COMMIT, type Operation } from '../../common/model/names.js';
-import { countAtSite, type OperationSite } from '../../common/model/operation-site.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { isProgress } from '../../simulator/engine/recovery.js';
-import { listProcessInstructions } from '../../simulator/programs/inline/programs.js';
-import { allOperations } from '../../simulator/programs/operations.js';
-import type { Request } from '../../simulator/programs/ports.js';
-import type { ScheduledFault, ScheduledStep } from '../../simulator/scenario/generate/schedule.js';
-import type { Step } from '../../simulator/scenario/scenario.js';
-import type { FreeRun } from '../free-run/free-run.js';
-import type { ModuleLoop, OrderedStep } from '../free-run/module-loop.js';
-import { createFault, extendsSlowStatement, type Move } from '../free-run/move.js';
-import { type RunSetup, startRun } from '../free-run/setup.js';
-import type { WorkLog } from '../free-run/work-log.js';
-import { type FinalCheckResult, finishAndCheck } from '../search/end-check.js';
+import { assert, assertDefined } from '../../common/base/assert.ts';
+import { formatDuration } from '../../common/base/time.ts';
+import { type DelayKind, type FaultKind, isDelay, REBALANCE, SHUTDOWN } from '../../common/model/fault.ts';
+import { IMPLICIT_COMMIT, type Operation } from '../../common/model/names.ts';
+import { countAtSite, type OperationSite } from '../../common/model/operation-site.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { isProgress } from '../../simulator/engine/recovery.ts';
+import { listProcessInstructions } from '../../simulator/programs/inline/programs.ts';
+import { allOperations } from '../../simulator/programs/operations.ts';
+import type { Request } from '../../simulator/programs/ports.ts';
+import type { ScheduledFault, ScheduledStep } from '../../simulator/scenario/generate/schedule.ts';
+import type { Step } from '../../simulator/scenario/scenario.ts';
+import type { FreeRun } from '../free-run/free-run.ts';
+import type { ModuleLoop, OrderedStep } from '../free-run/module-loop.ts';
+import { createFault, extendsSlowStatement, type Move } from '../free-run/move.ts';
+import { type RunSetup, startRun } from '../free-run/setup.ts';
+import type { WorkLog } from '../free-run/work-log.ts';
+import { type FinalCheckResult, finishAndCheck } from '../search/end-check.ts';
 
 /** Consecutive operations of one process within one unit of work. A turn becomes one `run` step. */
 interface Turn {

@@ -1,6 +1,6 @@
-import { type BaseScenario, generateScenarioYaml } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { Schedule } from '../../simulator/scenario/generate/schedule.js';
-import type { Description } from './description.js';
+import { type BaseScenario, generateScenarioYaml } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { Schedule } from '../../simulator/scenario/generate/schedule.ts';
+import type { Description } from './description.ts';
 
 const maxIdLength = 64;
 const manualRunSuffix = '-by-hand';

@@ -1,19 +1,19 @@
 // A counterexample may depend on a setting of its consumers: one that the search has added, or a group's `reset`.
 // A rerun with another value shows whether it does.
 
-import { declaredName, findInstanceSpec } from '../../common/model/instance-name.js';
-import { ModuleFailed } from '../../common/model/program-module.js';
-import { parseExpanded } from '../../common/yaml/rewrite.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { isCutShort, type Run, runBranch, runVerdict } from '../../simulator/engine/run.js';
-import { StepRefused } from '../../simulator/engine/step-runner.js';
-import { listExternalHandlers, withExternalHandlers } from '../../simulator/scenario/external-handlers.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import { loadScenario } from '../../simulator/scenario/load.js';
-import { withBranchCode } from '../../simulator/scenario/scenario.js';
-import type { ConsumerSpec } from '../../simulator/scenario/setup.js';
-import { selectedBranch } from '../free-run/setup.js';
-import type { BlamedReset, Counterexample } from './counterexample.js';
+import { declaredName, findInstanceSpec } from '../../common/model/instance-name.ts';
+import { ModuleFailed } from '../../common/model/program-module.ts';
+import { parseExpanded } from '../../common/yaml/rewrite.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { isCutShort, type Run, runBranch, runVerdict } from '../../simulator/engine/run.ts';
+import { StepRefused } from '../../simulator/engine/step-runner.ts';
+import { listExternalHandlers, withExternalHandlers } from '../../simulator/scenario/external-handlers.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import { loadScenario } from '../../simulator/scenario/load.ts';
+import { withBranchCode } from '../../simulator/scenario/scenario.ts';
+import type { ConsumerSpec } from '../../simulator/scenario/setup.ts';
+import { selectedBranch } from '../free-run/setup.ts';
+import type { BlamedReset, Counterexample } from './counterexample.ts';
 
 interface SearchSetting {
   /** As the report names it. */

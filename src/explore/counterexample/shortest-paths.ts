@@ -1,6 +1,6 @@
-import { IMPLICIT_COMMIT } from '../../common/model/names.js';
-import { clockName, type Move } from '../free-run/move.js';
-import { type Edge, postOrder, type State } from '../search/state-graph.js';
+import { IMPLICIT_COMMIT } from '../../common/model/names.ts';
+import { clockName, type Move } from '../free-run/move.ts';
+import { type Edge, postOrder, type State } from '../search/state-graph.ts';
 
 /** A path from the root, as a linked list. */
 interface Path {

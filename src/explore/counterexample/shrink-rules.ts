@@ -1,12 +1,12 @@
 // A shorter schedule must show the same bug. These rules reject one that causes the violation by what it leaves out.
 
-import { formatDuration, parseDuration } from '../../common/base/time.js';
-import { isProgress } from '../../simulator/engine/recovery.js';
-import type { Run } from '../../simulator/engine/run.js';
-import type { Schedule, ScheduledStep } from '../../simulator/scenario/generate/schedule.js';
-import { findRecoveryStart } from '../../simulator/trace/recovery-events.js';
-import { eventsOf, groupBySteps } from '../../simulator/trace/steps.js';
-import type { RunSetup } from '../free-run/setup.js';
+import { formatDuration, parseDuration } from '../../common/base/time.ts';
+import { isProgress } from '../../simulator/engine/recovery.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import type { Schedule, ScheduledStep } from '../../simulator/scenario/generate/schedule.ts';
+import { findRecoveryStart } from '../../simulator/trace/recovery-events.ts';
+import { eventsOf, groupBySteps } from '../../simulator/trace/steps.ts';
+import type { RunSetup } from '../free-run/setup.ts';
 
 export function isAdvance({ script }: RunSetup, step: ScheduledStep): boolean {
   if ('yaml' in step) return step.yaml.startsWith('advance:');

@@ -1,10 +1,10 @@
 // Reads an actor's steps as a program: its units of work, and which of them it can repeat.
 // See docs/reference/testing/explore.md.
 
-import type { BranchSpec, Scenario, Step } from '../../simulator/scenario/scenario.js';
-import { topicsOf } from '../../simulator/trace/world-event.js';
-import type { Script, ScriptedStep } from './script.js';
-import { commitsOffset, ignoresConflict, isSend, namesReadBy, sqlWords, stepTable, stepVerb } from './step-facts.js';
+import type { BranchSpec, Scenario, Step } from '../../simulator/scenario/scenario.ts';
+import { topicsOf } from '../../simulator/trace/world-event.ts';
+import type { Script, ScriptedStep } from './script.ts';
+import { commitsOffset, ignoresConflict, isSend, namesReadBy, sqlWords, stepTable, stepVerb } from './step-facts.ts';
 
 /**
  * How an actor recovers. A consumer or relay finds its work again after a restart; a writer cannot, because its request

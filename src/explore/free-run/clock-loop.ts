@@ -1,15 +1,15 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { Instant } from '../../common/base/time.js';
-import { isSqlOperation } from '../../common/model/names.js';
-import type { World } from '../../simulator/engine/world/world.js';
-import type { TraceEvent } from '../../simulator/trace/event.js';
-import { fetchedRecords } from '../../simulator/trace/fetched-records.js';
-import { hasTrait } from './event-traits.js';
-import type { Move } from './move.js';
-import type { ModulePause } from './pause.js';
-import type { LocalState } from './run-state.js';
-import type { ClockAdvance } from './script.js';
-import type { TimeDependence } from './time-use.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { Instant } from '../../common/base/time.ts';
+import { isSqlOperation } from '../../common/model/names.ts';
+import type { World } from '../../simulator/engine/world/world.ts';
+import type { TraceEvent } from '../../simulator/trace/event.ts';
+import { fetchedRecords } from '../../simulator/trace/fetched-records.ts';
+import { hasTrait } from './event-traits.ts';
+import type { Move } from './move.ts';
+import type { ModulePause } from './pause.ts';
+import type { LocalState } from './run-state.ts';
+import type { ClockAdvance } from './script.ts';
+import type { TimeDependence } from './time-use.ts';
 
 /**
  * The clock as a participant in a free run: its moves are the scenario's `advance` steps. It also fingerprints the

@@ -1,10 +1,10 @@
-import type { World } from '../../simulator/engine/world/world.js';
-import { parseCode } from '../../simulator/programs/inline/code.js';
-import { findErrorSection } from '../../simulator/programs/inline/execution.js';
-import type { Request } from '../../simulator/programs/ports.js';
-import { requestTexts } from '../../simulator/programs/request.js';
-import type { OperationDone } from '../../simulator/trace/event.js';
-import { deadlockDetected } from './failures.js';
+import type { World } from '../../simulator/engine/world/world.ts';
+import { parseCode } from '../../simulator/programs/inline/code.ts';
+import { findErrorSection } from '../../simulator/programs/inline/execution.ts';
+import type { Request } from '../../simulator/programs/ports.ts';
+import { requestTexts } from '../../simulator/programs/request.ts';
+import type { OperationDone } from '../../simulator/trace/event.ts';
+import { deadlockDetected } from './failures.ts';
 
 /** An error that the participants cause themselves. `code` is an SQLSTATE, a Kafka error or a 5xx status. */
 export type UninjectedError =

@@ -1,4 +1,4 @@
-import type { RunNote, TraceEvent } from '../../simulator/trace/event.js';
+import type { RunNote, TraceEvent } from '../../simulator/trace/event.ts';
 
 type Trait =
   /** An idle participant may find work after it. A consumer waits at its fetch, and is not idle. */

@@ -1,12 +1,12 @@
 // A scenario cannot pause an actor inside a step. So the search runs an actor's autocommit write as three steps: BEGIN, the
 // statement and COMMIT. A counterexample contains those steps.
 
-import { canDeferCommit } from '../../simulator/engine/operations/autocommit-writes.js';
-import type { Actor } from '../../simulator/engine/participants/actor.js';
-import type { World } from '../../simulator/engine/world/world.js';
-import type { Step } from '../../simulator/scenario/scenario.js';
-import type { TraceEvent } from '../../simulator/trace/event.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
+import { canDeferCommit } from '../../simulator/engine/operations/autocommit-writes.ts';
+import type { Actor } from '../../simulator/engine/participants/actor.ts';
+import type { World } from '../../simulator/engine/world/world.ts';
+import type { Step } from '../../simulator/scenario/scenario.ts';
+import type { TraceEvent } from '../../simulator/trace/event.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
 
 export type SqlStep = Step & { readonly action: 'sql' };
 

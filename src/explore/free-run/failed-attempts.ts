@@ -1,4 +1,4 @@
-import { limits } from '../../common/base/limits.js';
+import { limits } from '../../common/base/limits.ts';
 
 interface AttemptCounts {
   attempts: number;

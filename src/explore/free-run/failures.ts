@@ -1,7 +1,7 @@
 // Classifies errors that were not injected, to decide how a service reacts to them.
 
-import type { OperationDone } from '../../simulator/trace/event.js';
-import type { WorldState } from '../../simulator/trace/world-state.js';
+import type { OperationDone } from '../../simulator/trace/event.ts';
+import type { WorldState } from '../../simulator/trace/world-state.ts';
 
 export const serializationFailure = '40001';
 export const deadlockDetected = '40P01';

@@ -1,32 +1,32 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { type FaultKind, REBALANCE, SHUTDOWN } from '../../common/model/fault.js';
-import type { Operation } from '../../common/model/names.js';
-import { isEntryConsumer } from '../../common/model/program-module.js';
-import { sessionName } from '../../common/model/session-name.js';
-import { KafkaRejection } from '../../servers/kafka/errors.js';
-import { invariantSessionName } from '../../simulator/engine/expectations/custom-invariants.js';
-import type { ExpectationChecker } from '../../simulator/engine/expectations/expectation-checker.js';
-import { findInvalidSql, InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.js';
-import { Actor } from '../../simulator/engine/participants/actor.js';
-import { NoValue } from '../../simulator/engine/participants/memory.js';
-import { StepExecutor } from '../../simulator/engine/steps/step-executor.js';
-import type { World } from '../../simulator/engine/world/world.js';
-import type { Request } from '../../simulator/programs/ports.js';
-import type { ScheduledFault } from '../../simulator/scenario/generate/schedule.js';
-import type { Step } from '../../simulator/scenario/scenario.js';
-import type { RecordRef, TraceEvent } from '../../simulator/trace/event.js';
-import { ActorLoop } from './actor-loop.js';
-import { ClockLoop } from './clock-loop.js';
-import { ErrorTracker } from './error-tracker.js';
-import { hasTrait } from './event-traits.js';
-import type { KafkaLosses } from './kafka-losses.js';
-import type { ExplorableModule, ModuleLoop } from './module-loop.js';
-import { clockName, extendsSlowStatement, listRetriedFaults, type Move } from './move.js';
-import { ModulePause } from './pause.js';
-import { collectLogEnds, consumerPositions, mayStartAtOtherOffset } from './positions.js';
-import { ProcessLoop } from './process-loop.js';
-import { RepliesSeen } from './replies-seen.js';
-import type { RunPlan } from './run-plan.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { type FaultKind, REBALANCE, SHUTDOWN } from '../../common/model/fault.ts';
+import type { Operation } from '../../common/model/names.ts';
+import { isEntryConsumer } from '../../common/model/program-module.ts';
+import { sessionName } from '../../common/model/session-name.ts';
+import { KafkaRejection } from '../../servers/kafka/errors.ts';
+import { invariantSessionName } from '../../simulator/engine/expectations/custom-invariants.ts';
+import type { ExpectationChecker } from '../../simulator/engine/expectations/expectation-checker.ts';
+import { findInvalidSql, InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.ts';
+import { Actor } from '../../simulator/engine/participants/actor.ts';
+import { NoValue } from '../../simulator/engine/participants/memory.ts';
+import { StepExecutor } from '../../simulator/engine/steps/step-executor.ts';
+import type { World } from '../../simulator/engine/world/world.ts';
+import type { Request } from '../../simulator/programs/ports.ts';
+import type { ScheduledFault } from '../../simulator/scenario/generate/schedule.ts';
+import type { Step } from '../../simulator/scenario/scenario.ts';
+import type { RecordRef, TraceEvent } from '../../simulator/trace/event.ts';
+import { ActorLoop } from './actor-loop.ts';
+import { ClockLoop } from './clock-loop.ts';
+import { ErrorTracker } from './error-tracker.ts';
+import { hasTrait } from './event-traits.ts';
+import type { KafkaLosses } from './kafka-losses.ts';
+import type { ExplorableModule, ModuleLoop } from './module-loop.ts';
+import { clockName, extendsSlowStatement, listRetriedFaults, type Move } from './move.ts';
+import { ModulePause } from './pause.ts';
+import { collectLogEnds, consumerPositions, mayStartAtOtherOffset } from './positions.ts';
+import { ProcessLoop } from './process-loop.ts';
+import { RepliesSeen } from './replies-seen.ts';
+import type { RunPlan } from './run-plan.ts';
 import {
   canUnblockMembers,
   computeBrokerScope,
@@ -36,9 +36,9 @@ import {
   readsChanges,
   type SharedState,
   touchedRows,
-} from './run-state.js';
-import type { Script } from './script.js';
-import { findSharingReaders } from './standby.js';
+} from './run-state.ts';
+import type { Script } from './script.ts';
+import { findSharingReaders } from './standby.ts';
 
 /** The step refers to something that does not exist yet, such as a value that another actor's step provides. */
 export class StepNotReady extends Error {

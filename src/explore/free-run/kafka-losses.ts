@@ -1,12 +1,12 @@
-import { partitionKey } from '../../common/model/record.js';
-import { matchesBuiltIn } from '../../simulator/invariants/matches-built-in.js';
-import { groupLogs } from '../../simulator/invariants/read-offsets.js';
-import { hasEvidenceTrait, invariantTraits, type NamedVerdict } from '../../simulator/invariants/registry.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { GroupInfo, TraceEvent } from '../../simulator/trace/event.js';
-import { restartPosition } from '../../simulator/trace/restart-position.js';
-import type { WorldState } from '../../simulator/trace/world-state.js';
-import { hasTrait } from './event-traits.js';
+import { partitionKey } from '../../common/model/record.ts';
+import { matchesBuiltIn } from '../../simulator/invariants/matches-built-in.ts';
+import { groupLogs } from '../../simulator/invariants/read-offsets.ts';
+import { hasEvidenceTrait, invariantTraits, type NamedVerdict } from '../../simulator/invariants/registry.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { GroupInfo, TraceEvent } from '../../simulator/trace/event.ts';
+import { restartPosition } from '../../simulator/trace/restart-position.ts';
+import type { WorldState } from '../../simulator/trace/world-state.ts';
+import { hasTrait } from './event-traits.ts';
 
 /** Which losses do not count as violations. */
 export interface LossRule {

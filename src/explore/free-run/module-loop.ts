@@ -1,11 +1,11 @@
 // What a search needs from the code that runs modules. That code needs Node, so it is in `src/javascript`.
 
-import type { ModuleChoice, RunnableModule } from '../../simulator/engine/participants/module-runtime.js';
-import type { World } from '../../simulator/engine/world/world.js';
-import type { Request } from '../../simulator/programs/ports.js';
-import type { OperationOccurrence, ScheduledFault } from '../../simulator/scenario/generate/schedule.js';
-import type { Move } from './move.js';
-import type { ProcessLoop } from './process-loop.js';
+import type { ModuleChoice, RunnableModule } from '../../simulator/engine/participants/module-runtime.ts';
+import type { World } from '../../simulator/engine/world/world.ts';
+import type { Request } from '../../simulator/programs/ports.ts';
+import type { OperationOccurrence, ScheduledFault } from '../../simulator/scenario/generate/schedule.ts';
+import type { Move } from './move.ts';
+import type { ProcessLoop } from './process-loop.ts';
 
 /** A `run` step that is being recorded. */
 export interface OrderedStep {

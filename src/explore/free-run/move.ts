@@ -1,7 +1,7 @@
-import { type Fault, type FaultKind, isDelay, isError, isLoss, type SearchFault } from '../../common/model/fault.js';
-import type { Operation } from '../../common/model/names.js';
-import { TRANSACTION_OPERATIONS } from '../../common/model/names.js';
-import type { RetryPolicy } from '../../simulator/engine/operations/server-call.js';
+import { type Fault, type FaultKind, isDelay, isError, isLoss, type SearchFault } from '../../common/model/fault.ts';
+import type { Operation } from '../../common/model/names.ts';
+import { TRANSACTION_OPERATIONS } from '../../common/model/names.ts';
+import type { RetryPolicy } from '../../simulator/engine/operations/server-call.ts';
 
 /**
  * A process's next operation, an actor's next step, a restart after a crash, the arrival of a delayed message, the

@@ -5,7 +5,7 @@
 //   runs the other timers.
 // - One module, the straggler, may stay frozen until the others are idle, because they may need several timers to take over.
 
-import type { ModuleLoop } from './module-loop.js';
+import type { ModuleLoop } from './module-loop.ts';
 
 export class ModulePause {
   readonly loops: ReadonlyMap<string, ModuleLoop>;

@@ -1,8 +1,8 @@
 // Determines whether a fetch would return records.
 
-import { isAborted, type PartitionState } from '../../simulator/trace/partition-state.js';
-import { topicsOf } from '../../simulator/trace/world-event.js';
-import type { WorldState } from '../../simulator/trace/world-state.js';
+import { isAborted, type PartitionState } from '../../simulator/trace/partition-state.ts';
+import { topicsOf } from '../../simulator/trace/world-event.ts';
+import type { WorldState } from '../../simulator/trace/world-state.ts';
 
 /** A consumer's position in a partition that it has not paused. */
 export interface Position {

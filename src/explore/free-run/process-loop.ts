@@ -1,18 +1,18 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { FaultKind } from '../../common/model/fault.js';
-import { isApplied } from '../../common/model/names.js';
-import { recordName } from '../../common/model/record.js';
-import { FaultPlan } from '../../simulator/engine/operations/fault-plan.js';
-import type { Process, UnitRunResult } from '../../simulator/engine/participants/process.js';
-import { listProcessInstructions } from '../../simulator/programs/inline/programs.js';
-import type { Request } from '../../simulator/programs/ports.js';
-import type { RecordRef, TraceEvent } from '../../simulator/trace/event.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import { FailedAttempts } from './failed-attempts.js';
-import { serializationFailure } from './failures.js';
-import { createFault, type Move } from './move.js';
-import type { RepliesSeen } from './replies-seen.js';
-import { readsChanges } from './run-state.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { FaultKind } from '../../common/model/fault.ts';
+import { isApplied } from '../../common/model/names.ts';
+import { recordName } from '../../common/model/record.ts';
+import { FaultPlan } from '../../simulator/engine/operations/fault-plan.ts';
+import type { Process, UnitRunResult } from '../../simulator/engine/participants/process.ts';
+import { listProcessInstructions } from '../../simulator/programs/inline/programs.ts';
+import type { Request } from '../../simulator/programs/ports.ts';
+import type { RecordRef, TraceEvent } from '../../simulator/trace/event.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import { FailedAttempts } from './failed-attempts.ts';
+import { serializationFailure } from './failures.ts';
+import { createFault, type Move } from './move.ts';
+import type { RepliesSeen } from './replies-seen.ts';
+import { readsChanges } from './run-state.ts';
 
 /** Runs a process's units of work in a free run. Add any new field to `fingerprint`. */
 export class ProcessLoop {

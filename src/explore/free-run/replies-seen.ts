@@ -1,8 +1,8 @@
-import { canonicalJson } from '../../common/base/canonical.js';
-import type { ClientView, TraceEvent } from '../../simulator/trace/event.js';
-import { fetchedRecords } from '../../simulator/trace/fetched-records.js';
-import { isOneWay } from '../../simulator/trace/step-facts.js';
-import type { WorldState } from '../../simulator/trace/world-state.js';
+import { canonicalJson } from '../../common/base/canonical.ts';
+import type { ClientView, TraceEvent } from '../../simulator/trace/event.ts';
+import { fetchedRecords } from '../../simulator/trace/fetched-records.ts';
+import { isOneWay } from '../../simulator/trace/step-facts.ts';
+import type { WorldState } from '../../simulator/trace/world-state.ts';
 
 interface SeenReply {
   readonly name: string;

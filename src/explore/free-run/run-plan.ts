@@ -1,6 +1,6 @@
-import type { ActorPlan } from './actor-plan.js';
-import type { Script } from './script.js';
-import type { TimeDependence } from './time-use.js';
+import type { ActorPlan } from './actor-plan.ts';
+import type { Script } from './script.ts';
+import type { TimeDependence } from './time-use.ts';
 
 /** What the participants of a free run do. */
 export interface RunPlan {

@@ -1,18 +1,18 @@
-import type { Instant } from '../../common/base/time.js';
-import type { FaultKind } from '../../common/model/fault.js';
-import { isSqlOperation } from '../../common/model/names.js';
-import { parseRowCount } from '../../common/model/sql.js';
-import type { FingerprintScope } from '../../servers/kafka/broker/fingerprint.js';
-import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
-import type { Process } from '../../simulator/engine/participants/process.js';
-import type { OperationDone, TraceEvent } from '../../simulator/trace/event.js';
-import type { WorldState } from '../../simulator/trace/world-state.js';
-import type { UninjectedError } from './error-tracker.js';
-import type { MoveAction, OptionalAction, StepFaultPoint } from './move.js';
-import type { LogEnds, Position } from './positions.js';
-import type { Script } from './script.js';
-import type { StandbyState } from './standby.js';
-import type { TimeDependence } from './time-use.js';
+import type { Instant } from '../../common/base/time.ts';
+import type { FaultKind } from '../../common/model/fault.ts';
+import { isSqlOperation } from '../../common/model/names.ts';
+import { parseRowCount } from '../../common/model/sql.ts';
+import type { FingerprintScope } from '../../servers/kafka/broker/fingerprint.ts';
+import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.ts';
+import type { Process } from '../../simulator/engine/participants/process.ts';
+import type { OperationDone, TraceEvent } from '../../simulator/trace/event.ts';
+import type { WorldState } from '../../simulator/trace/world-state.ts';
+import type { UninjectedError } from './error-tracker.ts';
+import type { MoveAction, OptionalAction, StepFaultPoint } from './move.ts';
+import type { LogEnds, Position } from './positions.ts';
+import type { Script } from './script.ts';
+import type { StandbyState } from './standby.ts';
+import type { TimeDependence } from './time-use.ts';
 
 /** The state outside PostgreSQL that all participants share, such as Kafka's logs and committed offsets. */
 export interface SharedState {

@@ -1,8 +1,8 @@
-import type { WorldStep } from '../../common/model/names.js';
-import { expectsErrors } from '../../simulator/engine/expectations/step-expectations.js';
-import { isActorStep } from '../../simulator/engine/steps/actor-steps.js';
-import type { Request } from '../../simulator/programs/ports.js';
-import type { BranchSpec, Scenario, Step } from '../../simulator/scenario/scenario.js';
+import type { WorldStep } from '../../common/model/names.ts';
+import { expectsErrors } from '../../simulator/engine/expectations/step-expectations.ts';
+import { isActorStep } from '../../simulator/engine/steps/actor-steps.ts';
+import type { Request } from '../../simulator/programs/ports.ts';
+import type { BranchSpec, Scenario, Step } from '../../simulator/scenario/scenario.ts';
 
 /** An actor's step in a free run. */
 export interface ScriptedStep {

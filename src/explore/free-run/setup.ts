@@ -1,21 +1,21 @@
-import { assert, assertDefined } from '../../common/base/assert.js';
-import type { InvariantName } from '../../common/model/names.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { ExpectationChecker } from '../../simulator/engine/expectations/expectation-checker.js';
-import { processVariant } from '../../simulator/engine/participants/variant.js';
-import { Recorder } from '../../simulator/engine/recorder.js';
-import { World } from '../../simulator/engine/world/world.js';
-import { nameExtraInstances } from '../../simulator/scenario/generate/instances.js';
-import { type BaseScenario, generateScenarioYaml } from '../../simulator/scenario/generate/scenario-yaml.js';
-import { loadScenario } from '../../simulator/scenario/load.js';
-import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
-import { branchInVariant } from '../../simulator/scenario/variants.js';
-import { planActors } from './actor-plan.js';
-import { FreeRun } from './free-run.js';
-import { chooseLossRule, KafkaLosses } from './kafka-losses.js';
-import type { RunPlan } from './run-plan.js';
-import { buildScript } from './script.js';
-import { analyzeTimeDependence } from './time-use.js';
+import { assert, assertDefined } from '../../common/base/assert.ts';
+import type { InvariantName } from '../../common/model/names.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { ExpectationChecker } from '../../simulator/engine/expectations/expectation-checker.ts';
+import { processVariant } from '../../simulator/engine/participants/variant.ts';
+import { Recorder } from '../../simulator/engine/recorder.ts';
+import { World } from '../../simulator/engine/world/world.ts';
+import { nameExtraInstances } from '../../simulator/scenario/generate/instances.ts';
+import { type BaseScenario, generateScenarioYaml } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import { loadScenario } from '../../simulator/scenario/load.ts';
+import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.ts';
+import { branchInVariant } from '../../simulator/scenario/variants.ts';
+import { planActors } from './actor-plan.ts';
+import { FreeRun } from './free-run.ts';
+import { chooseLossRule, KafkaLosses } from './kafka-losses.ts';
+import type { RunPlan } from './run-plan.ts';
+import { buildScript } from './script.ts';
+import { analyzeTimeDependence } from './time-use.ts';
 
 /** Everything needed to start a free run, any number of times. */
 export interface RunSetup extends RunPlan {

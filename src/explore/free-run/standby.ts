@@ -3,12 +3,12 @@
 // The second instance of a module poller would likewise do the work of one whose loop has died. Those instances are not
 // restarted, so a schedule may begin by taking the last ones out for good.
 
-import { isModulePoller } from '../../common/model/program-module.js';
-import { groupInstances } from '../../simulator/scenario/generate/instances.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { topicsOf } from '../../simulator/trace/world-event.js';
-import type { WorldState } from '../../simulator/trace/world-state.js';
-import { clockName, type Move } from './move.js';
+import { isModulePoller } from '../../common/model/program-module.ts';
+import { groupInstances } from '../../simulator/scenario/generate/instances.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { topicsOf } from '../../simulator/trace/world-event.ts';
+import type { WorldState } from '../../simulator/trace/world-state.ts';
+import { clockName, type Move } from './move.ts';
 
 export interface StandbyState {
   readonly group: string;

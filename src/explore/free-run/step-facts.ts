@@ -1,7 +1,7 @@
-import { type Operation, TRANSACTION_OPERATIONS } from '../../common/model/names.js';
-import { eachName } from '../../common/yaml/template.js';
-import type { Step } from '../../simulator/scenario/scenario.js';
-import { type SqlVerb, summarizeSql, withoutComments } from '../../simulator/scenario/sql-summary.js';
+import { type Operation, TRANSACTION_OPERATIONS } from '../../common/model/names.ts';
+import { eachName } from '../../common/yaml/template.ts';
+import type { Step } from '../../simulator/scenario/scenario.ts';
+import { type SqlVerb, summarizeSql, withoutComments } from '../../simulator/scenario/sql-summary.ts';
 
 export function stepVerb(step: Step): SqlVerb | null {
   return step.action === 'sql' ? summarizeSql(step.statement.text).verb : null;

@@ -1,7 +1,7 @@
-import type { Fault } from '../../common/model/fault.js';
-import type { Operation } from '../../common/model/names.js';
-import { FaultPlan } from '../../simulator/engine/operations/fault-plan.js';
-import type { ScheduledFault } from '../../simulator/scenario/generate/schedule.js';
+import type { Fault } from '../../common/model/fault.ts';
+import type { Operation } from '../../common/model/names.ts';
+import { FaultPlan } from '../../simulator/engine/operations/fault-plan.ts';
+import type { ScheduledFault } from '../../simulator/scenario/generate/schedule.ts';
 
 /**
  * Injects one fault into an actor's step. In a scenario, `each` continues after a failed operation, but a real service

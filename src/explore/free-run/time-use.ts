@@ -1,13 +1,13 @@
 // Determines what the passage of time can affect in a scenario. The analysis is conservative: a false positive only
 // makes the search longer.
 
-import { brokerSettings, inheritedTopicSettings, topicSettings } from '../../servers/kafka/config/broker-config.js';
-import { configure } from '../../servers/kafka/config/settings.js';
-import { hasBuiltInClock, mayReadClock } from '../../simulator/scenario/clock-use.js';
-import { usesAutoCommit } from '../../simulator/scenario/consumer-defaults.js';
-import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
-import type { ActorSpec, ProcessSpec } from '../../simulator/scenario/setup.js';
-import { withoutUnreadTimestamps } from './unread-timestamps.js';
+import { brokerSettings, inheritedTopicSettings, topicSettings } from '../../servers/kafka/config/broker-config.ts';
+import { configure } from '../../servers/kafka/config/settings.ts';
+import { hasBuiltInClock, mayReadClock } from '../../simulator/scenario/clock-use.ts';
+import { usesAutoCommit } from '../../simulator/scenario/consumer-defaults.ts';
+import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.ts';
+import type { ActorSpec, ProcessSpec } from '../../simulator/scenario/setup.ts';
+import { withoutUnreadTimestamps } from './unread-timestamps.ts';
 
 export interface TimeDependence {
   /** Whether anything reads the clock. If not, an `advance` step gives the same result wherever it is scheduled. */

@@ -1,11 +1,11 @@
 // A column like `seen_at timestamptz DEFAULT now()` makes the same rows differ by the time of their INSERT, and so turns
 // one state into many. If nothing reads the column, the time cannot affect a run.
 
-import { isString } from '../../servers/postgres/sql/code.js';
-import type { Token } from '../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord, splitStatements } from '../../servers/postgres/sql/split.js';
-import { listProcessInstructions } from '../../simulator/programs/inline/programs.js';
-import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
+import { isString } from '../../servers/postgres/sql/code.ts';
+import type { Token } from '../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord, splitStatements } from '../../servers/postgres/sql/split.ts';
+import { listProcessInstructions } from '../../simulator/programs/inline/programs.ts';
+import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.ts';
 
 /** A whole column definition, so it has no key, check or reference. Captures the name. */
 const definitionPattern =

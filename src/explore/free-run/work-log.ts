@@ -1,17 +1,17 @@
 // Records which work the schedules do, and which only the recovery after them does. A piece of work is a string, so that
 // it is the same in every run and for every instance of a program.
 
-import type { Operation } from '../../common/model/names.js';
-import type { UncaughtError } from '../../common/model/program-module.js';
-import { parseRowCount, type RowChange } from '../../common/model/sql.js';
-import type { World } from '../../simulator/engine/world/world.js';
-import type { Doubt } from '../../simulator/invariants/registry.js';
-import { commandList, isAction } from '../../simulator/programs/inline/commands.js';
-import { groupInstances } from '../../simulator/scenario/generate/instances.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { OperationDone } from '../../simulator/trace/event.js';
-import type { FreeRun } from './free-run.js';
-import type { Move } from './move.js';
+import type { Operation } from '../../common/model/names.ts';
+import type { UncaughtError } from '../../common/model/program-module.ts';
+import { parseRowCount, type RowChange } from '../../common/model/sql.ts';
+import type { World } from '../../simulator/engine/world/world.ts';
+import type { Doubt } from '../../simulator/invariants/registry.ts';
+import { commandList, isAction } from '../../simulator/programs/inline/commands.ts';
+import { groupInstances } from '../../simulator/scenario/generate/instances.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { OperationDone } from '../../simulator/trace/event.ts';
+import type { FreeRun } from './free-run.ts';
+import type { Move } from './move.ts';
 
 /** What happened at one point in time during a recovery. */
 export interface RecoveryRound {

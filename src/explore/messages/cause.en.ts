@@ -1,4 +1,4 @@
-import { durationText } from '../../common/text/duration.js';
+import { durationText } from '../../common/text/duration.ts';
 
 interface SymptomSubject {
   readonly event: string;

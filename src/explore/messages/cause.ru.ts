@@ -1,6 +1,6 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import { durationText } from '../../common/text/duration.js';
-import type { FeedbackWording } from './cause.en.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import { durationText } from '../../common/text/duration.ts';
+import type { FeedbackWording } from './cause.en.ts';
 
 const formatList = (items: readonly string[], type: Intl.ListFormatType = 'conjunction') =>
   new Intl.ListFormat('ru', { type }).format(items);

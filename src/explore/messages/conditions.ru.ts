@@ -1,4 +1,4 @@
-import type { conditions as english } from './conditions.en.js';
+import type { conditions as english } from './conditions.en.ts';
 
 export const conditions = {
   status: {

@@ -1,4 +1,4 @@
-import type { depth as english } from './depth.en.js';
+import type { depth as english } from './depth.en.ts';
 
 export const depth = {
   limited: (limit) =>

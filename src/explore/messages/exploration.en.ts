@@ -1,7 +1,7 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
-import { conditions } from './conditions.en.js';
-import { depth } from './depth.en.js';
-import { statelessSearch } from './stateless-search.en.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
+import { conditions } from './conditions.en.ts';
+import { depth } from './depth.en.ts';
+import { statelessSearch } from './stateless-search.en.ts';
 
 /** Messages for `explore`. Callers format the numbers that they pass as strings. */
 export const exploration = {

@@ -1,8 +1,8 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import { conditions } from './conditions.ru.js';
-import { depth } from './depth.ru.js';
-import type * as en from './exploration.en.js';
-import { statelessSearch } from './stateless-search.ru.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import { conditions } from './conditions.ru.ts';
+import { depth } from './depth.ru.ts';
+import type * as en from './exploration.en.ts';
+import { statelessSearch } from './stateless-search.ru.ts';
 
 const formatFaults = (count: number) => pluralize(count, 'сбой', 'сбоя', 'сбоев');
 

@@ -1,7 +1,7 @@
-import type { Language } from '../../common/model/text.js';
-import { type Wording, wordings } from '../../simulator/messages/wordings.js';
-import { exploration as en } from './exploration.en.js';
-import { exploration as ru } from './exploration.ru.js';
+import type { Language } from '../../common/model/text.ts';
+import { type Wording, wordings } from '../../simulator/messages/wordings.ts';
+import { exploration as en } from './exploration.en.ts';
+import { exploration as ru } from './exploration.ru.ts';
 
 /** The report of a search also narrates runs. */
 export interface ExploreWording extends Wording {

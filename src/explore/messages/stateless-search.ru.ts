@@ -1,4 +1,4 @@
-import type * as en from './stateless-search.en.js';
+import type * as en from './stateless-search.en.ts';
 
 export const statelessSearch = {
   handlerFails: 'Ваш обработчик не прошёл проверку.',

@@ -1,5 +1,5 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { RowChange } from '../../common/model/sql.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { RowChange } from '../../common/model/sql.ts';
 import type {
   Database,
   DatabaseServer,
@@ -9,11 +9,11 @@ import type {
   Session,
   SessionResult,
   TableRows,
-} from '../../servers/postgres/database.js';
-import { cacheDescriptions } from '../../servers/postgres/describe/description-cache.js';
-import { invariantSessionPrefix } from '../../simulator/engine/expectations/custom-invariants.js';
-import { inspectAfter } from './inspection.js';
-import { type Route, routeBetween } from './route.js';
+} from '../../servers/postgres/database.ts';
+import { cacheDescriptions } from '../../servers/postgres/describe/description-cache.ts';
+import { invariantSessionPrefix } from '../../simulator/engine/expectations/custom-invariants.ts';
+import { inspectAfter } from './inspection.ts';
+import { type Route, routeBetween } from './route.ts';
 import {
   emptyReply,
   type Query,
@@ -21,10 +21,10 @@ import {
   type Reply,
   type ServerState,
   type SqlTraits,
-} from './server-state.js';
-import { databaseOfKey, nameOfKey } from './session-key.js';
-import { definesCode, effectsOf } from './statement-effects.js';
-import { hideKeys, type SurrogateKey } from './surrogate-keys.js';
+} from './server-state.ts';
+import { databaseOfKey, nameOfKey } from './session-key.ts';
+import { definesCode, effectsOf } from './statement-effects.ts';
+import { hideKeys, type SurrogateKey } from './surrogate-keys.ts';
 
 interface DefinedDatabase {
   readonly name: string;

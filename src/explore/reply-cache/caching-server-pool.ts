@@ -1,8 +1,8 @@
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { buildDefinitions } from '../../simulator/engine/world/databases.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { CachingServer } from './caching-server.js';
-import { findSqlTraits } from './sql-traits.js';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { buildDefinitions } from '../../simulator/engine/world/databases.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { CachingServer } from './caching-server.ts';
+import { findSqlTraits } from './sql-traits.ts';
 
 /**
  * Keeps one caching server per set of database definitions, all over the same PostgreSQL. Similar scenarios, such as

@@ -1,6 +1,6 @@
-import { assert, assertDefined } from '../../common/base/assert.js';
-import { type Instant, scenarioStart } from '../../common/base/time.js';
-import type { RowChange } from '../../common/model/sql.js';
+import { assert, assertDefined } from '../../common/base/assert.ts';
+import { type Instant, scenarioStart } from '../../common/base/time.ts';
+import type { RowChange } from '../../common/model/sql.ts';
 import {
   type Answer,
   type Database,
@@ -11,10 +11,10 @@ import {
   type SessionResult,
   type TableRows,
   UnsupportedError,
-} from '../../servers/postgres/database.js';
-import { BackingServer } from './backing-server.js';
-import { CachingDriverSession, CachingSession, type SessionHost } from './caching-session.js';
-import { initialStateId, ReplyCache } from './reply-cache.js';
+} from '../../servers/postgres/database.ts';
+import { BackingServer } from './backing-server.ts';
+import { CachingDriverSession, CachingSession, type SessionHost } from './caching-session.ts';
+import { initialStateId, ReplyCache } from './reply-cache.ts';
 import {
   emptyReply,
   isListening,
@@ -23,12 +23,12 @@ import {
   type ServerState,
   type SqlTraits,
   type StateTracker,
-} from './server-state.js';
-import { sessionKey } from './session-key.js';
-import type { SharedReplies } from './shared-replies.js';
-import { collectInitialRows } from './state-changes.js';
-import { effectsOf, transactionCommandOf } from './statement-effects.js';
-import type { SurrogateKey } from './surrogate-keys.js';
+} from './server-state.ts';
+import { sessionKey } from './session-key.ts';
+import type { SharedReplies } from './shared-replies.ts';
+import { collectInitialRows } from './state-changes.ts';
+import { effectsOf, transactionCommandOf } from './statement-effects.ts';
+import type { SurrogateKey } from './surrogate-keys.ts';
 
 interface CachedResult extends SessionResult {
   readonly resumed: readonly (ResumedStatement & { readonly session: CachingSession })[];

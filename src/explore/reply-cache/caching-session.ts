@@ -1,9 +1,9 @@
-import { Bug } from '../../common/base/assert.js';
-import type { Instant } from '../../common/base/time.js';
-import type { RowChange, SqlValue } from '../../common/model/sql.js';
-import type { DriverSession, ResumedStatement, Session, SessionResult } from '../../servers/postgres/database.js';
-import type { ChannelNotification } from '../../servers/postgres/notifications.js';
-import type { DeferredBegin, Query, SessionTimes } from './server-state.js';
+import { Bug } from '../../common/base/assert.ts';
+import type { Instant } from '../../common/base/time.ts';
+import type { RowChange, SqlValue } from '../../common/model/sql.ts';
+import type { DriverSession, ResumedStatement, Session, SessionResult } from '../../servers/postgres/database.ts';
+import type { ChannelNotification } from '../../servers/postgres/notifications.ts';
+import type { DeferredBegin, Query, SessionTimes } from './server-state.ts';
 
 /** The part of the caching server that its sessions call. */
 export interface SessionHost {

@@ -2,9 +2,9 @@
 // a single database has changed, and treats every other state as a combination of those parts. The number of queries
 // then grows with the sum of the databases' states, not with their product.
 
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { NewState, ServerState } from './server-state.js';
-import { findSqlTraits, listSqlByDatabase } from './sql-traits.js';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { NewState, ServerState } from './server-state.ts';
+import { findSqlTraits, listSqlByDatabase } from './sql-traits.ts';
 
 /** Any open transaction on the server affects these values. */
 const serverWideValues = /xid|xact_id|xmin|xmax|snapshot/i;

@@ -1,9 +1,9 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { Answer } from '../../servers/postgres/database.js';
-import { abortOf, discardsTransaction } from './history.js';
-import { isListening, type NewState, type Query, type QueryResult, type ServerState } from './server-state.js';
-import { databaseOfKey, nameOfKey } from './session-key.js';
-import { describeTransaction } from './state-key.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { Answer } from '../../servers/postgres/database.ts';
+import { abortOf, discardsTransaction } from './history.ts';
+import { isListening, type NewState, type Query, type QueryResult, type ServerState } from './server-state.ts';
+import { databaseOfKey, nameOfKey } from './session-key.ts';
+import { describeTransaction } from './state-key.ts';
 
 export interface RecordedReply extends QueryResult {
   /** The new baseline, if the query left nothing open. */

@@ -1,9 +1,9 @@
 // Asks PostgreSQL what a query has left in the server, besides the rows that its reply reports.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { DatabaseServer, Inspection, Session } from '../../servers/postgres/database.js';
-import type { ConflictReport, Query, QueryResult, ServerState, SessionReport } from './server-state.js';
-import { effectsOf, transactionCommandOf } from './statement-effects.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { DatabaseServer, Inspection, Session } from '../../servers/postgres/database.ts';
+import type { ConflictReport, Query, QueryResult, ServerState, SessionReport } from './server-state.ts';
+import { effectsOf, transactionCommandOf } from './statement-effects.ts';
 
 export interface InspectedServer {
   readonly server: DatabaseServer;

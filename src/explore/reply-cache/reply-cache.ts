@@ -1,10 +1,10 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { compareStrings } from '../../common/base/compare.js';
-import { UnsupportedError, type UnsupportedKey } from '../../servers/postgres/database.js';
-import type { BackingServer } from './backing-server.js';
-import { DatabaseParts } from './database-parts.js';
-import { EquivalentReplies, type RecordedReply } from './equivalent-replies.js';
-import { compareByRoute } from './route.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { compareStrings } from '../../common/base/compare.ts';
+import { UnsupportedError, type UnsupportedKey } from '../../servers/postgres/database.ts';
+import type { BackingServer } from './backing-server.ts';
+import { DatabaseParts } from './database-parts.ts';
+import { EquivalentReplies, type RecordedReply } from './equivalent-replies.ts';
+import { compareByRoute } from './route.ts';
 import {
   type CachedReply,
   type CacheEntry,
@@ -14,10 +14,10 @@ import {
   type Query,
   type QueryResult,
   type ServerState,
-} from './server-state.js';
-import type { SharedReplies } from './shared-replies.js';
-import { isAtRest, stateAfter, withBaseline } from './state-changes.js';
-import { describeTransaction, fingerprintReply, serverStateKey } from './state-key.js';
+} from './server-state.ts';
+import type { SharedReplies } from './shared-replies.ts';
+import { isAtRest, stateAfter, withBaseline } from './state-changes.ts';
+import { describeTransaction, fingerprintReply, serverStateKey } from './state-key.ts';
 
 /** The id of the state before the first query. It is valid even before that state is interned. */
 export const initialStateId = 1;

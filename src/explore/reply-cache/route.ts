@@ -1,6 +1,6 @@
-import { compareStrings } from '../../common/base/compare.js';
-import type { SavedState } from '../../servers/postgres/database.js';
-import type { Query, ServerState } from './server-state.js';
+import { compareStrings } from '../../common/base/compare.ts';
+import type { SavedState } from '../../servers/postgres/database.ts';
+import type { Query, ServerState } from './server-state.ts';
 
 /** Takes the server from one state to another without a restore: close some sessions, then run some queries. */
 export interface Route {

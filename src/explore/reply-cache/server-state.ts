@@ -3,8 +3,8 @@
 // describe is identified by a history (see history.ts). The cache assumes that states with the same key give the same
 // reply to every query.
 
-import type { Instant } from '../../common/base/time.js';
-import type { RowChange, SqlValue } from '../../common/model/sql.js';
+import type { Instant } from '../../common/base/time.ts';
+import type { RowChange, SqlValue } from '../../common/model/sql.ts';
 import type {
   SavedState,
   SessionFacts,
@@ -13,8 +13,8 @@ import type {
   TableRows,
   UnsupportedError,
   UnsupportedKey,
-} from '../../servers/postgres/database.js';
-import type { ChannelNotification } from '../../servers/postgres/notifications.js';
+} from '../../servers/postgres/database.ts';
+import type { ChannelNotification } from '../../servers/postgres/notifications.ts';
 
 /** Facts about all SQL of a scenario that turn off a shortcut of the cache. */
 export interface SqlTraits {

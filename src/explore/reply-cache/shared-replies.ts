@@ -2,10 +2,10 @@
 // store merges nothing: it answers only a query that PostgreSQL has run after the same rows and statements. So a search
 // gets the same replies, and runs the same schedules, whichever searches came before it.
 
-import { limits } from '../../common/base/limits.js';
-import type { SavedState } from '../../servers/postgres/database.js';
-import type { RecordedReply } from './equivalent-replies.js';
-import type { Query, ServerState } from './server-state.js';
+import { limits } from '../../common/base/limits.ts';
+import type { SavedState } from '../../servers/postgres/database.ts';
+import type { RecordedReply } from './equivalent-replies.ts';
+import type { Query, ServerState } from './server-state.ts';
 
 export interface ReplyRequest {
   /** The definitions of the databases, and all else that the replies of a server depend on. */

@@ -1,8 +1,8 @@
-import { mentionsListen } from '../../servers/postgres/notifications.js';
-import { readsTransactionHistory, usesTransactionIds } from '../../servers/postgres/sql/transaction-ids.js';
-import { buildDefinitions } from '../../simulator/engine/world/databases.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { SqlTraits } from './server-state.js';
+import { mentionsListen } from '../../servers/postgres/notifications.ts';
+import { readsTransactionHistory, usesTransactionIds } from '../../servers/postgres/sql/transaction-ids.ts';
+import { buildDefinitions } from '../../simulator/engine/world/databases.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { SqlTraits } from './server-state.ts';
 
 /** Handler code is not SQL, so these match words anywhere. A false match only makes the search slower. */
 const sessionObservers = /\b(?:currval|lastval|pg_(?:locks|lock_status|\w*blocking_pids|backend_pid|stat_\w+))\b/i;

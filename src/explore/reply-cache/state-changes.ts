@@ -1,11 +1,11 @@
 // Derives the next server state from a query and its reply.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { scenarioStart } from '../../common/base/time.js';
-import type { Row, RowChange } from '../../common/model/sql.js';
-import type { TableRows } from '../../servers/postgres/database.js';
-import { identifier } from '../../servers/postgres/sql/quote.js';
-import { historyAfter } from './history.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { scenarioStart } from '../../common/base/time.ts';
+import type { Row, RowChange } from '../../common/model/sql.ts';
+import type { TableRows } from '../../servers/postgres/database.ts';
+import { identifier } from '../../servers/postgres/sql/quote.ts';
+import { historyAfter } from './history.ts';
 import type {
   CommittedRows,
   Conflicts,
@@ -16,10 +16,10 @@ import type {
   Reply,
   ServerState,
   SessionState,
-} from './server-state.js';
-import { databaseOfKey } from './session-key.js';
-import { describeTransaction, fingerprintReply, observablePart } from './state-key.js';
-import { effectsOf } from './statement-effects.js';
+} from './server-state.ts';
+import { databaseOfKey } from './session-key.ts';
+import { describeTransaction, fingerprintReply, observablePart } from './state-key.ts';
+import { effectsOf } from './statement-effects.ts';
 
 export function collectInitialRows(
   databases: readonly { name: string; initial: readonly TableRows[] }[],

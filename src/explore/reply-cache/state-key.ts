@@ -1,8 +1,8 @@
 // The keys that identify a server state. States with the same key are merged.
 
-import { compareStrings } from '../../common/base/compare.js';
-import type { Answer } from '../../servers/postgres/database.js';
-import type { NewState, OpenTransaction, Reply } from './server-state.js';
+import { compareStrings } from '../../common/base/compare.ts';
+import type { Answer } from '../../servers/postgres/database.ts';
+import type { NewState, OpenTransaction, Reply } from './server-state.ts';
 
 /**
  * With `hasCounters` the key includes counter use and the order of transactions across databases; otherwise their order

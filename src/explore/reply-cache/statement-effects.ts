@@ -1,9 +1,9 @@
 // What a statement may do besides what its reply shows. Every answer is conservative: a wrong "may" only costs time.
 
-import { functionNameAt, isDynamicSql, someCodeToken } from '../../servers/postgres/sql/code.js';
-import type { Token } from '../../servers/postgres/sql/lexer.js';
-import { settingAt } from '../../servers/postgres/sql/setting-changes.js';
-import { isOperator, isWord, splitStatements } from '../../servers/postgres/sql/split.js';
+import { functionNameAt, isDynamicSql, someCodeToken } from '../../servers/postgres/sql/code.ts';
+import type { Token } from '../../servers/postgres/sql/lexer.ts';
+import { settingAt } from '../../servers/postgres/sql/setting-changes.ts';
+import { isOperator, isWord, splitStatements } from '../../servers/postgres/sql/split.ts';
 
 export interface StatementEffects {
   /** Whether it only reads, writes and locks rows, unless the database has functions. */

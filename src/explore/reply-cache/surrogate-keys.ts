@@ -1,13 +1,13 @@
 // A rolled-back INSERT uses up a sequence value, so a column like `id serial` turns one state into many that differ only
 // in their ids. If no SQL reads or sets such a column, its values cannot affect a run, and the cache hides them.
 
-import type { Row } from '../../common/model/sql.js';
-import { blockTokens, codeTokens } from '../../servers/postgres/sql/code.js';
-import type { Token } from '../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord, splitStatements } from '../../servers/postgres/sql/split.js';
-import { hasTrait } from '../../simulator/programs/inline/code.js';
-import { listProcessInstructions } from '../../simulator/programs/inline/programs.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
+import type { Row } from '../../common/model/sql.ts';
+import { blockTokens, codeTokens } from '../../servers/postgres/sql/code.ts';
+import type { Token } from '../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord, splitStatements } from '../../servers/postgres/sql/split.ts';
+import { hasTrait } from '../../simulator/programs/inline/code.ts';
+import { listProcessInstructions } from '../../simulator/programs/inline/programs.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
 
 export interface SurrogateKey {
   readonly table: string;

@@ -1,8 +1,8 @@
-import { countStatements } from '../../common/model/program-module.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { ExplorableModule } from '../free-run/module-loop.js';
-import { hasIndependentDatabases } from './database-parts.js';
-import { findSqlTraits } from './sql-traits.js';
+import { countStatements } from '../../common/model/program-module.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { ExplorableModule } from '../free-run/module-loop.ts';
+import { hasIndependentDatabases } from './database-parts.ts';
+import { findSqlTraits } from './sql-traits.ts';
 
 /** Returns a function that says whether the SQL that modules have sent since then changes what the caches may assume. */
 export function watchSqlTraits(scenario: Scenario): () => boolean {

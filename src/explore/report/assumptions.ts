@@ -1,16 +1,16 @@
 // A counterexample can rest on something that the search assumes and the user's system rules out.
 
-import { SHUTDOWN } from '../../common/model/fault.js';
-import { recordName } from '../../common/model/record.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { isProgress } from '../../simulator/engine/recovery.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { fetchedRecords } from '../../simulator/trace/fetched-records.js';
-import type { Counterexample } from '../counterexample/counterexample.js';
-import { isShutdown } from '../counterexample/shrink-rules.js';
-import type { Exploration } from '../exploration.js';
-import type { ExploreWording } from '../messages/explore-wordings.js';
-import { shutsDownOnlyModules } from './modules.js';
+import { SHUTDOWN } from '../../common/model/fault.ts';
+import { recordName } from '../../common/model/record.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { isProgress } from '../../simulator/engine/recovery.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { fetchedRecords } from '../../simulator/trace/fetched-records.ts';
+import type { Counterexample } from '../counterexample/counterexample.ts';
+import { isShutdown } from '../counterexample/shrink-rules.ts';
+import type { Exploration } from '../exploration.ts';
+import type { ExploreWording } from '../messages/explore-wordings.ts';
+import { shutsDownOnlyModules } from './modules.ts';
 
 /** Names each assumption, and says how to search without it. */
 export function assumptionTexts(

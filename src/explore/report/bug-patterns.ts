@@ -1,7 +1,7 @@
-import { type BugPattern, type BugPatternKind, findBugPatterns } from '../../simulator/bug-patterns/bug-patterns.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { runsExternalHandler } from '../../simulator/trace/external-handler.js';
-import type { ExploreWording } from '../messages/explore-wordings.js';
+import { type BugPattern, type BugPatternKind, findBugPatterns } from '../../simulator/bug-patterns/bug-patterns.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { runsExternalHandler } from '../../simulator/trace/external-handler.ts';
+import type { ExploreWording } from '../messages/explore-wordings.ts';
 
 export function findHandlerBugs(run: Pick<Run, 'trace' | 'world'>): BugPattern[] {
   return findBugPatterns(run).filter(({ process }) => runsExternalHandler(process, run.world));

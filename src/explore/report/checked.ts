@@ -1,12 +1,12 @@
 // An exploration together with the results of its conditions.
 
-import { CONDITIONS, type Condition } from '../../common/model/survives.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { ConditionResult } from '../conditions/checklist.js';
-import type { PartitionPin } from '../conditions/partition-split.js';
-import type { SubtestFailure } from '../conditions/subtest.js';
-import type { UncaughtExample } from '../counterexample/failed-module.js';
-import type { Exploration } from '../exploration.js';
+import { CONDITIONS, type Condition } from '../../common/model/survives.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { ConditionResult } from '../conditions/checklist.ts';
+import type { PartitionPin } from '../conditions/partition-split.ts';
+import type { SubtestFailure } from '../conditions/subtest.ts';
+import type { UncaughtExample } from '../counterexample/failed-module.ts';
+import type { Exploration } from '../exploration.ts';
 
 export interface ConditionFailure extends SubtestFailure {
   readonly condition: Condition;

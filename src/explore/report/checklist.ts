@@ -1,29 +1,29 @@
 // The checklist of conditions, and the account of each one that failed, for every format.
 
-import { findInstanceSpec } from '../../common/model/instance-name.js';
-import type { Condition } from '../../common/model/survives.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { stopText } from '../../simulator/stored/problems/stop.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import type { Counterexample } from '../counterexample/counterexample.js';
-import { hasUndecided } from '../coverage.js';
-import { type Exploration, isFinished } from '../exploration.js';
-import type { ExploreWording } from '../messages/explore-wordings.js';
-import { violatedInvariants } from '../violations.js';
-import { assumptionTexts, settingTexts } from './assumptions.js';
+import { findInstanceSpec } from '../../common/model/instance-name.ts';
+import type { Condition } from '../../common/model/survives.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { stopText } from '../../simulator/stored/problems/stop.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import type { Counterexample } from '../counterexample/counterexample.ts';
+import { hasUndecided } from '../coverage.ts';
+import { type Exploration, isFinished } from '../exploration.ts';
+import type { ExploreWording } from '../messages/explore-wordings.ts';
+import { violatedInvariants } from '../violations.ts';
+import { assumptionTexts, settingTexts } from './assumptions.ts';
 import {
   type CheckedCondition,
   type CheckedExploration,
   type ChoiceSource,
   type ConditionFailure,
   listFailures,
-} from './checked.js';
-import { causeTexts, type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
-import { drainTexts } from './drain.js';
-import { foldSteps } from './fold-steps.js';
-import { loggedErrorTexts } from './logged-errors.js';
-import { hasUncaughtError, uncaughtTexts } from './uncaught.js';
-import { isSearchConclusive } from './verdict.js';
+} from './checked.ts';
+import { causeTexts, type StepSummary, summarizeSteps, violationTexts } from './counterexample.ts';
+import { drainTexts } from './drain.ts';
+import { foldSteps } from './fold-steps.ts';
+import { loggedErrorTexts } from './logged-errors.ts';
+import { hasUncaughtError, uncaughtTexts } from './uncaught.ts';
+import { isSearchConclusive } from './verdict.ts';
 
 type Status = CheckedCondition['status'];
 

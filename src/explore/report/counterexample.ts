@@ -1,24 +1,24 @@
-import { outlastsRetries } from '../../common/model/fault.js';
-import { faultTexts } from '../../common/model/fault-descriptions.js';
-import type { Language, LocalText } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { programFailureText } from '../../simulator/messages/program-failure.js';
-import { stepHeading } from '../../simulator/report/narration/heading.js';
-import { isInlineProgram } from '../../simulator/report/narration/inline-program.js';
-import { operationName } from '../../simulator/report/narration/reply.js';
-import { findViolatingStep } from '../../simulator/report/run-report/verdicts.js';
-import type { OperationDone } from '../../simulator/trace/event.js';
-import { eventsOf, groupBySteps, type StepEvents } from '../../simulator/trace/steps.js';
-import type { Counterexample } from '../counterexample/counterexample.js';
-import { rankByImpact } from '../counterexample/impact.js';
-import { isShutdown, isSlowStep } from '../counterexample/shrink-rules.js';
-import type { Exploration } from '../exploration.js';
-import type { ExploreWording } from '../messages/explore-wordings.js';
-import { violatedInvariants } from '../violations.js';
-import { findSharedReaders } from './assumptions.js';
-import { describeBugPattern, findHandlerBugs } from './bug-patterns.js';
-import { restartsEveryProcess, worksBeforeRestart } from './drain.js';
-import { numberedOperation } from './matrix.js';
+import { outlastsRetries } from '../../common/model/fault.ts';
+import { faultTexts } from '../../common/model/fault-descriptions.ts';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { programFailureText } from '../../simulator/messages/program-failure.ts';
+import { stepHeading } from '../../simulator/report/narration/heading.ts';
+import { isInlineProgram } from '../../simulator/report/narration/inline-program.ts';
+import { operationName } from '../../simulator/report/narration/reply.ts';
+import { findViolatingStep } from '../../simulator/report/run-report/verdicts.ts';
+import type { OperationDone } from '../../simulator/trace/event.ts';
+import { eventsOf, groupBySteps, type StepEvents } from '../../simulator/trace/steps.ts';
+import type { Counterexample } from '../counterexample/counterexample.ts';
+import { rankByImpact } from '../counterexample/impact.ts';
+import { isShutdown, isSlowStep } from '../counterexample/shrink-rules.ts';
+import type { Exploration } from '../exploration.ts';
+import type { ExploreWording } from '../messages/explore-wordings.ts';
+import { violatedInvariants } from '../violations.ts';
+import { findSharedReaders } from './assumptions.ts';
+import { describeBugPattern, findHandlerBugs } from './bug-patterns.ts';
+import { restartsEveryProcess, worksBeforeRestart } from './drain.ts';
+import { numberedOperation } from './matrix.ts';
 import {
   clientRetriesText,
   describeEviction,
@@ -29,8 +29,8 @@ import {
   shutsDownOnlyModules,
   slowStepText,
   stillSlowText,
-} from './modules.js';
-import { createResultDescriber } from './statement-results.js';
+} from './modules.ts';
+import { createResultDescriber } from './statement-results.ts';
 
 /** One step of a counterexample. */
 export interface StepSummary {

@@ -1,17 +1,17 @@
 // Says what a search without a violation covered, and what would test more.
 
-import type { Language } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { sqlMayReadClock } from '../../simulator/scenario/clock-use.js';
-import { exercisedNothing } from '../coverage.js';
-import type { Exploration } from '../exploration.js';
-import type { ExploreWording } from '../messages/explore-wordings.js';
-import type { UntestedLine } from '../untested-lines.js';
-import { violatedInvariants } from '../violations.js';
-import { type CheckedExploration, hasHeld, listFailures, listOpenConditions, listUnrequested } from './checked.js';
-import { findDepthLimit } from './depth.js';
-import { moduleAssumptionTexts } from './module-assumptions.js';
-import { hasUncaughtError } from './uncaught.js';
+import type { Language } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { sqlMayReadClock } from '../../simulator/scenario/clock-use.ts';
+import { exercisedNothing } from '../coverage.ts';
+import type { Exploration } from '../exploration.ts';
+import type { ExploreWording } from '../messages/explore-wordings.ts';
+import type { UntestedLine } from '../untested-lines.ts';
+import { violatedInvariants } from '../violations.ts';
+import { type CheckedExploration, hasHeld, listFailures, listOpenConditions, listUnrequested } from './checked.ts';
+import { findDepthLimit } from './depth.ts';
+import { moduleAssumptionTexts } from './module-assumptions.ts';
+import { hasUncaughtError } from './uncaught.ts';
 
 type Texts = ExploreWording['exploration']['coverage'];
 

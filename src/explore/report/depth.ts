@@ -1,7 +1,7 @@
 // Says how deep a search went, unless it is complete.
 
-import type { ExploreWording } from '../messages/explore-wordings.js';
-import { type CheckedCondition, type CheckedExploration, listOpenConditions } from './checked.js';
+import type { ExploreWording } from '../messages/explore-wordings.ts';
+import { type CheckedCondition, type CheckedExploration, listOpenConditions } from './checked.ts';
 
 /** The depth that the user asked for, or at which a condition ran out of budget, if it has left some schedules out. */
 export function findDepthLimit({ deepen, depth, checklist }: CheckedExploration): number | undefined {

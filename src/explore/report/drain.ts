@@ -1,16 +1,16 @@
-import { limits } from '../../common/base/limits.js';
-import type { Language } from '../../common/model/text.js';
-import { durationText } from '../../common/text/duration.js';
-import { escapeControlChars, quoteBlank } from '../../common/text/visible.js';
-import { isProgress } from '../../simulator/engine/recovery.js';
-import type { OperationDone, TraceEvent } from '../../simulator/trace/event.js';
-import { fetchedRecords } from '../../simulator/trace/fetched-records.js';
-import { measureRecovery } from '../../simulator/trace/recovery-events.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import type { Counterexample } from '../counterexample/counterexample.js';
-import type { ExploreWording } from '../messages/explore-wordings.js';
-import { describeModuleDrain, listUnrestarted, nameWithSource } from './modules.js';
-import { createResultDescriber, type ResultDescriber } from './statement-results.js';
+import { limits } from '../../common/base/limits.ts';
+import type { Language } from '../../common/model/text.ts';
+import { durationText } from '../../common/text/duration.ts';
+import { escapeControlChars, quoteBlank } from '../../common/text/visible.ts';
+import { isProgress } from '../../simulator/engine/recovery.ts';
+import type { OperationDone, TraceEvent } from '../../simulator/trace/event.ts';
+import { fetchedRecords } from '../../simulator/trace/fetched-records.ts';
+import { measureRecovery } from '../../simulator/trace/recovery-events.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import type { Counterexample } from '../counterexample/counterexample.ts';
+import type { ExploreWording } from '../messages/explore-wordings.ts';
+import { describeModuleDrain, listUnrestarted, nameWithSource } from './modules.ts';
+import { createResultDescriber, type ResultDescriber } from './statement-results.ts';
 
 const continuedText = { en: 'Then the running processes continue.', ru: 'Потом живые процессы продолжают работу.' };
 

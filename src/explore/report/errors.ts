@@ -1,12 +1,12 @@
-import type { Language } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { operationName } from '../../simulator/report/narration/reply.js';
-import { requestText } from '../../simulator/scenario/steps/world/run.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import type { Exploration } from '../exploration.js';
-import { deadlockDetected } from '../free-run/failures.js';
-import type { ExploreWording } from '../messages/explore-wordings.js';
-import { type StepSummary, summarizeSteps } from './counterexample.js';
+import type { Language } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { operationName } from '../../simulator/report/narration/reply.ts';
+import { requestText } from '../../simulator/scenario/steps/world/run.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import type { Exploration } from '../exploration.ts';
+import { deadlockDetected } from '../free-run/failures.ts';
+import type { ExploreWording } from '../messages/explore-wordings.ts';
+import { type StepSummary, summarizeSteps } from './counterexample.ts';
 
 /** A warning about an error that no fault caused, with the shortest schedule that has it. */
 export interface ErrorSummary {

@@ -1,10 +1,10 @@
 // What a search shows of its first failure while it goes on.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { ExploreWording } from '../messages/explore-wordings.js';
-import { type CheckedExploration, listFailures } from './checked.js';
-import { summarizeFailure } from './checklist.js';
-import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { ExploreWording } from '../messages/explore-wordings.ts';
+import { type CheckedExploration, listFailures } from './checked.ts';
+import { summarizeFailure } from './checklist.ts';
+import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.ts';
 
 export interface CounterexampleView {
   readonly title: string;

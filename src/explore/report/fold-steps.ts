@@ -1,8 +1,8 @@
 // An outage repeats one attempt many times, and a backlog has up to a thousand inputs.
 
-import type { ExploreWording } from '../messages/explore-wordings.js';
-import type { StepSummary } from './counterexample.js';
-import { maskRowCounts } from './statement-results.js';
+import type { ExploreWording } from '../messages/explore-wordings.ts';
+import type { StepSummary } from './counterexample.ts';
+import { maskRowCounts } from './statement-results.ts';
 
 const cycleLengths = [1, 2, 3, 4, 5, 6];
 const minRepeats = 3;

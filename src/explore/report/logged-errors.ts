@@ -1,9 +1,9 @@
 // The errors that a module or an entry caught and logged during a counterexample.
 
-import type { LoggedError } from '../../common/model/program-module.js';
-import type { Language, LocalText } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { Run } from '../../simulator/engine/run.js';
+import type { LoggedError } from '../../common/model/program-module.ts';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { Run } from '../../simulator/engine/run.ts';
 
 const maxShown = 5;
 

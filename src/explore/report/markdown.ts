@@ -1,16 +1,16 @@
-import type { Language } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { exploreWordings } from '../messages/explore-wordings.js';
-import { describeBugPattern } from './bug-patterns.js';
-import { needsMatrix } from './checked.js';
-import { buildChecklist } from './checklist.js';
-import type { StepSummary } from './counterexample.js';
-import { passAssumptionTexts, passCoverageTexts, suggestsThorough } from './coverage.js';
-import { buildFootnotes, buildMatrix } from './matrix.js';
-import { listMarker } from './module-assumptions.js';
-import type { NamedExploration } from './sections.js';
-import { type Block, listFailureBlocks, listResultWarnings } from './sections.js';
-import { coverageTexts, formatCount, formatHeading, verdictText } from './summary.js';
+import type { Language } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { exploreWordings } from '../messages/explore-wordings.ts';
+import { describeBugPattern } from './bug-patterns.ts';
+import { needsMatrix } from './checked.ts';
+import { buildChecklist } from './checklist.ts';
+import type { StepSummary } from './counterexample.ts';
+import { passAssumptionTexts, passCoverageTexts, suggestsThorough } from './coverage.ts';
+import { buildFootnotes, buildMatrix } from './matrix.ts';
+import { listMarker } from './module-assumptions.ts';
+import type { NamedExploration } from './sections.ts';
+import { type Block, listFailureBlocks, listResultWarnings } from './sections.ts';
+import { coverageTexts, formatCount, formatHeading, verdictText } from './summary.ts';
 
 /** The exploration report as Markdown, for a page or a pull request comment. */
 export function renderExplorationMarkdown(explorations: readonly NamedExploration[], lang: Language): string {

@@ -1,12 +1,12 @@
-import { SEARCH_FAULTS } from '../../common/model/fault.js';
-import { type GridRow, tableFits } from '../../common/text/table.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { Exploration } from '../exploration.js';
-import type { ExploreWording } from '../messages/explore-wordings.js';
-import type { CallSite, Cell } from '../search/state-graph.js';
-import type { UntestedLine } from '../untested-lines.js';
-import { listUntestedLines } from './coverage.js';
-import { fitSourceRows } from './source-rows.js';
+import { SEARCH_FAULTS } from '../../common/model/fault.ts';
+import { type GridRow, tableFits } from '../../common/text/table.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { Exploration } from '../exploration.ts';
+import type { ExploreWording } from '../messages/explore-wordings.ts';
+import type { CallSite, Cell } from '../search/state-graph.ts';
+import type { UntestedLine } from '../untested-lines.ts';
+import { listUntestedLines } from './coverage.ts';
+import { fitSourceRows } from './source-rows.ts';
 
 /** The fault matrix: which invariants a single fault on each operation can violate. */
 export interface Matrix {

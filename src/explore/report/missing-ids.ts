@@ -1,6 +1,6 @@
-import type { Language, LocalText } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { MissingIds } from '../../simulator/invariants/missing-ids.js';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { MissingIds } from '../../simulator/invariants/missing-ids.ts';
 
 /** Says why a search would have no verdict, and what to write. */
 export function describeMissingIds(missing: readonly MissingIds[], language: Language): string {

@@ -1,11 +1,11 @@
 // What a pass with modules or entries relies on.
 
-import { limits } from '../../common/base/limits.js';
-import type { InvariantName } from '../../common/model/names.js';
-import { isEntryConsumer, isModulePoller, type ModuleBehavior } from '../../common/model/program-module.js';
-import type { Language, LocalText } from '../../common/model/text.js';
-import type { Exploration } from '../exploration.js';
-import { type CheckedExploration, hasHeld } from './checked.js';
+import { limits } from '../../common/base/limits.ts';
+import type { InvariantName } from '../../common/model/names.ts';
+import { isEntryConsumer, isModulePoller, type ModuleBehavior } from '../../common/model/program-module.ts';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import type { Exploration } from '../exploration.ts';
+import { type CheckedExploration, hasHeld } from './checked.ts';
 
 const { idle: idleFirings, total: firings } = limits.modules.timers.search.resting;
 

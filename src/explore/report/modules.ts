@@ -1,15 +1,15 @@
 // What a report adds if a process runs a module.
 
-import { isModulePoller } from '../../common/model/program-module.js';
-import type { Language, LocalText } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { describeCrashWarning, listCrashWarnings } from '../../simulator/report/findings/crash-warnings.js';
-import { operationName } from '../../simulator/report/narration/reply.js';
-import { usesAutoCommit } from '../../simulator/scenario/consumer-defaults.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { ProcessSpec } from '../../simulator/scenario/setup.js';
-import type { OperationDone, TraceEvent } from '../../simulator/trace/event.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
+import { isModulePoller } from '../../common/model/program-module.ts';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { describeCrashWarning, listCrashWarnings } from '../../simulator/report/findings/crash-warnings.ts';
+import { operationName } from '../../simulator/report/narration/reply.ts';
+import { usesAutoCommit } from '../../simulator/scenario/consumer-defaults.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { ProcessSpec } from '../../simulator/scenario/setup.ts';
+import type { OperationDone, TraceEvent } from '../../simulator/trace/event.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
 
 /** What the modules use that the simulation ignores or was not tested with. The caller must escape the texts. */
 export function listModuleWarnings({ processes }: Scenario, language: Language): string[] {

@@ -1,20 +1,20 @@
 // What the report of a search says about each failure, in order. The text and the Markdown report only lay it out.
 
-import type { Language } from '../../common/model/text.js';
-import type { BugPatternKind } from '../../simulator/bug-patterns/bug-patterns.js';
-import { logLines } from '../../simulator/report/findings/external-handler.js';
-import { exploreWordings } from '../messages/explore-wordings.js';
-import { assumptionTexts, settingTexts } from './assumptions.js';
-import { type CheckedExploration, listFailures } from './checked.js';
-import { summarizeFailure } from './checklist.js';
-import { causeTexts, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
-import { untestedTexts } from './coverage.js';
-import { drainTexts } from './drain.js';
-import { summarizeErrors } from './errors.js';
-import { loggedErrorTexts } from './logged-errors.js';
-import { moduleWarningTexts } from './modules.js';
-import { notFoundText } from './summary.js';
-import { type ReportedUncaught, uncaughtTexts, uncaughtTitle } from './uncaught.js';
+import type { Language } from '../../common/model/text.ts';
+import type { BugPatternKind } from '../../simulator/bug-patterns/bug-patterns.ts';
+import { logLines } from '../../simulator/report/findings/external-handler.ts';
+import { exploreWordings } from '../messages/explore-wordings.ts';
+import { assumptionTexts, settingTexts } from './assumptions.ts';
+import { type CheckedExploration, listFailures } from './checked.ts';
+import { summarizeFailure } from './checklist.ts';
+import { causeTexts, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.ts';
+import { untestedTexts } from './coverage.ts';
+import { drainTexts } from './drain.ts';
+import { summarizeErrors } from './errors.ts';
+import { loggedErrorTexts } from './logged-errors.ts';
+import { moduleWarningTexts } from './modules.ts';
+import { notFoundText } from './summary.ts';
+import { type ReportedUncaught, uncaughtTexts, uncaughtTitle } from './uncaught.ts';
 
 /** An exploration, named after its variant or else its scenario. */
 export interface NamedExploration {

@@ -1,4 +1,4 @@
-import { type GridRow, tableFits } from '../../common/text/table.js';
+import { type GridRow, tableFits } from '../../common/text/table.ts';
 
 /** Such as `billing.ts:14 INSERT inbox`. */
 const sourceLabel = /^(\S+):(\d+ .*)$/;

@@ -1,12 +1,12 @@
 // The result of a module's statement is often the whole bug, as with a DELETE that matched no row.
 
-import { findInstanceSpec } from '../../common/model/instance-name.js';
-import type { Language } from '../../common/model/text.js';
-import { describeLineResult } from '../../simulator/report/narration/code-position.js';
-import { formats } from '../../simulator/report/picture/local-text.js';
-import type { OperationDone } from '../../simulator/trace/event.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
-import type { Counterexample } from '../counterexample/counterexample.js';
+import { findInstanceSpec } from '../../common/model/instance-name.ts';
+import type { Language } from '../../common/model/text.ts';
+import { describeLineResult } from '../../simulator/report/narration/code-position.ts';
+import { formats } from '../../simulator/report/picture/local-text.ts';
+import type { OperationDone } from '../../simulator/trace/event.ts';
+import { eventsOf } from '../../simulator/trace/steps.ts';
+import type { Counterexample } from '../counterexample/counterexample.ts';
 
 /** Returns the text that follows an operation's name. It is empty unless a module's statement has a result to show. */
 export type ResultDescriber = (operation: OperationDone) => string;

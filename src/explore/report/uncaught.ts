@@ -1,9 +1,9 @@
 // Reports the uncaught errors that crashed a module during a search.
 
-import { describeUncaught, listUncaughtErrors } from '../../common/model/program-module.js';
-import type { Language, LocalText } from '../../common/model/text.js';
-import type { UncaughtExample } from '../counterexample/failed-module.js';
-import type { CheckedExploration } from './checked.js';
+import { describeUncaught, listUncaughtErrors } from '../../common/model/program-module.ts';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import type { UncaughtExample } from '../counterexample/failed-module.ts';
+import type { CheckedExploration } from './checked.ts';
 
 export interface ReportedUncaught extends UncaughtExample {
   /** The command that replays the schedule. */

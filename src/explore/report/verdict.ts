@@ -1,9 +1,9 @@
-import { decideVerdict, type Verdict } from '../../common/model/verdict.js';
-import { hasUndecided } from '../coverage.js';
-import { type Exploration, isFinished } from '../exploration.js';
-import { violatedInvariants } from '../violations.js';
-import { type CheckedExploration, listFailures, listOpenConditions } from './checked.js';
-import { hasUncaughtError } from './uncaught.js';
+import { decideVerdict, type Verdict } from '../../common/model/verdict.ts';
+import { hasUndecided } from '../coverage.ts';
+import { type Exploration, isFinished } from '../exploration.ts';
+import { violatedInvariants } from '../violations.ts';
+import { type CheckedExploration, listFailures, listOpenConditions } from './checked.ts';
+import { hasUncaughtError } from './uncaught.ts';
 
 /**
  * Whether the invariants hold. The command, the library and the page all start from this. `alsoViolated` has the

@@ -1,15 +1,15 @@
-import type { Language } from '../../common/model/text.js';
-import { type ExploreWording, exploreWordings } from '../messages/explore-wordings.js';
-import { assumptionTexts, settingTexts } from './assumptions.js';
-import { type CheckedExploration, listFailures, needsMatrix } from './checked.js';
-import { buildChecklist, type ChecklistRow, type FailureSummary, summarizeFailure } from './checklist.js';
-import { causeTexts, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
-import { passAssumptionTexts, passCoverageTexts, untestedTexts } from './coverage.js';
-import { drainTexts } from './drain.js';
-import { type ErrorSummary, summarizeErrors } from './errors.js';
-import { type CounterexampleView, summarizeFirstExample } from './first-example.js';
-import { buildFootnotes, buildMatrix, type Matrix } from './matrix.js';
-import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
+import type { Language } from '../../common/model/text.ts';
+import { type ExploreWording, exploreWordings } from '../messages/explore-wordings.ts';
+import { assumptionTexts, settingTexts } from './assumptions.ts';
+import { type CheckedExploration, listFailures, needsMatrix } from './checked.ts';
+import { buildChecklist, type ChecklistRow, type FailureSummary, summarizeFailure } from './checklist.ts';
+import { causeTexts, shortestTitle, summarizeSteps, violationTexts } from './counterexample.ts';
+import { passAssumptionTexts, passCoverageTexts, untestedTexts } from './coverage.ts';
+import { drainTexts } from './drain.ts';
+import { type ErrorSummary, summarizeErrors } from './errors.ts';
+import { type CounterexampleView, summarizeFirstExample } from './first-example.ts';
+import { buildFootnotes, buildMatrix, type Matrix } from './matrix.ts';
+import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.ts';
 
 /** The report of `explore` as plain data, for a page to lay out. */
 export interface ExplorationView {

@@ -1,9 +1,9 @@
-import { isCrash, isDelay, REBALANCE, type SearchFault, SHUTDOWN } from '../../common/model/fault.js';
-import { isSqlOperation } from '../../common/model/names.js';
-import { allOperations } from '../../simulator/programs/operations.js';
-import { whyImpossible } from '../../simulator/scenario/grammar/fault.js';
-import { createFault, type Move } from '../free-run/move.js';
-import type { LocalState } from '../free-run/run-state.js';
+import { isCrash, isDelay, REBALANCE, type SearchFault, SHUTDOWN } from '../../common/model/fault.ts';
+import { isSqlOperation } from '../../common/model/names.ts';
+import { allOperations } from '../../simulator/programs/operations.ts';
+import { whyImpossible } from '../../simulator/scenario/grammar/fault.ts';
+import { createFault, type Move } from '../free-run/move.ts';
+import type { LocalState } from '../free-run/run-state.ts';
 
 /** Limits the faults in a schedule. An exploration is exhaustive only within its bound. */
 export interface FaultBound {

@@ -1,12 +1,12 @@
-import { REBALANCE, type SearchFault } from '../../common/model/fault.js';
-import { isInstanceOf } from '../../common/model/instance-name.js';
-import { IMPLICIT_COMMIT } from '../../common/model/names.js';
-import type { FreeRun } from '../free-run/free-run.js';
-import { clockName, type Move, type MoveAction } from '../free-run/move.js';
-import { hasNothingToFetch } from '../free-run/positions.js';
-import type { LocalState, ParticipantSessions, SharedState } from '../free-run/run-state.js';
-import { listScaleDowns } from '../free-run/standby.js';
-import { type FaultBound, type FaultsUsed, withFaults } from './bound.js';
+import { REBALANCE, type SearchFault } from '../../common/model/fault.ts';
+import { isInstanceOf } from '../../common/model/instance-name.ts';
+import { IMPLICIT_COMMIT } from '../../common/model/names.ts';
+import type { FreeRun } from '../free-run/free-run.ts';
+import { clockName, type Move, type MoveAction } from '../free-run/move.ts';
+import { hasNothingToFetch } from '../free-run/positions.ts';
+import type { LocalState, ParticipantSessions, SharedState } from '../free-run/run-state.ts';
+import { listScaleDowns } from '../free-run/standby.ts';
+import { type FaultBound, type FaultsUsed, withFaults } from './bound.ts';
 
 const tick: Move = { actor: clockName, action: 'tick', fault: null };
 const earlyTick: Move = { ...tick, isEarly: true };

@@ -1,12 +1,12 @@
-import { limits } from '../../common/base/limits.js';
-import { isProgress, recover } from '../../simulator/engine/recovery.js';
-import type { NamedVerdict } from '../../simulator/invariants/registry.js';
-import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
-import type { Move } from '../free-run/move.js';
-import type { RecoveryRound, WorkLog } from '../free-run/work-log.js';
-import { noFaultsUsed } from './bound.js';
-import { EnabledMoves } from './enabled-moves.js';
-import { selectStops } from './late-work.js';
+import { limits } from '../../common/base/limits.ts';
+import { isProgress, recover } from '../../simulator/engine/recovery.ts';
+import type { NamedVerdict } from '../../simulator/invariants/registry.ts';
+import { type FreeRun, StepNotReady } from '../free-run/free-run.ts';
+import type { Move } from '../free-run/move.ts';
+import type { RecoveryRound, WorkLog } from '../free-run/work-log.ts';
+import { noFaultsUsed } from './bound.ts';
+import { EnabledMoves } from './enabled-moves.ts';
+import { selectStops } from './late-work.ts';
 
 /** The result at the end of a schedule. */
 export interface FinalCheckResult {

@@ -1,18 +1,18 @@
-import { assert } from '../../common/base/assert.js';
-import { limits } from '../../common/base/limits.js';
-import { type DatabaseServer, UnsupportedError } from '../../servers/postgres/database.js';
-import { type FreeRun, type MoveResult, StepNotReady } from '../free-run/free-run.js';
-import { type Move, moveText } from '../free-run/move.js';
-import { isDatabaseOnly } from '../free-run/run-state.js';
-import { type RunSetup, startRun } from '../free-run/setup.js';
-import { listScaleDowns } from '../free-run/standby.js';
-import { WorkLog } from '../free-run/work-log.js';
-import { hasIndependentDatabases } from '../reply-cache/database-parts.js';
-import type { StateTracker } from '../reply-cache/server-state.js';
-import { findSqlTraits } from '../reply-cache/sql-traits.js';
-import { type FaultBound, noFaultsUsed } from './bound.js';
-import type { Chooser } from './chooser.js';
-import { finishAndCheck } from './end-check.js';
+import { assert } from '../../common/base/assert.ts';
+import { limits } from '../../common/base/limits.ts';
+import { type DatabaseServer, UnsupportedError } from '../../servers/postgres/database.ts';
+import { type FreeRun, type MoveResult, StepNotReady } from '../free-run/free-run.ts';
+import { type Move, moveText } from '../free-run/move.ts';
+import { isDatabaseOnly } from '../free-run/run-state.ts';
+import { type RunSetup, startRun } from '../free-run/setup.ts';
+import { listScaleDowns } from '../free-run/standby.ts';
+import { WorkLog } from '../free-run/work-log.ts';
+import { hasIndependentDatabases } from '../reply-cache/database-parts.ts';
+import type { StateTracker } from '../reply-cache/server-state.ts';
+import { findSqlTraits } from '../reply-cache/sql-traits.ts';
+import { type FaultBound, noFaultsUsed } from './bound.ts';
+import type { Chooser } from './chooser.ts';
+import { finishAndCheck } from './end-check.ts';
 import {
   allMoves,
   createOneInstanceScope,
@@ -23,13 +23,13 @@ import {
   type Scope,
   WithinCost,
   withoutFaults,
-} from './focus.js';
-import { equalsIgnoringServer, StateInterner } from './global-state.js';
-import { InnerRaceDetector } from './inner-races.js';
-import { LateWorkPlanner } from './late-work.js';
-import { createEdge, type SearchEdge, type SearchState } from './search-state.js';
-import { StateSpace } from './state-space.js';
-import { type MoveFailure, TransitionCache } from './transition-cache.js';
+} from './focus.ts';
+import { equalsIgnoringServer, StateInterner } from './global-state.ts';
+import { InnerRaceDetector } from './inner-races.ts';
+import { LateWorkPlanner } from './late-work.ts';
+import { createEdge, type SearchEdge, type SearchState } from './search-state.ts';
+import { StateSpace } from './state-space.ts';
+import { type MoveFailure, TransitionCache } from './transition-cache.ts';
 
 /**
  * Drives the search: executes the moves and queries that {@link StateSpace} cannot resolve from the caches. A running

@@ -1,13 +1,13 @@
 // The parts of the state graph that a pass of the search can be limited to.
 
-import { isEntryConsumer } from '../../common/model/program-module.js';
-import { groupInstances } from '../../simulator/scenario/generate/instances.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { Move } from '../free-run/move.js';
-import { countsAsFault } from './bound.js';
-import type { SearchEdge, SearchState } from './search-state.js';
-import { isExplored } from './state-graph.js';
-import { findUsualMove, measureDepth } from './usual-order.js';
+import { isEntryConsumer } from '../../common/model/program-module.ts';
+import { groupInstances } from '../../simulator/scenario/generate/instances.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { Move } from '../free-run/move.ts';
+import { countsAsFault } from './bound.ts';
+import type { SearchEdge, SearchState } from './search-state.ts';
+import { isExplored } from './state-graph.ts';
+import { findUsualMove, measureDepth } from './usual-order.ts';
 
 /** A part of the graph, as seen from one state of a path. */
 export interface Focus {

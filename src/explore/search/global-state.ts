@@ -1,10 +1,10 @@
-import { canonicalJson } from '../../common/base/canonical.js';
-import { scenarioStart } from '../../common/base/time.js';
-import type { ProcessSpec } from '../../simulator/scenario/setup.js';
-import type { FreeRun } from '../free-run/free-run.js';
-import type { LocalState, SharedState } from '../free-run/run-state.js';
-import type { StateTracker } from '../reply-cache/server-state.js';
-import { databaseOfKey, nameOfKey, numberOfKey } from '../reply-cache/session-key.js';
+import { canonicalJson } from '../../common/base/canonical.ts';
+import { scenarioStart } from '../../common/base/time.ts';
+import type { ProcessSpec } from '../../simulator/scenario/setup.ts';
+import type { FreeRun } from '../free-run/free-run.ts';
+import type { LocalState, SharedState } from '../free-run/run-state.ts';
+import type { StateTracker } from '../reply-cache/server-state.ts';
+import { databaseOfKey, nameOfKey, numberOfKey } from '../reply-cache/session-key.ts';
 
 /** An interned part of a global state: equal parts are the same object. */
 export interface StatePart<State = unknown> {

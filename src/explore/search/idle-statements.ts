@@ -3,9 +3,9 @@
 // replies can matter. If such statements are all that can happen in a state, any schedule from there is equivalent to one
 // that starts with the statement whose reply comes first, and then with that reply. So the other moves can wait for it.
 
-import { IMPLICIT_COMMIT } from '../../common/model/names.js';
-import type { Move } from '../free-run/move.js';
-import type { GlobalState } from './global-state.js';
+import { IMPLICIT_COMMIT } from '../../common/model/names.ts';
+import type { Move } from '../free-run/move.ts';
+import type { GlobalState } from './global-state.ts';
 
 interface Node {
   readonly globalState: GlobalState;

@@ -1,11 +1,11 @@
 // The search interrupts a statement only at a lock wait. This file finds the statements for which that may hide a race.
 
-import { codeTokens, functionNameAt } from '../../servers/postgres/sql/code.js';
-import { readsBeforeNonblockingLock } from '../../servers/postgres/sql/nonblocking-locks.js';
-import { isOperator, isWord, splitStatements } from '../../servers/postgres/sql/split.js';
-import { listFunctions } from '../../simulator/engine/operations/autocommit-writes.js';
-import type { World } from '../../simulator/engine/world/world.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
+import { codeTokens, functionNameAt } from '../../servers/postgres/sql/code.ts';
+import { readsBeforeNonblockingLock } from '../../servers/postgres/sql/nonblocking-locks.ts';
+import { isOperator, isWord, splitStatements } from '../../servers/postgres/sql/split.ts';
+import { listFunctions } from '../../simulator/engine/operations/autocommit-writes.ts';
+import type { World } from '../../simulator/engine/world/world.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
 
 /** Inspects the statements that runs have sent to a database with several participants. */
 export class InnerRaceDetector {

@@ -2,11 +2,11 @@
 // a search has passed, the schedules that leave such work continue: the clock moves to the time at which their own
 // recovery did it. The other schedules stay as they are.
 
-import { limits } from '../../common/base/limits.js';
-import { clockName, type Move } from '../free-run/move.js';
-import { notGuaranteedBy, type RunSetup } from '../free-run/setup.js';
-import type { RecoveryRound, WorkLog } from '../free-run/work-log.js';
-import { listFaultFreeStates, postOrder, type State } from './state-graph.js';
+import { limits } from '../../common/base/limits.ts';
+import { clockName, type Move } from '../free-run/move.ts';
+import { notGuaranteedBy, type RunSetup } from '../free-run/setup.ts';
+import type { RecoveryRound, WorkLog } from '../free-run/work-log.ts';
+import { listFaultFreeStates, postOrder, type State } from './state-graph.ts';
 
 export class LateWorkPlanner {
   readonly setup: RunSetup;

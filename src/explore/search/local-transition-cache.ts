@@ -1,9 +1,9 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { UnsupportedKey } from '../../servers/postgres/database.js';
-import type { Interest } from '../../simulator/invariants/invariant.js';
-import type { CachedReply, Query } from '../reply-cache/server-state.js';
-import { nameOfKey, numberOfKey, sessionKey } from '../reply-cache/session-key.js';
-import type { GlobalState } from './global-state.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { UnsupportedKey } from '../../servers/postgres/database.ts';
+import type { Interest } from '../../simulator/invariants/invariant.ts';
+import type { CachedReply, Query } from '../reply-cache/server-state.ts';
+import { nameOfKey, numberOfKey, sessionKey } from '../reply-cache/session-key.ts';
+import type { GlobalState } from './global-state.ts';
 
 /** The result of a move, given one sequence of replies. */
 export interface LocalTransition {

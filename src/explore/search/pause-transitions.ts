@@ -1,8 +1,8 @@
 // A pause can come in any state, and executing it there costs a whole run. But as long as it sends no query and causes no
 // event, each participant reacts to it on its own. So its result can be put together from pauses in other states.
 
-import type { StateTracker } from '../reply-cache/server-state.js';
-import type { GlobalState, StatePart } from './global-state.js';
+import type { StateTracker } from '../reply-cache/server-state.ts';
+import type { GlobalState, StatePart } from './global-state.ts';
 
 export class PauseTransitions {
   readonly server: Pick<StateTracker, 'rowsIdOf'>;

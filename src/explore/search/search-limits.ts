@@ -1,6 +1,6 @@
-import { type DatabaseServer, LimitExceeded } from '../../servers/postgres/database.js';
-import { SetupStopped } from '../../simulator/engine/scenario-failed.js';
-import type { RunStopped } from '../../simulator/trace/end-event.js';
+import { type DatabaseServer, LimitExceeded } from '../../servers/postgres/database.ts';
+import { SetupStopped } from '../../simulator/engine/scenario-failed.ts';
+import type { RunStopped } from '../../simulator/trace/end-event.ts';
 
 export interface LimitOptions {
   /** Polled at each event of a schedule. True abandons that schedule, and ends the search with a partial result. */

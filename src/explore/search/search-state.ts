@@ -1,7 +1,7 @@
-import type { Move } from '../free-run/move.js';
-import type { FaultsUsed } from './bound.js';
-import type { GlobalState } from './global-state.js';
-import type { Edge, State } from './state-graph.js';
+import type { Move } from '../free-run/move.ts';
+import type { FaultsUsed } from './bound.ts';
+import type { GlobalState } from './global-state.ts';
+import type { Edge, State } from './state-graph.ts';
 
 /** A node of the graph, identified by its global state and the faults used to reach it. */
 export interface SearchState extends State {

@@ -1,5 +1,5 @@
-import { seededRandom } from '../../common/base/random.js';
-import type { Chooser } from './chooser.js';
+import { seededRandom } from '../../common/base/random.ts';
+import type { Chooser } from './chooser.ts';
 
 /** Chooses at random. The same seed gives the same choices. */
 export function createSeededChooser(seed: number): Chooser {

@@ -1,12 +1,12 @@
 // The state graph, and the results computed from it: schedule counts and the fault matrix.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { SearchFault } from '../../common/model/fault.js';
-import type { Operation } from '../../common/model/names.js';
-import type { UninjectedError } from '../free-run/error-tracker.js';
-import type { Move } from '../free-run/move.js';
-import type { RecoveryRound } from '../free-run/work-log.js';
-import { countsAsFault } from './bound.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { SearchFault } from '../../common/model/fault.ts';
+import type { Operation } from '../../common/model/names.ts';
+import type { UninjectedError } from '../free-run/error-tracker.ts';
+import type { Move } from '../free-run/move.ts';
+import type { RecoveryRound } from '../free-run/work-log.ts';
+import { countsAsFault } from './bound.ts';
 
 export interface Edge {
   readonly move: Move;

@@ -1,17 +1,17 @@
-import { limits } from '../../common/base/limits.js';
-import { IMPLICIT_COMMIT } from '../../common/model/names.js';
-import type { UnsupportedKey } from '../../servers/postgres/database.js';
-import type { Move } from '../free-run/move.js';
-import type { PendingQuery } from '../reply-cache/server-state.js';
-import { countFault, type FaultBound, type FaultsUsed } from './bound.js';
-import { EnabledMoves } from './enabled-moves.js';
-import type { FinalCheckResult } from './end-check.js';
-import type { Focus } from './focus.js';
-import type { GlobalState } from './global-state.js';
-import { IdleStatements } from './idle-statements.js';
-import { createEdge, type SearchEdge, type SearchState } from './search-state.js';
-import { isExplored, postOrder } from './state-graph.js';
-import type { ExecutedMove, MoveFailure, TransitionCache } from './transition-cache.js';
+import { limits } from '../../common/base/limits.ts';
+import { IMPLICIT_COMMIT } from '../../common/model/names.ts';
+import type { UnsupportedKey } from '../../servers/postgres/database.ts';
+import type { Move } from '../free-run/move.ts';
+import type { PendingQuery } from '../reply-cache/server-state.ts';
+import { countFault, type FaultBound, type FaultsUsed } from './bound.ts';
+import { EnabledMoves } from './enabled-moves.ts';
+import type { FinalCheckResult } from './end-check.ts';
+import type { Focus } from './focus.ts';
+import type { GlobalState } from './global-state.ts';
+import { IdleStatements } from './idle-statements.ts';
+import { createEdge, type SearchEdge, type SearchState } from './search-state.ts';
+import { isExplored, postOrder } from './state-graph.ts';
+import type { ExecutedMove, MoveFailure, TransitionCache } from './transition-cache.ts';
 
 /** The invariants violated at an end state after the drain, or the reason why PostgreSQL refused to finish the run. */
 export type EndVerdict = Omit<FinalCheckResult, 'verdicts'> | UnsupportedKey;

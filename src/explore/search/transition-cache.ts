@@ -1,14 +1,14 @@
-import { assert, assertDefined } from '../../common/base/assert.js';
-import { isDelay } from '../../common/model/fault.js';
-import type { UnsupportedKey } from '../../servers/postgres/database.js';
-import type { Interest } from '../../simulator/invariants/invariant.js';
-import { type Move, moveText } from '../free-run/move.js';
-import type { ParticipantSessions } from '../free-run/run-state.js';
-import type { PendingQuery, Query, StateTracker } from '../reply-cache/server-state.js';
-import { nameOfKey, numberOfKey } from '../reply-cache/session-key.js';
-import type { GlobalState, StatePart } from './global-state.js';
-import { type LocalHit, LocalTransitionCache, type MoveParticipants, type Waiter } from './local-transition-cache.js';
-import { PauseTransitions } from './pause-transitions.js';
+import { assert, assertDefined } from '../../common/base/assert.ts';
+import { isDelay } from '../../common/model/fault.ts';
+import type { UnsupportedKey } from '../../servers/postgres/database.ts';
+import type { Interest } from '../../simulator/invariants/invariant.ts';
+import { type Move, moveText } from '../free-run/move.ts';
+import type { ParticipantSessions } from '../free-run/run-state.ts';
+import type { PendingQuery, Query, StateTracker } from '../reply-cache/server-state.ts';
+import { nameOfKey, numberOfKey } from '../reply-cache/session-key.ts';
+import type { GlobalState, StatePart } from './global-state.ts';
+import { type LocalHit, LocalTransitionCache, type MoveParticipants, type Waiter } from './local-transition-cache.ts';
+import { PauseTransitions } from './pause-transitions.ts';
 
 /** Why a move has no next state: PostgreSQL rejected it, or its step cannot be taken yet. */
 export type MoveFailure = UnsupportedKey | 'impossible';

@@ -1,9 +1,9 @@
 // The depth of a schedule counts its faults, and its deviations from the usual order. Most bugs need very few of either.
 // The usual order depends only on the enabled moves and the previous move, so it adds nothing to a state.
 
-import { IMPLICIT_COMMIT } from '../../common/model/names.js';
-import { clockName, extendsSlowStatement, type Move } from '../free-run/move.js';
-import { countsAsFault } from './bound.js';
+import { IMPLICIT_COMMIT } from '../../common/model/names.ts';
+import { clockName, extendsSlowStatement, type Move } from '../free-run/move.ts';
+import { countsAsFault } from './bound.ts';
 
 /**
  * The last mover goes on with its oldest operation. If it cannot, the first participant that can takes over. A delayed

@@ -1,7 +1,7 @@
-import type { SqlValue } from '../../common/model/sql.js';
-import { tokenize } from '../../servers/postgres/sql/lexer.js';
-import type { FreeRun } from '../free-run/free-run.js';
-import type { Move } from '../free-run/move.js';
+import type { SqlValue } from '../../common/model/sql.ts';
+import { tokenize } from '../../servers/postgres/sql/lexer.ts';
+import type { FreeRun } from '../free-run/free-run.ts';
+import type { Move } from '../free-run/move.ts';
 
 /** A process's last outcome and next request. The same moves must always produce the same observations. */
 export interface Observation {

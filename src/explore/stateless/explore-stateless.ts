@@ -1,25 +1,25 @@
 // The search used with external handlers or a real PostgreSQL server. Their state cannot be read or restored, so
 // nothing is cached.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { limits } from '../../common/base/limits.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { adaptHandlers } from '../../simulator/scenario/external-handlers.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import { type Counterexample, toScenario } from '../counterexample/counterexample.js';
-import { findErrors } from '../counterexample/find-errors.js';
-import { groupByImpact } from '../counterexample/impact.js';
-import { recordSteps } from '../counterexample/schedule-recorder.js';
-import type { Exploration, ExploreOptions, Progress } from '../exploration.js';
-import type { Move } from '../free-run/move.js';
-import { withOptions } from '../free-run/setup.js';
-import { summarizeGraph } from '../graph-summary.js';
-import { planRecovery } from '../plan-recovery.js';
-import { SearchLimiter } from '../search/search-limits.js';
-import { type CallSiteCell, countSchedules, postOrder } from '../search/state-graph.js';
-import { type ExternalHandlers, setupWithPrograms } from './program-setup.js';
-import { runSchedule, shorten, violatedByCorrectVariants } from './shorten.js';
-import { programFailed, type SearchOptions, StatelessSearch, type ViolatingSchedule } from './stateless-search.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { limits } from '../../common/base/limits.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { adaptHandlers } from '../../simulator/scenario/external-handlers.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import { type Counterexample, toScenario } from '../counterexample/counterexample.ts';
+import { findErrors } from '../counterexample/find-errors.ts';
+import { groupByImpact } from '../counterexample/impact.ts';
+import { recordSteps } from '../counterexample/schedule-recorder.ts';
+import type { Exploration, ExploreOptions, Progress } from '../exploration.ts';
+import type { Move } from '../free-run/move.ts';
+import { withOptions } from '../free-run/setup.ts';
+import { summarizeGraph } from '../graph-summary.ts';
+import { planRecovery } from '../plan-recovery.ts';
+import { SearchLimiter } from '../search/search-limits.ts';
+import { type CallSiteCell, countSchedules, postOrder } from '../search/state-graph.ts';
+import { type ExternalHandlers, setupWithPrograms } from './program-setup.ts';
+import { runSchedule, shorten, violatedByCorrectVariants } from './shorten.ts';
+import { programFailed, type SearchOptions, StatelessSearch, type ViolatingSchedule } from './stateless-search.ts';
 
 export interface StatelessOptions extends ExploreOptions, Pick<SearchOptions, 'onEnd'> {
   /** The external handlers, keyed by process name in `base`. */

@@ -1,15 +1,15 @@
 // What a move reads and writes. Two moves are independent if neither writes what the other uses: both orders then give
 // the same state and the same verdicts. A move that this file does not understand depends on every other move.
 
-import { SHUTDOWN } from '../../common/model/fault.js';
-import { isSqlOperation } from '../../common/model/names.js';
-import { invariantTraits } from '../../simulator/invariants/registry.js';
-import type { TraceEvent } from '../../simulator/trace/event.js';
-import { hasTrait } from '../free-run/event-traits.js';
-import type { FreeRun } from '../free-run/free-run.js';
-import { clockName, isOptional, type Move } from '../free-run/move.js';
-import { hasNothingToFetch, type Position } from '../free-run/positions.js';
-import type { LocalState } from '../free-run/run-state.js';
+import { SHUTDOWN } from '../../common/model/fault.ts';
+import { isSqlOperation } from '../../common/model/names.ts';
+import { invariantTraits } from '../../simulator/invariants/registry.ts';
+import type { TraceEvent } from '../../simulator/trace/event.ts';
+import { hasTrait } from '../free-run/event-traits.ts';
+import type { FreeRun } from '../free-run/free-run.ts';
+import { clockName, isOptional, type Move } from '../free-run/move.ts';
+import { hasNothingToFetch, type Position } from '../free-run/positions.ts';
+import type { LocalState } from '../free-run/run-state.ts';
 
 interface Resources {
   readonly reads: readonly string[];

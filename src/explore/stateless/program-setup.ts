@@ -1,9 +1,9 @@
-import type { ExternalHandler } from '../../common/model/external-handler.js';
-import { findInstanceSpec } from '../../common/model/instance-name.js';
-import { listExternalHandlers, withExternalHandlers } from '../../simulator/scenario/external-handlers.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { prepareSetup, type RunSetup } from '../free-run/setup.js';
+import type { ExternalHandler } from '../../common/model/external-handler.ts';
+import { findInstanceSpec } from '../../common/model/instance-name.ts';
+import { listExternalHandlers, withExternalHandlers } from '../../simulator/scenario/external-handlers.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { prepareSetup, type RunSetup } from '../free-run/setup.ts';
 
 export type ExternalHandlers = ReadonlyMap<string, ExternalHandler>;
 

@@ -1,5 +1,5 @@
-import { isOptional, type Move } from '../free-run/move.js';
-import { areDependent, enables, type Footprint } from './footprint.js';
+import { isOptional, type Move } from '../free-run/move.ts';
+import { areDependent, enables, type Footprint } from './footprint.ts';
 
 export interface MeasuredMove {
   readonly move: Move;

@@ -1,17 +1,17 @@
 // An external handler passes a schedule if it violates no invariant that the correct built-in variant satisfies in that
 // schedule. The two send different statements, so their moves are matched by transaction stage.
 
-import { limits } from '../../common/base/limits.js';
-import { REBALANCE, SHUTDOWN, withoutExecution } from '../../common/model/fault.js';
-import { IMPLICIT_COMMIT, isSqlOperation } from '../../common/model/names.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { listExternalHandlers, withBuiltInHandlers } from '../../simulator/scenario/external-handlers.js';
-import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
-import { clockName, isOptional, type Move, type MoveAction, moveText } from '../free-run/move.js';
-import { type RunSetup, startRun } from '../free-run/setup.js';
-import { noFaultsUsed } from '../search/bound.js';
-import type { EnabledMoves } from '../search/enabled-moves.js';
-import { finishAndCheck } from '../search/end-check.js';
+import { limits } from '../../common/base/limits.ts';
+import { REBALANCE, SHUTDOWN, withoutExecution } from '../../common/model/fault.ts';
+import { IMPLICIT_COMMIT, isSqlOperation } from '../../common/model/names.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { listExternalHandlers, withBuiltInHandlers } from '../../simulator/scenario/external-handlers.ts';
+import { type FreeRun, StepNotReady } from '../free-run/free-run.ts';
+import { clockName, isOptional, type Move, type MoveAction, moveText } from '../free-run/move.ts';
+import { type RunSetup, startRun } from '../free-run/setup.ts';
+import { noFaultsUsed } from '../search/bound.ts';
+import type { EnabledMoves } from '../search/enabled-moves.ts';
+import { finishAndCheck } from '../search/end-check.ts';
 
 /**
  * Returns the invariants that `moves` violate if correct built-in variants replace the external handlers. Other

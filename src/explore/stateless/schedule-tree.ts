@@ -2,11 +2,11 @@
 // executed schedule queues the opposite order. A move is "asleep" while running it would only repeat an order that is
 // already covered.
 
-import { isOptional, type Move, moveText } from '../free-run/move.js';
-import type { Edge, State } from '../search/state-graph.js';
-import type { Observation } from './divergence.js';
-import { areDependent, type Footprint } from './footprint.js';
-import { findRaces, type MeasuredMove } from './races.js';
+import { isOptional, type Move, moveText } from '../free-run/move.ts';
+import type { Edge, State } from '../search/state-graph.ts';
+import type { Observation } from './divergence.ts';
+import { areDependent, type Footprint } from './footprint.ts';
+import { findRaces, type MeasuredMove } from './races.ts';
 
 /** The point after a sequence of moves. Unlike the states of the cached search, nodes are never merged. */
 export interface TreeNode extends State {

@@ -1,25 +1,25 @@
 // Every candidate here starts processes and resets a database. So this makes a few linear passes over a schedule,
 // whereas `shrink` tries every range of steps.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { limits } from '../../common/base/limits.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { StepRefused } from '../../simulator/engine/step-runner.js';
-import { listExternalHandlers, withBuiltInHandlers } from '../../simulator/scenario/external-handlers.js';
-import type { Schedule, ScheduledStep } from '../../simulator/scenario/generate/schedule.js';
-import { isSolvedByHandler } from '../../simulator/scenario/handler-challenge.js';
-import { loadScenario } from '../../simulator/scenario/load.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { type Counterexample, countFaults, toScenario } from '../counterexample/counterexample.js';
-import { describeRun } from '../counterexample/description.js';
-import { runGenerated } from '../counterexample/generated-run.js';
-import { scheduleToYaml } from '../counterexample/schedule-yaml.js';
-import { hidesFault, isAdvance, jumpsOverWork, omitsInput } from '../counterexample/shrink-rules.js';
-import { chooseLossRule } from '../free-run/kafka-losses.js';
-import { type RunSetup, runsBuggyVariant } from '../free-run/setup.js';
-import { attachPrograms, type ExternalHandlers } from './program-setup.js';
-import { programFailed } from './stateless-search.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { limits } from '../../common/base/limits.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { StepRefused } from '../../simulator/engine/step-runner.ts';
+import { listExternalHandlers, withBuiltInHandlers } from '../../simulator/scenario/external-handlers.ts';
+import type { Schedule, ScheduledStep } from '../../simulator/scenario/generate/schedule.ts';
+import { isSolvedByHandler } from '../../simulator/scenario/handler-challenge.ts';
+import { loadScenario } from '../../simulator/scenario/load.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { type Counterexample, countFaults, toScenario } from '../counterexample/counterexample.ts';
+import { describeRun } from '../counterexample/description.ts';
+import { runGenerated } from '../counterexample/generated-run.ts';
+import { scheduleToYaml } from '../counterexample/schedule-yaml.ts';
+import { hidesFault, isAdvance, jumpsOverWork, omitsInput } from '../counterexample/shrink-rules.ts';
+import { chooseLossRule } from '../free-run/kafka-losses.ts';
+import { type RunSetup, runsBuggyVariant } from '../free-run/setup.ts';
+import { attachPrograms, type ExternalHandlers } from './program-setup.ts';
+import { programFailed } from './stateless-search.ts';
 
 /** Shortens `steps` while preserving the violation of `invariant`. Returns null if the violation does not reproduce. */
 export async function shorten(

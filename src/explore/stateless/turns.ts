@@ -1,5 +1,5 @@
-import type { FreeRun } from '../free-run/free-run.js';
-import { clockName, type Move } from '../free-run/move.js';
+import type { FreeRun } from '../free-run/free-run.ts';
+import { clockName, type Move } from '../free-run/move.ts';
 
 /** Lower ranks move first. A process's rank is the index of its last move, or -1 if it has not moved. */
 const ranks = { clockAfterFault: -3, actor: -2, actorAfterFault: -1 };

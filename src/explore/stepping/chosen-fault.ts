@@ -1,7 +1,7 @@
-import type { Fault, FaultKind } from '../../common/model/fault.js';
-import type { Operation } from '../../common/model/names.js';
-import type { Scenario, Step } from '../../simulator/scenario/scenario.js';
-import { causesRetry, createFault } from '../free-run/move.js';
+import type { Fault, FaultKind } from '../../common/model/fault.ts';
+import type { Operation } from '../../common/model/names.ts';
+import type { Scenario, Step } from '../../simulator/scenario/scenario.ts';
+import { causesRetry, createFault } from '../free-run/move.ts';
 
 /** The fault that a user has picked from a menu. It outlasts the Kafka client's retries, so that the code gets to see it. */
 export function createChosenFault(

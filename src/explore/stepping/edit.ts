@@ -1,6 +1,6 @@
 // An edit to a run, as plain data. Users save links that contain edits, so their meaning must never change.
 
-import { FAULT_KINDS, type FaultKind } from '../../common/model/fault.js';
+import { FAULT_KINDS, type FaultKind } from '../../common/model/fault.ts';
 
 /**
  * A position in the run produced by the earlier edits. It is identified by what happens there, so it may not exist in

@@ -1,16 +1,16 @@
 // Applies edits one at a time. Each edit's point is located in the run produced by the earlier edits.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { type Fault, isDelay } from '../../common/model/fault.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { isActorStep } from '../../simulator/engine/steps/actor-steps.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import { type BranchSpec, withBranchCode } from '../../simulator/scenario/scenario.js';
-import type { OperationDone } from '../../simulator/trace/event.js';
-import { selectedBranch } from '../free-run/setup.js';
-import { createChosenFault } from './chosen-fault.js';
-import { type Edit, type FaultEdit, pointKey, type StepEdit } from './edit.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { type Fault, isDelay } from '../../common/model/fault.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { isActorStep } from '../../simulator/engine/steps/actor-steps.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import { type BranchSpec, withBranchCode } from '../../simulator/scenario/scenario.ts';
+import type { OperationDone } from '../../simulator/trace/event.ts';
+import { selectedBranch } from '../free-run/setup.ts';
+import { createChosenFault } from './chosen-fault.ts';
+import { type Edit, type FaultEdit, pointKey, type StepEdit } from './edit.ts';
 import {
   insertBefore,
   type ManualRunFailure,
@@ -21,9 +21,9 @@ import {
   toEditable,
   withFault,
   withoutNarration,
-} from './manual-run.js';
-import { type EditedStep, findEditPoints, type RunPoint, type ScheduledRun } from './points.js';
-import { toSite } from './stops.js';
+} from './manual-run.ts';
+import { type EditedStep, findEditPoints, type RunPoint, type ScheduledRun } from './points.ts';
+import { toSite } from './stops.ts';
 
 export interface AppliedEdit {
   readonly edit: Edit;

@@ -1,29 +1,29 @@
 // Edits and runs schedules for `run --step` and `play`. An edit never changes a running world: it produces a new list
 // of steps, which is run from the start.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { canonicalJson } from '../../common/base/canonical.js';
-import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
-import { FAULT_KINDS, type Fault, type FaultKind } from '../../common/model/fault.js';
-import type { Operation } from '../../common/model/names.js';
-import { countAtSite, type OperationSite } from '../../common/model/operation-site.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Statement } from '../../simulator/engine/recorder.js';
-import { type Run, runBranch } from '../../simulator/engine/run.js';
-import { StepRefused } from '../../simulator/engine/step-runner.js';
-import type { World } from '../../simulator/engine/world/world.js';
-import { listExternalHandlers, withExternalHandlers } from '../../simulator/scenario/external-handlers.js';
-import { type BaseScenario, guestName } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { OperationOccurrence, ScheduledFault, ScheduledStep } from '../../simulator/scenario/generate/schedule.js';
-import { whyImpossible } from '../../simulator/scenario/grammar/fault.js';
-import { loadScenario } from '../../simulator/scenario/load.js';
-import type { BranchSpec, Scenario, Step } from '../../simulator/scenario/scenario.js';
-import type { TraceEvent } from '../../simulator/trace/event.js';
-import { type Counterexample, toScenario } from '../counterexample/counterexample.js';
-import { scheduleToYaml } from '../counterexample/schedule-yaml.js';
-import { createFault } from '../free-run/move.js';
-import { selectedBranch } from '../free-run/setup.js';
-import type { Stop } from './stops.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { canonicalJson } from '../../common/base/canonical.ts';
+import { type Diagnostic, isWarning } from '../../common/model/diagnostic.ts';
+import { FAULT_KINDS, type Fault, type FaultKind } from '../../common/model/fault.ts';
+import type { Operation } from '../../common/model/names.ts';
+import { countAtSite, type OperationSite } from '../../common/model/operation-site.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { Statement } from '../../simulator/engine/recorder.ts';
+import { type Run, runBranch } from '../../simulator/engine/run.ts';
+import { StepRefused } from '../../simulator/engine/step-runner.ts';
+import type { World } from '../../simulator/engine/world/world.ts';
+import { listExternalHandlers, withExternalHandlers } from '../../simulator/scenario/external-handlers.ts';
+import { type BaseScenario, guestName } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { OperationOccurrence, ScheduledFault, ScheduledStep } from '../../simulator/scenario/generate/schedule.ts';
+import { whyImpossible } from '../../simulator/scenario/grammar/fault.ts';
+import { loadScenario } from '../../simulator/scenario/load.ts';
+import type { BranchSpec, Scenario, Step } from '../../simulator/scenario/scenario.ts';
+import type { TraceEvent } from '../../simulator/trace/event.ts';
+import { type Counterexample, toScenario } from '../counterexample/counterexample.ts';
+import { scheduleToYaml } from '../counterexample/schedule-yaml.ts';
+import { createFault } from '../free-run/move.ts';
+import { selectedBranch } from '../free-run/setup.ts';
+import type { Stop } from './stops.ts';
 
 /** The unedited schedule of a branch. */
 export function originalSchedule({ steps }: BranchSpec): ScheduledStep[] {

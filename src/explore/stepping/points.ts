@@ -1,14 +1,14 @@
 // Finds the points of a run at which an edit can apply.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { isActorStep } from '../../simulator/engine/steps/actor-steps.js';
-import { programOf } from '../../simulator/programs/registry.js';
-import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { OperationDone, StepBegan, TraceEvent } from '../../simulator/trace/event.js';
-import { isRequest } from '../../simulator/trace/steps.js';
-import { type Action, type Point, pointKey } from './edit.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { isActorStep } from '../../simulator/engine/steps/actor-steps.ts';
+import { programOf } from '../../simulator/programs/registry.ts';
+import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { OperationDone, StepBegan, TraceEvent } from '../../simulator/trace/event.ts';
+import { isRequest } from '../../simulator/trace/steps.ts';
+import { type Action, type Point, pointKey } from './edit.ts';
 
 export type EditedStep = ScheduledStep & {
   /** See `Point.step`. Absent if the step only holds the label of a removed remark. */

@@ -1,19 +1,19 @@
 // Runs the user's SQL at any point in a run, even inside a step, by replaying the run up to that point and then
 // discarding it.
 
-import { assert, assertDefined } from '../../common/base/assert.js';
-import { type DatabaseServer, UnsupportedError } from '../../servers/postgres/database.js';
-import { FaultPlan } from '../../simulator/engine/operations/fault-plan.js';
-import { Actor } from '../../simulator/engine/participants/actor.js';
-import { runBranch } from '../../simulator/engine/run.js';
-import { StepRefused } from '../../simulator/engine/step-runner.js';
-import type { World } from '../../simulator/engine/world/world.js';
-import { guestName } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { BranchSpec } from '../../simulator/scenario/scenario.js';
-import type { OperationDone, TraceEvent } from '../../simulator/trace/event.js';
-import { eventsOf, groupBySteps } from '../../simulator/trace/steps.js';
-import type { EditedRun } from './edited-run.js';
-import { guestStep, loadManualRun, type ManualRunFailure } from './manual-run.js';
+import { assert, assertDefined } from '../../common/base/assert.ts';
+import { type DatabaseServer, UnsupportedError } from '../../servers/postgres/database.ts';
+import { FaultPlan } from '../../simulator/engine/operations/fault-plan.ts';
+import { Actor } from '../../simulator/engine/participants/actor.ts';
+import { runBranch } from '../../simulator/engine/run.ts';
+import { StepRefused } from '../../simulator/engine/step-runner.ts';
+import type { World } from '../../simulator/engine/world/world.ts';
+import { guestName } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { BranchSpec } from '../../simulator/scenario/scenario.ts';
+import type { OperationDone, TraceEvent } from '../../simulator/trace/event.ts';
+import { eventsOf, groupBySteps } from '../../simulator/trace/steps.ts';
+import type { EditedRun } from './edited-run.ts';
+import { guestStep, loadManualRun, type ManualRunFailure } from './manual-run.ts';
 
 export interface Answer {
   readonly operation: OperationDone;

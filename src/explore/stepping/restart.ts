@@ -1,14 +1,14 @@
 // Restarts a participant in `run --step`. An actor is a script, so its restart must also rewind the script.
 
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { findCodePosition } from '../../simulator/engine/listings/trace-code.js';
-import type { Run } from '../../simulator/engine/run.js';
-import { isActorStep } from '../../simulator/engine/steps/actor-steps.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.js';
-import type { StepSkipped } from '../../simulator/trace/skip-event.js';
-import { eventsOf, groupBySteps, type StepEvents } from '../../simulator/trace/steps.js';
-import { runManually } from './manual-run.js';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { findCodePosition } from '../../simulator/engine/listings/trace-code.ts';
+import type { Run } from '../../simulator/engine/run.ts';
+import { isActorStep } from '../../simulator/engine/steps/actor-steps.ts';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.ts';
+import type { ScheduledStep } from '../../simulator/scenario/generate/schedule.ts';
+import type { StepSkipped } from '../../simulator/trace/skip-event.ts';
+import { eventsOf, groupBySteps, type StepEvents } from '../../simulator/trace/steps.ts';
+import { runManually } from './manual-run.ts';
 
 export interface Restart {
   readonly steps: readonly ScheduledStep[];

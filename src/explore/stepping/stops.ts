@@ -1,7 +1,7 @@
-import { countAtSite, type OperationSite } from '../../common/model/operation-site.js';
-import type { OperationOccurrence } from '../../simulator/scenario/generate/schedule.js';
-import type { OperationDone, TraceEvent } from '../../simulator/trace/event.js';
-import { isRequest } from '../../simulator/trace/steps.js';
+import { countAtSite, type OperationSite } from '../../common/model/operation-site.ts';
+import type { OperationOccurrence } from '../../simulator/scenario/generate/schedule.ts';
+import type { OperationDone, TraceEvent } from '../../simulator/trace/event.ts';
+import { isRequest } from '../../simulator/trace/steps.ts';
 
 /** A point at which the user can pause a run: before a step, or before an operation within a `run` step. */
 export interface Stop {

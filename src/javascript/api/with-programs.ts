@@ -1,13 +1,13 @@
 import { platform } from '#platform';
-import { type Check, isFileUrl, isObject, wrongType } from '../../common/api/arguments.js';
-import { ScenarioError } from '../../common/api/errors.js';
-import type { LocalText } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { toScenarioError, withScenario } from '../../simulator/api/scenario-source.js';
-import type { ScenarioOptions, ScenarioSource } from '../../simulator/api/scenario-types.js';
-import type { LoadedScenario, WarningOptions } from '../../simulator/load/load.js';
-import { explainModuleFailure } from '../../simulator/run/error-texts.js';
-import type { NamedEntry } from '../scope/named-entries.js';
+import { type Check, isFileUrl, isObject, wrongType } from '../../common/api/arguments.ts';
+import { ScenarioError } from '../../common/api/errors.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { toScenarioError, withScenario } from '../../simulator/api/scenario-source.ts';
+import type { ScenarioOptions, ScenarioSource } from '../../simulator/api/scenario-types.ts';
+import type { LoadedScenario, WarningOptions } from '../../simulator/load/load.ts';
+import { explainModuleFailure } from '../../simulator/run/error-texts.ts';
+import type { NamedEntry } from '../scope/named-entries.ts';
 
 export const checkPrograms: Check = (value, name) => {
   if (!isObject(value) || Array.isArray(value))
@@ -42,8 +42,8 @@ export async function withPrograms<T>(
 ): Promise<T> {
   if (!options.programs && !options.entries) return withScenario(source, options, work);
   const { programs = {} } = options;
-  const { listSeenProcesses, listUnusedPrograms, withModules } = await import('../scope/loaded-module.js');
-  const { checkEntriesUsed, loadEntries } = await import('../scope/named-entries.js');
+  const { listSeenProcesses, listUnusedPrograms, withModules } = await import('../scope/loaded-module.ts');
+  const { checkEntriesUsed, loadEntries } = await import('../scope/named-entries.ts');
   const entries = listEntries(options);
   const services = await loadEntries(entries, Object.keys(programs), entryError).catch((error: unknown) => {
     throw toScenarioError(explainModuleFailure(error, 'en'));

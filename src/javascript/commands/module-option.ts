@@ -1,9 +1,9 @@
 // Keep the imports of this file light: help loads it.
 
 import { InvalidArgumentError, Option } from 'commander';
-import { currentLanguage } from '../../common/messages/language.js';
-import type { NamedEntry } from '../scope/named-entries.js';
-import type { ModuleCommand } from './run-with-modules.js';
+import { currentLanguage } from '../../common/messages/language.ts';
+import type { NamedEntry } from '../scope/named-entries.ts';
+import type { ModuleCommand } from './run-with-modules.ts';
 
 export interface ModuleFlags {
   /** The path of each module, as the user typed it. */
@@ -51,6 +51,6 @@ export async function withModuleFlag(
   run: () => Promise<number>,
 ): Promise<number> {
   if (!flags.module && !flags.entry) return run();
-  const { runWithModules } = await import('./run-with-modules.js');
+  const { runWithModules } = await import('./run-with-modules.ts');
   return runWithModules(flags.module ?? [], flags.entry ?? [], command, run);
 }

@@ -1,25 +1,25 @@
 import { url as inspectorUrl } from 'node:inspector';
 import { Worker } from 'node:worker_threads';
-import { exitCodes } from '../../cli/exit-codes.js';
-import { restoreSignalHandlers, withoutSignalHandlers } from '../../cli/interrupt.js';
-import { writeStderr } from '../../cli/stderr.js';
-import { limits } from '../../common/base/limits.js';
-import { formatDuration } from '../../common/base/time.js';
-import { currentLanguage } from '../../common/messages/language.js';
-import { UsageError } from '../../common/model/errors.js';
-import type { LocalText } from '../../common/model/text.js';
-import { escapeMultiline } from '../../common/text/visible.js';
-import { lacksCode, parseFile } from '../../simulator/load/load.js';
-import { readScenario } from '../../simulator/load/scenario-files.js';
-import { describeCrashWarning, listCrashWarnings } from '../../simulator/report/findings/crash-warnings.js';
-import { explainModuleFailure } from '../../simulator/run/error-texts.js';
-import type { Programs } from '../program-types.js';
-import { divertLogs } from '../sandbox/log-patches.js';
-import { patchBuiltInModules, turnCounter } from '../sandbox/turn.js';
-import { importPrograms } from '../scope/import-programs.js';
-import { listCurrentModules, listUnusedPrograms, withModules } from '../scope/loaded-module.js';
-import { checkEntriesUsed, loadEntries, type NamedEntry } from '../scope/named-entries.js';
-import type { WatchdogSettings } from './watchdog.js';
+import { exitCodes } from '../../cli/exit-codes.ts';
+import { restoreSignalHandlers, withoutSignalHandlers } from '../../cli/interrupt.ts';
+import { writeStderr } from '../../cli/stderr.ts';
+import { limits } from '../../common/base/limits.ts';
+import { formatDuration } from '../../common/base/time.ts';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { escapeMultiline } from '../../common/text/visible.ts';
+import { lacksCode, parseFile } from '../../simulator/load/load.ts';
+import { readScenario } from '../../simulator/load/scenario-files.ts';
+import { describeCrashWarning, listCrashWarnings } from '../../simulator/report/findings/crash-warnings.ts';
+import { explainModuleFailure } from '../../simulator/run/error-texts.ts';
+import type { Programs } from '../program-types.ts';
+import { divertLogs } from '../sandbox/log-patches.ts';
+import { patchBuiltInModules, turnCounter } from '../sandbox/turn.ts';
+import { importPrograms } from '../scope/import-programs.ts';
+import { listCurrentModules, listUnusedPrograms, withModules } from '../scope/loaded-module.ts';
+import { checkEntriesUsed, loadEntries, type NamedEntry } from '../scope/named-entries.ts';
+import type { WatchdogSettings } from './watchdog.ts';
 
 export interface ModuleCommand {
   /** Its scenario, if it has only one. */

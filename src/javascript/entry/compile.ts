@@ -2,18 +2,18 @@
 
 import { SourceMap } from 'node:module';
 import { compileFunction } from 'node:vm';
-import { findPackageName } from '../call-stack.js';
-import { isKafkajsFile } from '../kafka/kafkajs-files.js';
-import type { Transformed } from './compiler.js';
-import { redirectImports } from './dynamic-imports.js';
-import { loadErrors } from './load-error.js';
-import { loaderNames } from './loader-names.js';
-import { findEndOfHelpers, type StaticImport } from './module-syntax.js';
-import { findBuildFormat, findManifest, parseJson, readText } from './project-files.js';
-import { typeScriptFile } from './resolve.js';
-import { readSourceMap } from './source-maps.js';
-import { hasTopLevelAwait, parseOutput, tryParse } from './syntax-tree.js';
-import type { TransformedScript, Transformer } from './transform.js';
+import { findPackageName } from '../call-stack.ts';
+import { isKafkajsFile } from '../kafka/kafkajs-files.ts';
+import type { Transformed } from './compiler.ts';
+import { redirectImports } from './dynamic-imports.ts';
+import { loadErrors } from './load-error.ts';
+import { loaderNames } from './loader-names.ts';
+import { findEndOfHelpers, type StaticImport } from './module-syntax.ts';
+import { findBuildFormat, findManifest, parseJson, readText } from './project-files.ts';
+import { typeScriptFile } from './resolve.ts';
+import { readSourceMap } from './source-maps.ts';
+import { hasTopLevelAwait, parseOutput, tryParse } from './syntax-tree.ts';
+import type { TransformedScript, Transformer } from './transform.ts';
 
 /**
  * How the imports of a file treat CommonJS.

@@ -3,10 +3,10 @@
 import { createRequire } from 'node:module';
 import { basename } from 'node:path';
 import type * as esbuild from 'esbuild';
-import { findPackageName } from '../call-stack.js';
-import { loadErrors } from './load-error.js';
-import { resolveAsNode } from './project-files.js';
-import { applyEdits, listTopLevelVariables, parseOutput, readName } from './syntax-tree.js';
+import { findPackageName } from '../call-stack.ts';
+import { loadErrors } from './load-error.ts';
+import { resolveAsNode } from './project-files.ts';
+import { applyEdits, listTopLevelVariables, parseOutput, readName } from './syntax-tree.ts';
 
 export interface Transformed {
   readonly code: string;

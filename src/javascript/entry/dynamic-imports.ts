@@ -1,8 +1,8 @@
 // Sends each `import()` of a file to the loader.
 
 import type { AnyNode } from 'acorn';
-import { loaderNames } from './loader-names.js';
-import { applyEdits, type Edit, listNodes, readName, tryParse } from './syntax-tree.js';
+import { loaderNames } from './loader-names.ts';
+import { applyEdits, type Edit, listNodes, readName, tryParse } from './syntax-tree.ts';
 
 /** Only saves parsing most files: it also matches a string or a comment. */
 const possibleImportCall = /\bimport\s*[(/]/;

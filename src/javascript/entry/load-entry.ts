@@ -5,16 +5,16 @@ import { readFileSync, realpathSync } from 'node:fs';
 import Module from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { parseEnv } from 'node:util';
-import { findDirectCaller } from '../call-stack.js';
-import { isKafkajsFile } from '../kafka/kafkajs-files.js';
-import { running } from '../sandbox/sandbox.js';
-import { type EntryLoadError, loadErrors, MissingModule } from './load-error.js';
-import type { EntryStart, LoadedEntry } from './loaded-entry.js';
-import { ModuleRegistry } from './module-registry.js';
-import { ServiceFiles } from './service-files.js';
-import { SharedObjects } from './shared-objects.js';
-import { StartGlobals } from './start-globals.js';
-import { StartHooks } from './start-hooks.js';
+import { findDirectCaller } from '../call-stack.ts';
+import { isKafkajsFile } from '../kafka/kafkajs-files.ts';
+import { running } from '../sandbox/sandbox.ts';
+import { type EntryLoadError, loadErrors, MissingModule } from './load-error.ts';
+import type { EntryStart, LoadedEntry } from './loaded-entry.ts';
+import { ModuleRegistry } from './module-registry.ts';
+import { ServiceFiles } from './service-files.ts';
+import { SharedObjects } from './shared-objects.ts';
+import { StartGlobals } from './start-globals.ts';
+import { StartHooks } from './start-hooks.ts';
 
 /** The first turns of a service are watched, as is any later one that loads a new file. */
 const watchedTurns = 40;

@@ -1,9 +1,9 @@
 import { relative } from 'node:path';
-import { currentLanguage } from '../../common/messages/language.js';
-import { UsageError } from '../../common/model/errors.js';
-import type { FailedSchedule, ReplayableError } from '../../common/model/program-module.js';
-import type { LocalText } from '../../common/model/text.js';
-import { escapeMultiline } from '../../common/text/visible.js';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import type { FailedSchedule, ReplayableError } from '../../common/model/program-module.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { escapeMultiline } from '../../common/text/visible.ts';
 
 /** A file of the service cannot be found or compiled. `loadEntry` throws it, and so may a later run. */
 export class EntryLoadError extends UsageError implements ReplayableError {

@@ -1,4 +1,4 @@
-import type { EntryLoadError } from './load-error.js';
+import type { EntryLoadError } from './load-error.ts';
 
 /** One start of a service, with its own module instances, `process.env` and added globals. */
 export interface EntryStart {

@@ -2,10 +2,10 @@
 
 import Module from 'node:module';
 import { pathToFileURL } from 'node:url';
-import { clientDate, clientMath } from '../kafka/client-globals.js';
-import type { ImportStyle } from './compile.js';
-import { EntryLoadError, MissingModule } from './load-error.js';
-import { ModuleEvaluation } from './module-evaluation.js';
+import { clientDate, clientMath } from '../kafka/client-globals.ts';
+import type { ImportStyle } from './compile.ts';
+import { EntryLoadError, MissingModule } from './load-error.ts';
+import { ModuleEvaluation } from './module-evaluation.ts';
 import {
   addGetters,
   copyExports,
@@ -15,10 +15,10 @@ import {
   type Namespace,
   sortNames,
   toTypeScriptNamespace,
-} from './namespaces.js';
-import type { ImportKind } from './resolve.js';
-import { type ServiceFile, type ServiceFiles, withoutGuards } from './service-files.js';
-import type { StartGlobals } from './start-globals.js';
+} from './namespaces.ts';
+import type { ImportKind } from './resolve.ts';
+import { type ServiceFile, type ServiceFiles, withoutGuards } from './service-files.ts';
+import type { StartGlobals } from './start-globals.ts';
 
 /** Node's `module`. */
 interface CommonModule {

@@ -1,8 +1,8 @@
 // Takes the `import` and `export` statements out of esbuild's output. Every other line keeps its number.
 
 import type { AnyNode, Identifier, ImportDeclaration, Literal, Program } from 'acorn';
-import { loaderNames } from './loader-names.js';
-import { applyEdits, type Edit, isFunction, readName } from './syntax-tree.js';
+import { loaderNames } from './loader-names.ts';
+import { applyEdits, type Edit, isFunction, readName } from './syntax-tree.ts';
 
 export interface StaticImport {
   readonly specifier: string;

@@ -3,8 +3,8 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
-import { decodeText } from '../../common/base/encoding.js';
-import { loadErrors } from './load-error.js';
+import { decodeText } from '../../common/base/encoding.ts';
+import { loadErrors } from './load-error.ts';
 
 export interface Manifest {
   readonly folder: string;

@@ -4,8 +4,8 @@ import { realpathSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { findPackageName } from '../call-stack.js';
-import { findCompilerOptions, findManifest, isFile, type Manifest, resolveAsNode } from './project-files.js';
+import { findPackageName } from '../call-stack.ts';
+import { findCompilerOptions, findManifest, isFile, type Manifest, resolveAsNode } from './project-files.ts';
 
 export type ImportKind = 'import' | 'require';
 

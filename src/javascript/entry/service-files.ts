@@ -1,16 +1,16 @@
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
-import { findSeekPatch } from '../kafka/seeks.js';
-import { findDriverPatch } from '../postgres/query-origins.js';
-import { programContext } from '../sandbox/guards.js';
-import { findTransportPatch } from '../sandbox/log-file-patches.js';
-import type { FilePatch } from '../sandbox/patches.js';
-import { outsideSandbox } from '../sandbox/sandbox.js';
-import { turnCounter } from '../sandbox/turn.js';
-import { type CompiledFile, compileFile } from './compile.js';
-import { type ImportKind, resolveImport, typeScriptFile } from './resolve.js';
-import { sourceMaps } from './source-maps.js';
-import { Transformer } from './transform.js';
+import { findSeekPatch } from '../kafka/seeks.ts';
+import { findDriverPatch } from '../postgres/query-origins.ts';
+import { programContext } from '../sandbox/guards.ts';
+import { findTransportPatch } from '../sandbox/log-file-patches.ts';
+import type { FilePatch } from '../sandbox/patches.ts';
+import { outsideSandbox } from '../sandbox/sandbox.ts';
+import { turnCounter } from '../sandbox/turn.ts';
+import { type CompiledFile, compileFile } from './compile.ts';
+import { type ImportKind, resolveImport, typeScriptFile } from './resolve.ts';
+import { sourceMaps } from './source-maps.ts';
+import { Transformer } from './transform.ts';
 
 /** What all starts know about a file, or about a built-in module. */
 export interface ServiceFile {

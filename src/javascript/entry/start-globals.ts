@@ -1,6 +1,6 @@
 // What one start has changed in the shared objects. It is in place only during the turns of that start.
 
-import { isSameProperty, type SharedObjects } from './shared-objects.js';
+import { isSameProperty, type SharedObjects } from './shared-objects.ts';
 
 const { defineProperty, deleteProperty, getOwnPropertyDescriptor, ownKeys } = Reflect;
 const defineOrThrow = Object.defineProperty;

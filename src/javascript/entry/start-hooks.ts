@@ -2,7 +2,7 @@
 // turns, or each restart would leak memory and slow the rest down.
 
 import asyncHooks from 'node:async_hooks';
-import type { StartGlobals } from './start-globals.js';
+import type { StartGlobals } from './start-globals.ts';
 
 const hookPrototype = Object.getPrototypeOf(asyncHooks.createHook({}));
 const { createHook } = asyncHooks;

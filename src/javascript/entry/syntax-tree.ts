@@ -1,7 +1,7 @@
 // Parses JavaScript, so that the loader never takes a string or a comment for code.
 
 import { type AnyNode, type Options, type Program, parse, type VariableDeclarator } from 'acorn';
-import { loadErrors } from './load-error.js';
+import { loadErrors } from './load-error.ts';
 
 /** New text for a range of the code. */
 export interface Edit {

@@ -2,19 +2,19 @@
 
 import type { Program } from 'acorn';
 import type * as esbuild from 'esbuild';
-import { Compiler, type Transformed } from './compiler.js';
-import { loadErrors } from './load-error.js';
-import { loaderNames } from './loader-names.js';
+import { Compiler, type Transformed } from './compiler.ts';
+import { loadErrors } from './load-error.ts';
+import { loaderNames } from './loader-names.ts';
 import {
   type ExtractedModule,
   extractModule,
   hasConvertedExports,
   type ImportWriter,
   type StaticImport,
-} from './module-syntax.js';
-import { findCompilerOptions } from './project-files.js';
-import { typeScriptFile } from './resolve.js';
-import { hasTopLevelAwait, listNodes, listTopLevelVariables, parseOutput, readName } from './syntax-tree.js';
+} from './module-syntax.ts';
+import { findCompilerOptions } from './project-files.ts';
+import { typeScriptFile } from './resolve.ts';
+import { hasTopLevelAwait, listNodes, listTopLevelVariables, parseOutput, readName } from './syntax-tree.ts';
 
 export interface TransformedModule extends Transformed {
   /** See `ExtractedModule`. */

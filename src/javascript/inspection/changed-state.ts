@@ -1,11 +1,11 @@
 // Finds the top-level state that may have made two runs differ.
 
 import { basename } from 'node:path';
-import { findPackageName } from '../call-stack.js';
-import type { ChangedState } from '../problems/sandbox-problems.js';
-import type { AnyFunction } from '../sandbox/patches.js';
-import { findRandomStandIn } from '../sandbox/random-patches.js';
-import { isInspectable, type ReachableCode } from './reachable-code.js';
+import { findPackageName } from '../call-stack.ts';
+import type { ChangedState } from '../problems/sandbox-problems.ts';
+import type { AnyFunction } from '../sandbox/patches.ts';
+import { findRandomStandIn } from '../sandbox/random-patches.ts';
+import { isInspectable, type ReachableCode } from './reachable-code.ts';
 
 const maxDepth = 2;
 const maxProperties = 30;

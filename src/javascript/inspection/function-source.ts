@@ -1,7 +1,7 @@
 import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { AnyFunction } from '../sandbox/patches.js';
-import { Inspector } from './inspector.js';
+import type { AnyFunction } from '../sandbox/patches.ts';
+import { Inspector } from './inspector.ts';
 
 /** Returns the absolute path of the file that defines a function, or null if it has none. */
 export function locateFunction(target: unknown): string | null {

@@ -2,7 +2,7 @@
 // Each start of a program must see those as a new process would. A variable that already has a value is never reset:
 // it may come from the real random source, and then every start would generate the same ids.
 
-import { isInspectable, type ReachedFunction } from './reachable-code.js';
+import { isInspectable, type ReachedFunction } from './reachable-code.ts';
 
 /** Gives access to the outer variables of a function. */
 export type Scope = Record<string, unknown>;

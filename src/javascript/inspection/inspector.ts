@@ -1,7 +1,7 @@
 // Synchronous calls to the V8 inspector of this thread. No port is opened.
 
 import { type Debugger, type Runtime, Session } from 'node:inspector';
-import type { AnyFunction } from '../sandbox/patches.js';
+import type { AnyFunction } from '../sandbox/patches.ts';
 
 export type Script = Debugger.ScriptParsedEventDataType;
 

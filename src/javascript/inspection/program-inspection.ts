@@ -1,12 +1,12 @@
-import type { SourceSite } from '../../common/model/program-module.js';
-import type { ChangedState } from '../problems/sandbox-problems.js';
-import { type AnyFunction, Patch } from '../sandbox/patches.js';
-import { findRandomStandIn } from '../sandbox/random-patches.js';
-import { watchState } from './changed-state.js';
-import { buildScopeExpression, findGeneratorState, type Scope, type TurnSetup } from './generator-state.js';
-import { Inspector } from './inspector.js';
-import { ReachableCode, type ReachedFunction } from './reachable-code.js';
-import { listWriteSites, type WriteSite } from './write-sites.js';
+import type { SourceSite } from '../../common/model/program-module.ts';
+import type { ChangedState } from '../problems/sandbox-problems.ts';
+import { type AnyFunction, Patch } from '../sandbox/patches.ts';
+import { findRandomStandIn } from '../sandbox/random-patches.ts';
+import { watchState } from './changed-state.ts';
+import { buildScopeExpression, findGeneratorState, type Scope, type TurnSetup } from './generator-state.ts';
+import { Inspector } from './inspector.ts';
+import { ReachableCode, type ReachedFunction } from './reachable-code.ts';
+import { listWriteSites, type WriteSite } from './write-sites.ts';
 
 /** Watches the code that a program can call, for one command or library call. Create it before the first turn. */
 export class ProgramInspection {

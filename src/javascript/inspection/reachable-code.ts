@@ -2,9 +2,9 @@
 // inspector gives the values of a closure's variables, so this needs no parser and works with any module loader.
 
 import { types } from 'node:util';
-import { findPackageName, isSimulatorFile } from '../call-stack.js';
-import type { AnyFunction } from '../sandbox/patches.js';
-import type { Inspector, Script } from './inspector.js';
+import { findPackageName, isSimulatorFile } from '../call-stack.ts';
+import type { AnyFunction } from '../sandbox/patches.ts';
+import type { Inspector, Script } from './inspector.ts';
 
 export interface ReachedFunction {
   readonly target: AnyFunction;

@@ -1,6 +1,6 @@
 // Finds the writes in the source of a JavaScript function. A write that it misses is only absent from a pass's list.
 
-import { summarizeSql } from '../../simulator/scenario/sql-summary.js';
+import { summarizeSql } from '../../simulator/scenario/sql-summary.ts';
 
 export interface SourceWrite {
   readonly offset: number;

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import type { Debugger } from 'node:inspector';
 import { SourceMap } from 'node:module';
 import { basename } from 'node:path';
-import type { SourceSite } from '../../common/model/program-module.js';
-import { locatePosition } from '../call-stack.js';
-import type { Inspector, Script } from './inspector.js';
-import type { ReachableCode, ReachedFunction } from './reachable-code.js';
-import { findSourceWrites } from './source-writes.js';
+import type { SourceSite } from '../../common/model/program-module.ts';
+import { locatePosition } from '../call-stack.ts';
+import type { Inspector, Script } from './inspector.ts';
+import type { ReachableCode, ReachedFunction } from './reachable-code.ts';
+import { findSourceWrites } from './source-writes.ts';
 
 export interface WriteSite {
   /** The statement or the call that contains the write. */

@@ -1,9 +1,9 @@
-import { seededRandom } from '../../common/base/random.js';
-import type { Instant } from '../../common/base/time.js';
-import type { ModuleBehavior } from '../../common/model/program-module.js';
-import { isCalledByClient, isCalledByLibrary } from '../call-stack.js';
-import { isClientReadingClock } from '../kafka/client-globals.js';
-import type { AmbientSource, InputHistory } from './input-history.js';
+import { seededRandom } from '../../common/base/random.ts';
+import type { Instant } from '../../common/base/time.ts';
+import type { ModuleBehavior } from '../../common/model/program-module.ts';
+import { isCalledByClient, isCalledByLibrary } from '../call-stack.ts';
+import { isClientReadingClock } from '../kafka/client-globals.ts';
+import type { AmbientSource, InputHistory } from './input-history.ts';
 
 interface AmbientOwner {
   readonly isEntry: boolean;

@@ -1,10 +1,10 @@
 // An early exit or a missing subscription usually means a wrong setup. After a fault, a pause or a restart, it may as well
 // be a correct reaction or a bug, so only the invariants can judge it.
 
-import type { ProgramModule } from '../../common/model/program-module.js';
-import type { Step } from '../../simulator/scenario/scenario.js';
-import type { TraceEvent } from '../../simulator/trace/event.js';
-import type { ProgramProcess } from './operation-source.js';
+import type { ProgramModule } from '../../common/model/program-module.ts';
+import type { Step } from '../../simulator/scenario/scenario.ts';
+import type { TraceEvent } from '../../simulator/trace/event.ts';
+import type { ProgramProcess } from './operation-source.ts';
 
 /** A full disk or an unavailable topic is no error of the program. */
 const outageErrors = ['53100', 'NOT_ENOUGH_REPLICAS'];

@@ -2,8 +2,8 @@
 // the service cannot tell between which of its statements the pause came, unless it reads the clock. Leaving the sweep out
 // of its memory merges those states.
 
-import type { TimerQueue, VirtualTimer } from '../sandbox/timers.js';
-import type { InputHistory } from './input-history.js';
+import type { TimerQueue, VirtualTimer } from '../sandbox/timers.ts';
+import type { InputHistory } from './input-history.ts';
 
 interface SweptProgram {
   readonly history: InputHistory;

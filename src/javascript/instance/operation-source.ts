@@ -1,10 +1,10 @@
-import type { ModuleFailed, SourceSite } from '../../common/model/program-module.js';
-import type { Database } from '../../servers/postgres/database.js';
-import type { ClientResult } from '../../simulator/engine/operations/pending-operation.js';
-import type { ServerCall } from '../../simulator/engine/operations/server-call.js';
-import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
-import type { Process } from '../../simulator/engine/participants/process.js';
-import type { ObservedModule } from '../scope/observed-module.js';
+import type { ModuleFailed, SourceSite } from '../../common/model/program-module.ts';
+import type { Database } from '../../servers/postgres/database.ts';
+import type { ClientResult } from '../../simulator/engine/operations/pending-operation.ts';
+import type { ServerCall } from '../../simulator/engine/operations/server-call.ts';
+import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.ts';
+import type { Process } from '../../simulator/engine/participants/process.ts';
+import type { ObservedModule } from '../scope/observed-module.ts';
 
 export interface ProgramProcess extends Process {
   readonly database: Database;

@@ -1,10 +1,10 @@
 // Keeps what a report needs from a program's log: its errors, and its last lines.
 
 import { format, stripVTControlCharacters } from 'node:util';
-import { isJsonObject } from '../../common/model/json.js';
-import { findDirectCaller, isUserLocation, locateCaller } from '../call-stack.js';
-import { isKafkajsFile } from '../kafka/kafkajs-files.js';
-import type { ProgramProcess } from './operation-source.js';
+import { isJsonObject } from '../../common/model/json.ts';
+import { findDirectCaller, isUserLocation, locateCaller } from '../call-stack.ts';
+import { isKafkajsFile } from '../kafka/kafkajs-files.ts';
+import type { ProgramProcess } from './operation-source.ts';
 
 const maxChars = 240;
 /** A longer entry is cut before it is parsed. */

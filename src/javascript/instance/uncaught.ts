@@ -1,10 +1,10 @@
-import type { ModuleFailed, ProgramModule, UncaughtError } from '../../common/model/program-module.js';
-import type { LocalText } from '../../common/model/text.js';
-import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.js';
-import type { Recorder } from '../../simulator/engine/recorder.js';
-import { isUserLocation, locateError } from '../call-stack.js';
-import { isBaseline, isFault } from './disturbances.js';
-import type { ProgramProcess } from './operation-source.js';
+import type { ModuleFailed, ProgramModule, UncaughtError } from '../../common/model/program-module.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.ts';
+import type { Recorder } from '../../simulator/engine/recorder.ts';
+import { isUserLocation, locateError } from '../call-stack.ts';
+import { isBaseline, isFault } from './disturbances.ts';
+import type { ProgramProcess } from './operation-source.ts';
 
 interface FailingProgram {
   readonly process: ProgramProcess;

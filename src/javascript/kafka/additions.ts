@@ -1,12 +1,12 @@
 // What a scenario must declare before a service can run in it, and the YAML for that.
 
 import { relative } from 'node:path';
-import type { LocalText } from '../../common/model/text.js';
-import { quoteArgument } from '../../common/text/shell.js';
-import { yamlText } from '../../common/yaml/yaml-text.js';
-import type { GroupSpec, ProcessSpec } from '../../simulator/scenario/setup.js';
-import { topicsOf } from '../../simulator/trace/world-event.js';
-import type { ObservedModule } from '../scope/observed-module.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { quoteArgument } from '../../common/text/shell.ts';
+import { yamlText } from '../../common/yaml/yaml-text.ts';
+import type { GroupSpec, ProcessSpec } from '../../simulator/scenario/setup.ts';
+import { topicsOf } from '../../simulator/trace/world-event.ts';
+import type { ObservedModule } from '../scope/observed-module.ts';
 
 /** A new handler, or one that needs another group. */
 export interface AddedHandler {

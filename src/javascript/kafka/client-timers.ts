@@ -1,7 +1,7 @@
 // The timers that kafkajs sets for itself.
 
-import type { TimerQueue, VirtualTimer } from '../sandbox/timers.js';
-import { isKafkajsFile } from './kafkajs-files.js';
+import type { TimerQueue, VirtualTimer } from '../sandbox/timers.ts';
+import { isKafkajsFile } from './kafkajs-files.ts';
 
 /** kafkajs checks a connection's requests at least this often. The housekeeping of a pool has longer timers. */
 const requestCheckMilliseconds = 100;

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { listCallerFiles } from '../call-stack.js';
-import { outsideSandbox } from '../sandbox/sandbox.js';
-import type { ObservedModule } from '../scope/observed-module.js';
-import { findManifest, isKafkajsFile, testedVersions } from './kafkajs-files.js';
+import { listCallerFiles } from '../call-stack.ts';
+import { outsideSandbox } from '../sandbox/sandbox.ts';
+import type { ObservedModule } from '../scope/observed-module.ts';
+import { findManifest, isKafkajsFile, testedVersions } from './kafkajs-files.ts';
 
 const checkedModules = new WeakSet<ObservedModule>();
 

@@ -1,17 +1,17 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { PartitionOffset } from '../../common/model/record.js';
-import { commitException } from '../../servers/kafka/client/exceptions.js';
-import { partitionName } from '../../servers/kafka/client/topic-partition.js';
-import { KafkaRejection } from '../../servers/kafka/errors.js';
-import type { ConsumerSession } from '../../simulator/engine/clients/consumer-session.js';
-import { kafkaClient } from '../../simulator/engine/operations/client-library.js';
-import { injectedFailure, KafkaCall } from '../../simulator/engine/operations/kafka-call.js';
-import { type ServerResult, successResult } from '../../simulator/engine/operations/server-call.js';
-import type { ProgramInstance } from '../instance/instance.js';
-import type { HeldRecords } from '../loops/records.js';
-import { type Exchange, loseRequest, toFailure } from './exchange.js';
-import type { LastingFaults } from './lasting-faults.js';
-import type { Members } from './members.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { PartitionOffset } from '../../common/model/record.ts';
+import { commitException } from '../../servers/kafka/client/exceptions.ts';
+import { partitionName } from '../../servers/kafka/client/topic-partition.ts';
+import { KafkaRejection } from '../../servers/kafka/errors.ts';
+import type { ConsumerSession } from '../../simulator/engine/clients/consumer-session.ts';
+import { kafkaClient } from '../../simulator/engine/operations/client-library.ts';
+import { injectedFailure, KafkaCall } from '../../simulator/engine/operations/kafka-call.ts';
+import { type ServerResult, successResult } from '../../simulator/engine/operations/server-call.ts';
+import type { ProgramInstance } from '../instance/instance.ts';
+import type { HeldRecords } from '../loops/records.ts';
+import { type Exchange, loseRequest, toFailure } from './exchange.ts';
+import type { LastingFaults } from './lasting-faults.ts';
+import type { Members } from './members.ts';
 
 /** Commits the offsets of one request together. The operation's result names the last one. */
 class CommitCall extends KafkaCall {

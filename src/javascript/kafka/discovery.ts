@@ -1,18 +1,18 @@
 // A run stops at the first topic, group or process that its scenario lacks. To name the others in the same message, the
 // scenario runs again with what was missing, until nothing is. These runs give no verdict.
 
-import { assert, assertDefined } from '../../common/base/assert.js';
-import { ModuleFailed } from '../../common/model/program-module.js';
-import type { LocalText } from '../../common/model/text.js';
-import { runBranch } from '../../simulator/engine/run.js';
-import type { World, WorldOptions } from '../../simulator/engine/world/world.js';
-import { loadScenario } from '../../simulator/scenario/load.js';
-import type { Scenario, Step } from '../../simulator/scenario/scenario.js';
-import type { ProcessSpec } from '../../simulator/scenario/setup.js';
-import { topicsOf } from '../../simulator/trace/world-event.js';
-import type { ProgramProcess } from '../instance/operation-source.js';
-import { fail } from '../problems/problems.js';
-import { ObservedModule } from '../scope/observed-module.js';
+import { assert, assertDefined } from '../../common/base/assert.ts';
+import { ModuleFailed } from '../../common/model/program-module.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { runBranch } from '../../simulator/engine/run.ts';
+import type { World, WorldOptions } from '../../simulator/engine/world/world.ts';
+import { loadScenario } from '../../simulator/scenario/load.ts';
+import type { Scenario, Step } from '../../simulator/scenario/scenario.ts';
+import type { ProcessSpec } from '../../simulator/scenario/setup.ts';
+import { topicsOf } from '../../simulator/trace/world-event.ts';
+import type { ProgramProcess } from '../instance/operation-source.ts';
+import { fail } from '../problems/problems.ts';
+import { ObservedModule } from '../scope/observed-module.ts';
 import {
   type Additions,
   deadLetterName,
@@ -20,7 +20,7 @@ import {
   findProcessKey,
   mergeAdditions,
   replaceByName,
-} from './additions.js';
+} from './additions.ts';
 
 /** A service may invent a topic for each record. */
 const maxRuns = 30;

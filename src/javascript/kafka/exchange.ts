@@ -1,11 +1,11 @@
-import type { ErrorName } from '../../servers/wire/kafka/codec/error-codes.js';
-import { errorReply } from '../../servers/wire/kafka/codec/error-reply.js';
-import { encodeReply, type WireRequest } from '../../servers/wire/kafka/codec/frames.js';
-import { errorNumbers } from '../../servers/wire/kafka/codec/generated/errors.js';
-import type { ApiName, Draft, ReplyBody, RequestBody } from '../../servers/wire/kafka/codec/messages.js';
-import { kafkaClient } from '../../simulator/engine/operations/client-library.js';
-import type { ClientResult } from '../../simulator/engine/operations/pending-operation.js';
-import type { KafkaPeer } from './peer.js';
+import type { ErrorName } from '../../servers/wire/kafka/codec/error-codes.ts';
+import { errorReply } from '../../servers/wire/kafka/codec/error-reply.ts';
+import { encodeReply, type WireRequest } from '../../servers/wire/kafka/codec/frames.ts';
+import { errorNumbers } from '../../servers/wire/kafka/codec/generated/errors.ts';
+import type { ApiName, Draft, ReplyBody, RequestBody } from '../../servers/wire/kafka/codec/messages.ts';
+import { kafkaClient } from '../../simulator/engine/operations/client-library.ts';
+import type { ClientResult } from '../../simulator/engine/operations/pending-operation.ts';
+import type { KafkaPeer } from './peer.ts';
 
 /** The broker's error, or `lost` if no reply comes. */
 export type RequestFailure = ErrorName | 'lost';

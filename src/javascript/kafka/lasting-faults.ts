@@ -2,11 +2,11 @@
 // retry, until the call rejects. The retries execute nothing and, like any operation, take no virtual time. So they are
 // no operations, and add no states to a search.
 
-import { limits } from '../../common/base/limits.js';
-import type { ErrorName } from '../../servers/wire/kafka/codec/error-codes.js';
-import type { ProgramInstance } from '../instance/instance.js';
-import { isBackoff } from './client-timers.js';
-import type { RequestFailure } from './exchange.js';
+import { limits } from '../../common/base/limits.ts';
+import type { ErrorName } from '../../servers/wire/kafka/codec/error-codes.ts';
+import type { ProgramInstance } from '../instance/instance.ts';
+import { isBackoff } from './client-timers.ts';
+import type { RequestFailure } from './exchange.ts';
 
 /** What a retry gets after a lost connection: the broker has gone, and no other has taken over yet. */
 const errorsAfterLoss = {

@@ -1,11 +1,11 @@
 // The requests that only read the broker's state. Call these functions outside the sandbox.
 
-import { BrokerLink } from '../../servers/kafka/client/broker-link.js';
-import { partitionName } from '../../servers/kafka/client/topic-partition.js';
-import type { Draft, ReplyBody, RequestBody } from '../../servers/wire/kafka/codec/messages.js';
-import { withErrorNumbersByTopic } from '../../servers/wire/kafka/simulated/exchange.js';
-import type { ProgramProcess } from '../instance/operation-source.js';
-import { simulatedHost } from '../postgres/socket.js';
+import { BrokerLink } from '../../servers/kafka/client/broker-link.ts';
+import { partitionName } from '../../servers/kafka/client/topic-partition.ts';
+import type { Draft, ReplyBody, RequestBody } from '../../servers/wire/kafka/codec/messages.ts';
+import { withErrorNumbersByTopic } from '../../servers/wire/kafka/simulated/exchange.ts';
+import type { ProgramProcess } from '../instance/operation-source.ts';
+import { simulatedHost } from '../postgres/socket.ts';
 
 export const brokerNode = { nodeId: 1, host: simulatedHost, port: 9092 };
 

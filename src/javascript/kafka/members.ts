@@ -1,15 +1,15 @@
 // The group protocol, as one start of a service sees it. The process's simulated consumer represents the service at the
 // broker, so a join is answered at once, with that consumer's partitions.
 
-import type { TopicPartition } from '../../servers/kafka/client/topic-partition.js';
-import { decodeSubscribedTopics, encodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.js';
-import { topicsOf } from '../../simulator/trace/world-event.js';
-import { findDirectCaller } from '../call-stack.js';
-import type { ProgramInstance } from '../instance/instance.js';
-import type { Channel, Exchange } from './exchange.js';
-import { isKafkajsFile } from './kafkajs-files.js';
-import { checkSubscriptions } from './missing-setup.js';
-import { kafkaProblems } from './problems.js';
+import type { TopicPartition } from '../../servers/kafka/client/topic-partition.ts';
+import { decodeSubscribedTopics, encodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.ts';
+import { topicsOf } from '../../simulator/trace/world-event.ts';
+import { findDirectCaller } from '../call-stack.ts';
+import type { ProgramInstance } from '../instance/instance.ts';
+import type { Channel, Exchange } from './exchange.ts';
+import { isKafkajsFile } from './kafkajs-files.ts';
+import { checkSubscriptions } from './missing-setup.ts';
+import { kafkaProblems } from './problems.ts';
 
 export interface Member {
   readonly id: string;

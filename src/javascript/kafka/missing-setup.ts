@@ -1,14 +1,14 @@
 // Compares what a service does in Kafka with the topics, groups and processes of its scenario.
 
-import { parseJson } from '../../common/model/json.js';
-import type { ModuleFailed } from '../../common/model/program-module.js';
-import type { LogRecord } from '../../common/model/record.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { GroupSpec } from '../../simulator/scenario/setup.js';
-import { topicsOf } from '../../simulator/trace/world-event.js';
-import type { ProgramProcess } from '../instance/operation-source.js';
-import { type AddedHandler, type Additions, deadLetterName, findProcessKey, replaceByName } from './additions.js';
-import { MissingSetup, readWorldOptions } from './discovery.js';
+import { parseJson } from '../../common/model/json.ts';
+import type { ModuleFailed } from '../../common/model/program-module.ts';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { GroupSpec } from '../../simulator/scenario/setup.ts';
+import { topicsOf } from '../../simulator/trace/world-event.ts';
+import type { ProgramProcess } from '../instance/operation-source.ts';
+import { type AddedHandler, type Additions, deadLetterName, findProcessKey, replaceByName } from './additions.ts';
+import { MissingSetup, readWorldOptions } from './discovery.ts';
 
 function findGroup(process: ProgramProcess, name: string | undefined): GroupSpec | undefined {
   return readWorldOptions(process).branch.groups.find((group) => group.name === name);

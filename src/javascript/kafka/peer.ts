@@ -1,4 +1,4 @@
-import type { PartitionOffset } from '../../common/model/record.js';
+import type { PartitionOffset } from '../../common/model/record.ts';
 
 /** The client's side of an in-memory connection to the broker. Use both sides only inside the sandbox. */
 export interface KafkaPeer {

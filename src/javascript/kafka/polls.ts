@@ -1,27 +1,27 @@
 // A Fetch request waits here until a step or the search takes the operation `fetch`. The client's own empty polls are
 // not operations.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { LogRecord, PartitionOffset } from '../../common/model/record.js';
-import { pollException } from '../../servers/kafka/client/exceptions.js';
-import { partitionName } from '../../servers/kafka/client/topic-partition.js';
-import { isolationLevels } from '../../servers/kafka/protocol/fetch.js';
-import type { RecordBatch } from '../../servers/kafka/protocol/record-batch.js';
-import { bytesToText, createBatch } from '../../servers/kafka/protocol/record-text.js';
-import { encodeBatches } from '../../servers/wire/kafka/codec/batches.js';
-import { errorNumber } from '../../servers/wire/kafka/codec/error-codes.js';
-import type { ConsumerSession } from '../../simulator/engine/clients/consumer-session.js';
-import { FetchCall } from '../../simulator/engine/operations/consumer-calls.js';
-import { injectedFailure } from '../../simulator/engine/operations/kafka-call.js';
-import type { ClientResult } from '../../simulator/engine/operations/pending-operation.js';
-import type { ServerResult } from '../../simulator/engine/operations/server-call.js';
-import { restartPosition } from '../../simulator/trace/restart-position.js';
-import type { PendingCall, ProgramInstance } from '../instance/instance.js';
-import { type Exchange, loseRequest, type RequestFailure, toFailure } from './exchange.js';
-import type { LastingFaults } from './lasting-faults.js';
-import type { Members } from './members.js';
-import type { Seek } from './peer.js';
-import { kafkaProblems } from './problems.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { LogRecord, PartitionOffset } from '../../common/model/record.ts';
+import { pollException } from '../../servers/kafka/client/exceptions.ts';
+import { partitionName } from '../../servers/kafka/client/topic-partition.ts';
+import { isolationLevels } from '../../servers/kafka/protocol/fetch.ts';
+import type { RecordBatch } from '../../servers/kafka/protocol/record-batch.ts';
+import { bytesToText, createBatch } from '../../servers/kafka/protocol/record-text.ts';
+import { encodeBatches } from '../../servers/wire/kafka/codec/batches.ts';
+import { errorNumber } from '../../servers/wire/kafka/codec/error-codes.ts';
+import type { ConsumerSession } from '../../simulator/engine/clients/consumer-session.ts';
+import { FetchCall } from '../../simulator/engine/operations/consumer-calls.ts';
+import { injectedFailure } from '../../simulator/engine/operations/kafka-call.ts';
+import type { ClientResult } from '../../simulator/engine/operations/pending-operation.ts';
+import type { ServerResult } from '../../simulator/engine/operations/server-call.ts';
+import { restartPosition } from '../../simulator/trace/restart-position.ts';
+import type { PendingCall, ProgramInstance } from '../instance/instance.ts';
+import { type Exchange, loseRequest, type RequestFailure, toFailure } from './exchange.ts';
+import type { LastingFaults } from './lasting-faults.ts';
+import type { Members } from './members.ts';
+import type { Seek } from './peer.ts';
+import { kafkaProblems } from './problems.ts';
 
 interface Poll {
   readonly exchange: Exchange<'Fetch'>;

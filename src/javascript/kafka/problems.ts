@@ -1,6 +1,6 @@
 // The ways in which a service's use of Kafka ends a run without a verdict.
 
-import { type Culprit, fail, failUnsupported, withLog } from '../problems/problems.js';
+import { type Culprit, fail, failUnsupported, withLog } from '../problems/problems.ts';
 
 export const kafkaProblems = {
   ownOffsets: (culprit: Culprit) =>

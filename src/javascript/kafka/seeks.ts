@@ -1,8 +1,8 @@
 // A fetch position cannot show a call of `seek()`: kafkajs also moves past a record that `resolveOffset()` has skipped.
 
-import { findRunningEntry } from '../network/entry-sandbox.js';
-import { type FilePatch, wrapFunction } from '../sandbox/patches.js';
-import { isKafkajsFile } from './kafkajs-files.js';
+import { findRunningEntry } from '../network/entry-sandbox.ts';
+import { type FilePatch, wrapFunction } from '../sandbox/patches.ts';
+import { isKafkajsFile } from './kafkajs-files.ts';
 
 export function findSeekPatch(file: string): FilePatch | null {
   return isKafkajsFile(file, 'group') ? watchSeeks : null;

@@ -1,22 +1,22 @@
-import { limits } from '../../common/base/limits.js';
-import { UnsupportedRequest } from '../../servers/wire/kafka/codec/codec-errors.js';
-import { decodeRequest, type WireRequest } from '../../servers/wire/kafka/codec/frames.js';
-import { keyNames } from '../../servers/wire/kafka/codec/generated/keys.js';
-import { type ApiName, apis, coordinatorTypes } from '../../servers/wire/kafka/codec/messages.js';
-import { isUserLocation, locateCaller } from '../call-stack.js';
-import type { ProgramInstance } from '../instance/instance.js';
-import type { HeldRecords } from '../loops/records.js';
-import { problems } from '../problems/problems.js';
-import { checkClientVersion } from './client-version.js';
-import { commitOffsets } from './commits.js';
-import { Channel, Exchange } from './exchange.js';
-import { LastingFaults } from './lasting-faults.js';
-import { brokerNode, describeTopics, fetchOffsets, listOffsets } from './lookups.js';
-import { Members } from './members.js';
-import type { KafkaConnection, KafkaPeer } from './peer.js';
-import { Polls } from './polls.js';
-import { kafkaProblems } from './problems.js';
-import { Producers } from './producers.js';
+import { limits } from '../../common/base/limits.ts';
+import { UnsupportedRequest } from '../../servers/wire/kafka/codec/codec-errors.ts';
+import { decodeRequest, type WireRequest } from '../../servers/wire/kafka/codec/frames.ts';
+import { keyNames } from '../../servers/wire/kafka/codec/generated/keys.ts';
+import { type ApiName, apis, coordinatorTypes } from '../../servers/wire/kafka/codec/messages.ts';
+import { isUserLocation, locateCaller } from '../call-stack.ts';
+import type { ProgramInstance } from '../instance/instance.ts';
+import type { HeldRecords } from '../loops/records.ts';
+import { problems } from '../problems/problems.ts';
+import { checkClientVersion } from './client-version.ts';
+import { commitOffsets } from './commits.ts';
+import { Channel, Exchange } from './exchange.ts';
+import { LastingFaults } from './lasting-faults.ts';
+import { brokerNode, describeTopics, fetchOffsets, listOffsets } from './lookups.ts';
+import { Members } from './members.ts';
+import type { KafkaConnection, KafkaPeer } from './peer.ts';
+import { Polls } from './polls.ts';
+import { kafkaProblems } from './problems.ts';
+import { Producers } from './producers.ts';
 
 /** The newest versions that kafkajs sends. Later ones name topics by id, or ask about several groups at once. */
 const maxVersions: Readonly<Record<string, number>> = {

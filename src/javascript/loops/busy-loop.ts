@@ -1,13 +1,13 @@
 // Operations take no virtual time, so a poller that never sleeps would never let a run end. Once it only repeats itself,
 // its next statement stays pending until the data or the time changes. The program cannot tell that from a slow query.
 
-import { limits } from '../../common/base/limits.js';
-import type { SentSql } from '../../common/model/sql.js';
-import type { ServerCall } from '../../simulator/engine/operations/server-call.js';
-import { SqlCall } from '../../simulator/engine/operations/sql-call.js';
-import type { ProcessWorld } from '../../simulator/engine/participants/process-ports.js';
-import { isProgress } from '../../simulator/engine/recovery.js';
-import type { OperationDone } from '../../simulator/trace/event.js';
+import { limits } from '../../common/base/limits.ts';
+import type { SentSql } from '../../common/model/sql.ts';
+import type { ServerCall } from '../../simulator/engine/operations/server-call.ts';
+import { SqlCall } from '../../simulator/engine/operations/sql-call.ts';
+import type { ProcessWorld } from '../../simulator/engine/participants/process-ports.ts';
+import { isProgress } from '../../simulator/engine/recovery.ts';
+import type { OperationDone } from '../../simulator/trace/event.ts';
 
 /** Counts the statements that one process repeats with the same parameters and result, while nothing new happens. */
 export class BusyLoopDetector {

@@ -1,14 +1,14 @@
-import type { NewRecord } from '../../common/model/record.js';
-import type { LocalText } from '../../common/model/text.js';
-import { EffectCall } from '../../simulator/engine/operations/effect-call.js';
-import type { ServerCall } from '../../simulator/engine/operations/server-call.js';
-import { locateCaller } from '../call-stack.js';
-import type { ProgramInstance } from '../instance/instance.js';
-import { buildConnectionString, createPool, type SimulatedPool } from '../postgres/pool.js';
-import { problems } from '../problems/problems.js';
-import { SendCall } from '../process/request-order.js';
-import type { OutgoingRecord, ProgramContext } from '../program-types.js';
-import { ProgramEnded } from '../sandbox/sandbox.js';
+import type { NewRecord } from '../../common/model/record.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { EffectCall } from '../../simulator/engine/operations/effect-call.ts';
+import type { ServerCall } from '../../simulator/engine/operations/server-call.ts';
+import { locateCaller } from '../call-stack.ts';
+import type { ProgramInstance } from '../instance/instance.ts';
+import { buildConnectionString, createPool, type SimulatedPool } from '../postgres/pool.ts';
+import { problems } from '../problems/problems.ts';
+import { SendCall } from '../process/request-order.ts';
+import type { OutgoingRecord, ProgramContext } from '../program-types.ts';
+import { ProgramEnded } from '../sandbox/sandbox.ts';
 
 /** Issues an operation that has no result. It rejects with an error whose `code` is that of the client library. */
 export async function perform(

@@ -1,14 +1,14 @@
-import { limits } from '../../common/base/limits.js';
-import { type FaultKind, outlastsRetries } from '../../common/model/fault.js';
-import { recordName } from '../../common/model/record.js';
-import type { ModuleChoice, RebalanceEffect } from '../../simulator/engine/participants/module-runtime.js';
-import type { OperationDone } from '../../simulator/trace/event.js';
-import type { EntryStart } from '../entry/loaded-entry.js';
-import type { PendingCall, ProgramInstance } from '../instance/instance.js';
-import { clearRequestTimeouts } from '../kafka/client-timers.js';
-import { ServiceBroker } from '../kafka/service-broker.js';
-import type { VirtualTimer } from '../sandbox/timers.js';
-import { type RunUntil, WorkLoop } from './work-loop.js';
+import { limits } from '../../common/base/limits.ts';
+import { type FaultKind, outlastsRetries } from '../../common/model/fault.ts';
+import { recordName } from '../../common/model/record.ts';
+import type { ModuleChoice, RebalanceEffect } from '../../simulator/engine/participants/module-runtime.ts';
+import type { OperationDone } from '../../simulator/trace/event.ts';
+import type { EntryStart } from '../entry/loaded-entry.ts';
+import type { PendingCall, ProgramInstance } from '../instance/instance.ts';
+import { clearRequestTimeouts } from '../kafka/client-timers.ts';
+import { ServiceBroker } from '../kafka/service-broker.ts';
+import type { VirtualTimer } from '../sandbox/timers.ts';
+import { type RunUntil, WorkLoop } from './work-loop.ts';
 
 /** Follows a service, which runs its own loop. A unit of work lasts from a fetch until its consumer polls again. */
 export class EntryLoop extends WorkLoop {

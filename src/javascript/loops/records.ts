@@ -1,13 +1,13 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { Outcome } from '../../common/model/names.js';
-import { type LogRecord, type NewRecord, type PartitionOffset, recordName } from '../../common/model/record.js';
-import { KafkaRejection } from '../../servers/kafka/errors.js';
-import { commitOne } from '../../simulator/engine/operations/consumer-calls.js';
-import type { ConsumedRecord } from '../../simulator/programs/ports.js';
-import { locateError } from '../call-stack.js';
-import type { ProgramInstance } from '../instance/instance.js';
-import type { IncomingRecord } from '../program-types.js';
-import { perform } from './context.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { Outcome } from '../../common/model/names.ts';
+import { type LogRecord, type NewRecord, type PartitionOffset, recordName } from '../../common/model/record.ts';
+import { KafkaRejection } from '../../servers/kafka/errors.ts';
+import { commitOne } from '../../simulator/engine/operations/consumer-calls.ts';
+import type { ConsumedRecord } from '../../simulator/programs/ports.ts';
+import { locateError } from '../call-stack.ts';
+import type { ProgramInstance } from '../instance/instance.ts';
+import type { IncomingRecord } from '../program-types.ts';
+import { perform } from './context.ts';
 
 export type HeldRecord = Omit<LogRecord, 'timestamp'>;
 

@@ -3,13 +3,13 @@
 // knowledge, each firing of two timers would double the states of a search.
 
 import type { Pool, PoolClient, QueryResult } from 'pg';
-import { findSqlTraits } from '../../explore/reply-cache/sql-traits.js';
-import { effectsOf } from '../../explore/reply-cache/statement-effects.js';
-import { buildDefinitions } from '../../simulator/engine/world/databases.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { ProgramInstance } from '../instance/instance.js';
-import { getSocket } from '../postgres/pool.js';
-import type { ProgramSession } from '../postgres/session.js';
+import { findSqlTraits } from '../../explore/reply-cache/sql-traits.ts';
+import { effectsOf } from '../../explore/reply-cache/statement-effects.ts';
+import { buildDefinitions } from '../../simulator/engine/world/databases.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import type { ProgramInstance } from '../instance/instance.ts';
+import { getSocket } from '../postgres/pool.ts';
+import type { ProgramSession } from '../postgres/session.ts';
 
 interface WatchedQuery {
   onRead(): void;

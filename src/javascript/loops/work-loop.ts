@@ -1,19 +1,19 @@
-import type { FaultKind } from '../../common/model/fault.js';
-import { FailedAttempts } from '../../explore/free-run/failed-attempts.js';
-import { serializationFailure } from '../../explore/free-run/failures.js';
-import { listRetriedFaults } from '../../explore/free-run/move.js';
-import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
-import type { Request } from '../../simulator/programs/ports.js';
-import type { WorkResult } from '../../simulator/programs/program.js';
-import type { OperationDone } from '../../simulator/trace/event.js';
-import { isBaseline } from '../instance/disturbances.js';
-import { digest } from '../instance/input-history.js';
-import type { PendingCall, ProgramInstance } from '../instance/instance.js';
-import { problems } from '../problems/problems.js';
-import type { VirtualTimer } from '../sandbox/timers.js';
-import { BusyLoopDetector } from './busy-loop.js';
-import type { InstanceContext } from './context.js';
-import { type HeldRecord, HeldRecords } from './records.js';
+import type { FaultKind } from '../../common/model/fault.ts';
+import { FailedAttempts } from '../../explore/free-run/failed-attempts.ts';
+import { serializationFailure } from '../../explore/free-run/failures.ts';
+import { listRetriedFaults } from '../../explore/free-run/move.ts';
+import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.ts';
+import type { Request } from '../../simulator/programs/ports.ts';
+import type { WorkResult } from '../../simulator/programs/program.ts';
+import type { OperationDone } from '../../simulator/trace/event.ts';
+import { isBaseline } from '../instance/disturbances.ts';
+import { digest } from '../instance/input-history.ts';
+import type { PendingCall, ProgramInstance } from '../instance/instance.ts';
+import { problems } from '../problems/problems.ts';
+import type { VirtualTimer } from '../sandbox/timers.ts';
+import { BusyLoopDetector } from './busy-loop.ts';
+import type { InstanceContext } from './context.ts';
+import { type HeldRecord, HeldRecords } from './records.ts';
 
 /** What has happened since the current unit of work began. */
 interface UnitFacts {

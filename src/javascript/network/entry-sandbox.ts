@@ -1,9 +1,9 @@
-import type { ModuleFailed, ProgramModule } from '../../common/model/program-module.js';
-import type { KafkaConnection, KafkaPeer, Seek } from '../kafka/peer.js';
-import type { SocketOwner } from '../postgres/socket.js';
-import type { Culprit } from '../problems/problems.js';
-import { type Patch, wrapFunction } from '../sandbox/patches.js';
-import { running, type Sandbox } from '../sandbox/sandbox.js';
+import type { ModuleFailed, ProgramModule } from '../../common/model/program-module.ts';
+import type { KafkaConnection, KafkaPeer, Seek } from '../kafka/peer.ts';
+import type { SocketOwner } from '../postgres/socket.ts';
+import type { Culprit } from '../problems/problems.ts';
+import { type Patch, wrapFunction } from '../sandbox/patches.ts';
+import { running, type Sandbox } from '../sandbox/sandbox.ts';
 
 /** One start of a whole service. */
 export interface EntrySandbox extends Sandbox, SocketOwner {

@@ -1,12 +1,12 @@
-import { asksForReplication } from '../../servers/wire/postgres-framing/handshake.js';
-import { isCalledByDriver } from '../call-stack.js';
-import type { KafkaConnection } from '../kafka/peer.js';
-import { MemorySocket, type SocketHost, simulatedHost } from '../postgres/socket.js';
-import { type Culprit, problems } from '../problems/problems.js';
-import { describeRealResource } from '../problems/sandbox-problems.js';
-import type { EntrySandbox } from './entry-sandbox.js';
-import { recognizeProtocol } from './first-bytes.js';
-import { SaslServer } from './sasl.js';
+import { asksForReplication } from '../../servers/wire/postgres-framing/handshake.ts';
+import { isCalledByDriver } from '../call-stack.ts';
+import type { KafkaConnection } from '../kafka/peer.ts';
+import { MemorySocket, type SocketHost, simulatedHost } from '../postgres/socket.ts';
+import { type Culprit, problems } from '../problems/problems.ts';
+import { describeRealResource } from '../problems/sandbox-problems.ts';
+import type { EntrySandbox } from './entry-sandbox.ts';
+import { recognizeProtocol } from './first-bytes.ts';
+import { SaslServer } from './sasl.ts';
 
 const sizeBytes = 4;
 const defaultPostgresPort = 5432;

@@ -5,11 +5,11 @@ import http from 'node:http';
 import http2 from 'node:http2';
 import net from 'node:net';
 import tls from 'node:tls';
-import { refuse } from '../sandbox/guards.js';
-import type { AnyFunction, Patch } from '../sandbox/patches.js';
-import { type EntrySandbox, patchForEntry } from './entry-sandbox.js';
-import { EntrySocket, readAddress } from './entry-socket.js';
-import { scramPatch } from './sasl.js';
+import { refuse } from '../sandbox/guards.ts';
+import type { AnyFunction, Patch } from '../sandbox/patches.ts';
+import { type EntrySandbox, patchForEntry } from './entry-sandbox.ts';
+import { EntrySocket, readAddress } from './entry-socket.ts';
+import { scramPatch } from './sasl.ts';
 
 const loopback = '127.0.0.1';
 const firstDynamicPort = 49_152;

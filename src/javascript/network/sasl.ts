@@ -1,9 +1,9 @@
 // Accepts any SASL mechanism, with any credentials.
 
 import crypto from 'node:crypto';
-import { int32 } from '../../servers/postgres/framing.js';
-import { ByteReader } from '../../servers/wire/kafka/codec/byte-reader.js';
-import { patchForEntry } from './entry-sandbox.js';
+import { int32 } from '../../servers/postgres/framing.ts';
+import { ByteReader } from '../../servers/wire/kafka/codec/byte-reader.ts';
+import { patchForEntry } from './entry-sandbox.ts';
 
 const handshakeKey = 17;
 const authenticateKey = 36;

@@ -2,11 +2,11 @@
 // holds is leaked only if the service has gone on without it.
 
 import type pg from 'pg';
-import type { HostSession } from '../../common/model/external-handler.js';
-import type { LocalText } from '../../common/model/text.js';
-import { isUserLocation, locateCaller } from '../call-stack.js';
-import type { OperationSource } from '../instance/operation-source.js';
-import type { TimerQueue } from '../sandbox/timers.js';
+import type { HostSession } from '../../common/model/external-handler.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { isUserLocation, locateCaller } from '../call-stack.ts';
+import type { OperationSource } from '../instance/operation-source.ts';
+import type { TimerQueue } from '../sandbox/timers.ts';
 
 /** The session of a client; see `ProgramSession`. */
 interface PooledSession {

@@ -1,13 +1,13 @@
 // What a program sees when it connects while PostgreSQL is not up. The errors are those of a real server after
 // `pg_ctl stop -m fast`; `test/suites/conformance/postgres/restart.test.ts` compares them.
 
-import { limits } from '../../common/base/limits.js';
-import type { Instant } from '../../common/base/time.js';
-import type { PostgresState } from '../../common/model/names.js';
-import { WireError } from '../../servers/wire/postgres/wire-error.js';
-import type { InputHistory } from '../instance/input-history.js';
-import type { OperationSource } from '../instance/operation-source.js';
-import type { TimerQueue } from '../sandbox/timers.js';
+import { limits } from '../../common/base/limits.ts';
+import type { Instant } from '../../common/base/time.ts';
+import type { PostgresState } from '../../common/model/names.ts';
+import { WireError } from '../../servers/wire/postgres/wire-error.ts';
+import type { InputHistory } from '../instance/input-history.ts';
+import type { OperationSource } from '../instance/operation-source.ts';
+import type { TimerQueue } from '../sandbox/timers.ts';
 
 /** The number on Linux, so that every machine gives the same error. */
 const refusedErrno = -111;

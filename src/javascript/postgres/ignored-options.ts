@@ -1,8 +1,8 @@
 // The options of a node-postgres connection that have no effect in the simulation.
 
-import type { LocalText } from '../../common/model/text.js';
-import { ignoredAtStartup } from '../../servers/wire/postgres/session-settings.js';
-import { isSimulatedTimeout } from '../../simulator/engine/clients/session-timeouts.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { ignoredAtStartup } from '../../servers/wire/postgres/session-settings.ts';
+import { isSimulatedTimeout } from '../../simulator/engine/clients/session-timeouts.ts';
 
 /** PostgreSQL would apply these in real time, or to a real socket. */
 const realTimeSetting = /_timeout$|_interval$|^tcp_/;

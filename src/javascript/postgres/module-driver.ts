@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
-import { ModuleFailed } from '../../common/model/program-module.js';
-import { listUserFiles } from '../call-stack.js';
-import { chooseCopies, type Driver, findOwnCopy, loadDriver, readVersion } from './driver-choice.js';
+import { ModuleFailed } from '../../common/model/program-module.ts';
+import { listUserFiles } from '../call-stack.ts';
+import { chooseCopies, type Driver, findOwnCopy, loadDriver, readVersion } from './driver-choice.ts';
 
 const toPath = (file: string) => (file.startsWith('file:') ? fileURLToPath(file) : file);
 

@@ -1,9 +1,9 @@
 import type pg from 'pg';
-import { isCalledByLibrary } from '../call-stack.js';
-import type { OperationSource } from '../instance/operation-source.js';
-import type { AnyFunction } from '../sandbox/patches.js';
-import { locateCheckout } from './query-origins.js';
-import { type MemorySocket, simulatedHost } from './socket.js';
+import { isCalledByLibrary } from '../call-stack.ts';
+import type { OperationSource } from '../instance/operation-source.ts';
+import type { AnyFunction } from '../sandbox/patches.ts';
+import { locateCheckout } from './query-origins.ts';
+import { type MemorySocket, simulatedHost } from './socket.ts';
 
 export function buildConnectionString(database: string): string {
   return `postgres://inbox_sim@${simulatedHost}/${encodeURIComponent(database)}?sslmode=disable`;

@@ -1,20 +1,20 @@
 // Serves the part of the PostgreSQL protocol that node-postgres uses. The wire server parses each statement in the
 // database before it runs it, which would double the queries of a search. This server takes the columns from the result.
 
-import type { HostResult, HostSession } from '../../common/model/external-handler.js';
-import { packParameter } from '../../servers/postgres/driver/binary-parameters.js';
-import * as backend from '../../servers/wire/postgres/backend-messages.js';
-import { BindMessage } from '../../servers/wire/postgres/bind-message.js';
-import { type Command, parseCommands } from '../../servers/wire/postgres/command.js';
-import type { ConnectionIdentity } from '../../servers/wire/postgres/connection-identity.js';
-import { type BoundValues, HostCalls, noValues } from '../../servers/wire/postgres/host-calls.js';
-import type { MessageBody } from '../../servers/wire/postgres/message-body.js';
-import { SessionSettings } from '../../servers/wire/postgres/session-settings.js';
-import { sqlError, WireError } from '../../servers/wire/postgres/wire-error.js';
-import { wireHints } from '../../servers/wire/postgres/wire-hints.js';
-import { WireSession } from '../../servers/wire/postgres/wire-session.js';
-import { requestType } from '../../servers/wire/postgres-framing/message-types.js';
-import { sqlState } from '../../servers/wire/postgres-framing/sql-state.js';
+import type { HostResult, HostSession } from '../../common/model/external-handler.ts';
+import { packParameter } from '../../servers/postgres/driver/binary-parameters.ts';
+import * as backend from '../../servers/wire/postgres/backend-messages.ts';
+import { BindMessage } from '../../servers/wire/postgres/bind-message.ts';
+import { type Command, parseCommands } from '../../servers/wire/postgres/command.ts';
+import type { ConnectionIdentity } from '../../servers/wire/postgres/connection-identity.ts';
+import { type BoundValues, HostCalls, noValues } from '../../servers/wire/postgres/host-calls.ts';
+import type { MessageBody } from '../../servers/wire/postgres/message-body.ts';
+import { SessionSettings } from '../../servers/wire/postgres/session-settings.ts';
+import { sqlError, WireError } from '../../servers/wire/postgres/wire-error.ts';
+import { wireHints } from '../../servers/wire/postgres/wire-hints.ts';
+import { WireSession } from '../../servers/wire/postgres/wire-session.ts';
+import { requestType } from '../../servers/wire/postgres-framing/message-types.ts';
+import { sqlState } from '../../servers/wire/postgres-framing/sql-state.ts';
 
 export interface ProtocolPeer {
   send(message: Buffer): void;

@@ -2,8 +2,8 @@
 // longer has its caller.
 
 import type pg from 'pg';
-import { identifyUserCallers, isCalledByLibrary, isUserLocation, locateCaller } from '../call-stack.js';
-import { findRunningEntry } from '../network/entry-sandbox.js';
+import { identifyUserCallers, isCalledByLibrary, isUserLocation, locateCaller } from '../call-stack.ts';
+import { findRunningEntry } from '../network/entry-sandbox.ts';
 import {
   type AnyFunction,
   type FilePatch,
@@ -11,11 +11,11 @@ import {
   patchFunction,
   sharePatches,
   wrapFunction,
-} from '../sandbox/patches.js';
-import { running } from '../sandbox/sandbox.js';
-import { type Driver, listLoadedCopies, loadDriver, mainFile } from './driver-choice.js';
-import type { ProgramSession } from './session.js';
-import { MemorySocket, type QueryOrigin } from './socket.js';
+} from '../sandbox/patches.ts';
+import { running } from '../sandbox/sandbox.ts';
+import { type Driver, listLoadedCopies, loadDriver, mainFile } from './driver-choice.ts';
+import type { ProgramSession } from './session.ts';
+import { MemorySocket, type QueryOrigin } from './socket.ts';
 
 /** The origin of the `pool.query` call that is asking for a client, or that has just got one. */
 let poolQuery: QueryOrigin | null = null;

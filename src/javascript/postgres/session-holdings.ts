@@ -1,6 +1,6 @@
 // A program keeps a client for as long as its session listens or holds a lock. Only the server knows whether it does.
 
-import type { Connection } from '../../simulator/engine/clients/connection.js';
+import type { Connection } from '../../simulator/engine/clients/connection.ts';
 
 export interface Holdings {
   readonly listens: boolean;

@@ -1,9 +1,9 @@
 // Recognizes the statements that drivers and ORMs send while they connect. The rule is conservative: a statement that it
 // misses only makes a search larger.
 
-import { codeTokens } from '../../servers/postgres/sql/code.js';
-import type { Token } from '../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord } from '../../servers/postgres/sql/split.js';
+import { codeTokens } from '../../servers/postgres/sql/code.ts';
+import type { Token } from '../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord } from '../../servers/postgres/sql/split.ts';
 
 /** They describe the schema, which a program cannot change. */
 const catalogs = new Set(

@@ -1,23 +1,23 @@
-import { Bug } from '../../common/base/assert.js';
-import type { HostReply, HostRequest, HostResult, HostSession } from '../../common/model/external-handler.js';
-import type { SqlOperation } from '../../common/model/names.js';
-import { sessionName } from '../../common/model/session-name.js';
-import type { SqlFailure, SqlNotice, SqlResult } from '../../common/model/sql.js';
-import type { ResumedStatement, SessionResult } from '../../servers/postgres/database.js';
-import { showParameter } from '../../servers/postgres/driver/binary-parameters.js';
-import { toHostResult } from '../../servers/postgres/driver/driver-reply.js';
-import { WireError } from '../../servers/wire/postgres/wire-error.js';
-import { encodeNotice } from '../../servers/wire/postgres-framing/messages.js';
-import type { Connection } from '../../simulator/engine/clients/connection.js';
-import { postgresDriver } from '../../simulator/engine/operations/client-library.js';
-import type { ClientLibrary, ServerResult } from '../../simulator/engine/operations/server-call.js';
-import { SqlCall } from '../../simulator/engine/operations/sql-call.js';
-import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
-import { isUserLocation } from '../call-stack.js';
-import type { OperationSource } from '../instance/operation-source.js';
-import { mayReadApplicationName, setApplicationNameSql } from './application-name.js';
-import { type Holdings, mayChangeHoldings, readHoldings } from './session-holdings.js';
-import type { MemorySocket, SocketHost } from './socket.js';
+import { Bug } from '../../common/base/assert.ts';
+import type { HostReply, HostRequest, HostResult, HostSession } from '../../common/model/external-handler.ts';
+import type { SqlOperation } from '../../common/model/names.ts';
+import { sessionName } from '../../common/model/session-name.ts';
+import type { SqlFailure, SqlNotice, SqlResult } from '../../common/model/sql.ts';
+import type { ResumedStatement, SessionResult } from '../../servers/postgres/database.ts';
+import { showParameter } from '../../servers/postgres/driver/binary-parameters.ts';
+import { toHostResult } from '../../servers/postgres/driver/driver-reply.ts';
+import { WireError } from '../../servers/wire/postgres/wire-error.ts';
+import { encodeNotice } from '../../servers/wire/postgres-framing/messages.ts';
+import type { Connection } from '../../simulator/engine/clients/connection.ts';
+import { postgresDriver } from '../../simulator/engine/operations/client-library.ts';
+import type { ClientLibrary, ServerResult } from '../../simulator/engine/operations/server-call.ts';
+import { SqlCall } from '../../simulator/engine/operations/sql-call.ts';
+import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.ts';
+import { isUserLocation } from '../call-stack.ts';
+import type { OperationSource } from '../instance/operation-source.ts';
+import { mayReadApplicationName, setApplicationNameSql } from './application-name.ts';
+import { type Holdings, mayChangeHoldings, readHoldings } from './session-holdings.ts';
+import type { MemorySocket, SocketHost } from './socket.ts';
 
 /** The name of a process's nth concurrent session, counted from 1. */
 export function nameSession(process: string, number: number): string {

@@ -1,20 +1,20 @@
 import { Duplex } from 'node:stream';
-import { assertDefined } from '../../common/base/assert.js';
-import type { HostSession } from '../../common/model/external-handler.js';
-import { headerBytes, int32, messageType } from '../../servers/postgres/framing.js';
-import type { ChannelNotification } from '../../servers/postgres/notifications.js';
-import { errorResponse } from '../../servers/wire/postgres/backend-messages.js';
-import { MessageBody } from '../../servers/wire/postgres/message-body.js';
-import { readParameters, readSettings } from '../../servers/wire/postgres/startup.js';
-import { Disconnected, WireError } from '../../servers/wire/postgres/wire-error.js';
-import { requestType } from '../../servers/wire/postgres-framing/message-types.js';
-import { encodeMessage, stringField } from '../../servers/wire/postgres-framing/messages.js';
-import { locateCaller } from '../call-stack.js';
-import { ProgramEnded } from '../sandbox/sandbox.js';
-import type { Checkouts } from './checkouts.js';
-import { type ConnectionGate, createRefusedError } from './connection-gate.js';
-import { isIgnoredSetting } from './ignored-options.js';
-import { type ProtocolPeer, ProtocolSession } from './protocol.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { HostSession } from '../../common/model/external-handler.ts';
+import { headerBytes, int32, messageType } from '../../servers/postgres/framing.ts';
+import type { ChannelNotification } from '../../servers/postgres/notifications.ts';
+import { errorResponse } from '../../servers/wire/postgres/backend-messages.ts';
+import { MessageBody } from '../../servers/wire/postgres/message-body.ts';
+import { readParameters, readSettings } from '../../servers/wire/postgres/startup.ts';
+import { Disconnected, WireError } from '../../servers/wire/postgres/wire-error.ts';
+import { requestType } from '../../servers/wire/postgres-framing/message-types.ts';
+import { encodeMessage, stringField } from '../../servers/wire/postgres-framing/messages.ts';
+import { locateCaller } from '../call-stack.ts';
+import { ProgramEnded } from '../sandbox/sandbox.ts';
+import type { Checkouts } from './checkouts.ts';
+import { type ConnectionGate, createRefusedError } from './connection-gate.ts';
+import { isIgnoredSetting } from './ignored-options.ts';
+import { type ProtocolPeer, ProtocolSession } from './protocol.ts';
 
 /** The top-level domain is reserved, so this name never resolves outside a program. */
 export const simulatedHost = 'inbox-sim.invalid';

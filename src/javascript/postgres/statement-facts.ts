@@ -1,10 +1,10 @@
-import type { SqlOperation } from '../../common/model/names.js';
-import { codeTokens, functionNameAt } from '../../servers/postgres/sql/code.js';
-import { isOperator, isWord } from '../../servers/postgres/sql/split.js';
-import { describeStatement } from '../../servers/postgres/sql/statement.js';
-import { withSeededFunctions } from '../../servers/postgres/sql/unrepeatable.js';
-import { summarizeSql } from '../../simulator/scenario/sql-summary.js';
-import { isSessionLocal } from './session-local.js';
+import type { SqlOperation } from '../../common/model/names.ts';
+import { codeTokens, functionNameAt } from '../../servers/postgres/sql/code.ts';
+import { isOperator, isWord } from '../../servers/postgres/sql/split.ts';
+import { describeStatement } from '../../servers/postgres/sql/statement.ts';
+import { withSeededFunctions } from '../../servers/postgres/sql/unrepeatable.ts';
+import { summarizeSql } from '../../simulator/scenario/sql-summary.ts';
+import { isSessionLocal } from './session-local.ts';
 
 /** What the text of a statement says. */
 export interface StatementFacts {

@@ -1,11 +1,11 @@
 // The ways in which a module ends a run without a verdict.
 
-import { limits } from '../../common/base/limits.js';
-import { findModule, ModuleFailed } from '../../common/model/program-module.js';
-import type { LocalText } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { locateError } from '../call-stack.js';
-import { adviseOnRefusedCall } from './unsupported-call-advice.js';
+import { limits } from '../../common/base/limits.ts';
+import { findModule, ModuleFailed } from '../../common/model/program-module.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { locateError } from '../call-stack.ts';
+import { adviseOnRefusedCall } from './unsupported-call-advice.ts';
 
 /** The process, and the place in its source if that is known. */
 export interface Culprit {

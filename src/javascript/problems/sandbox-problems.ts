@@ -1,11 +1,11 @@
 // The ways in which a program leaves the simulation: through real resources, or through state that outlives it.
 
 import { basename } from 'node:path';
-import type { ModuleFailed } from '../../common/model/program-module.js';
-import type { LocalText } from '../../common/model/text.js';
-import { findPackageName } from '../call-stack.js';
-import { workerResource } from '../sandbox/guards.js';
-import { type Culprit, fail, failUnsupported, runsEntry } from './problems.js';
+import type { ModuleFailed } from '../../common/model/program-module.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { findPackageName } from '../call-stack.ts';
+import { workerResource } from '../sandbox/guards.ts';
+import { type Culprit, fail, failUnsupported, runsEntry } from './problems.ts';
 
 /** What has changed outside the exported function since the first run. */
 export interface ChangedState {

@@ -1,5 +1,5 @@
-import type { LocalText } from '../../common/model/text.js';
-import { adviseOnTransactionId } from '../../simulator/messages/transaction-id-advice.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { adviseOnTransactionId } from '../../simulator/messages/transaction-id-advice.ts';
 
 const adviceByCode: Readonly<Record<string, LocalText>> = {
   sleep: { en: 'Use a timer instead.', ru: 'Используйте вместо этого таймер.' },

@@ -1,9 +1,9 @@
 // Node exits when no referenced handle is left, and the service is then restarted. A broker closes an idle connection after
 // 10 minutes, so Kafka counts only while a request is in progress.
 
-import { limits } from '../../common/base/limits.js';
-import type { EntryLoop } from '../loops/entry-loop.js';
-import type { ModuleState } from './module-state.js';
+import { limits } from '../../common/base/limits.ts';
+import type { EntryLoop } from '../loops/entry-loop.ts';
+import type { ModuleState } from './module-state.ts';
 
 /** Whether a handle remains however long the service stays idle. */
 function hasLastingHandle({ instance, broker }: EntryLoop): boolean {

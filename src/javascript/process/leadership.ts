@@ -1,6 +1,6 @@
 // Instances may elect a leader with a session lock.
 
-import type { ModuleState } from './module-state.js';
+import type { ModuleState } from './module-state.ts';
 
 export function holdsSessionLock({ instance }: ModuleState): boolean {
   return [...instance.sessions.values()].some(({ holdings, socket }) => holdings.holdsLock && socket.isOpen);

@@ -1,16 +1,16 @@
-import { recordName } from '../../common/model/record.js';
-import type { World } from '../../simulator/engine/world/world.js';
-import { isBaseline } from '../instance/disturbances.js';
-import type { Members } from '../kafka/members.js';
-import { checkOtherGroups } from '../kafka/missing-setup.js';
-import { kafkaProblems } from '../kafka/problems.js';
-import type { WorkLoop } from '../loops/work-loop.js';
-import { type Checkout, type Checkouts, describeLimitedLeak } from '../postgres/checkouts.js';
-import { getSocket } from '../postgres/pool.js';
-import type { ProgramSession } from '../postgres/session.js';
-import { problems } from '../problems/problems.js';
-import type { ModuleProcess } from './module-process.js';
-import { movesClock } from './timer-activity.js';
+import { recordName } from '../../common/model/record.ts';
+import type { World } from '../../simulator/engine/world/world.ts';
+import { isBaseline } from '../instance/disturbances.ts';
+import type { Members } from '../kafka/members.ts';
+import { checkOtherGroups } from '../kafka/missing-setup.ts';
+import { kafkaProblems } from '../kafka/problems.ts';
+import type { WorkLoop } from '../loops/work-loop.ts';
+import { type Checkout, type Checkouts, describeLimitedLeak } from '../postgres/checkouts.ts';
+import { getSocket } from '../postgres/pool.ts';
+import type { ProgramSession } from '../postgres/session.ts';
+import { problems } from '../problems/problems.ts';
+import type { ModuleProcess } from './module-process.ts';
+import { movesClock } from './timer-activity.ts';
 
 /**
  * Checks a process that has been given all the time that it needs. A restart would hide these bugs.

@@ -1,17 +1,17 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { limits } from '../../common/base/limits.js';
-import type { Fault, FaultKind } from '../../common/model/fault.js';
-import { IMPLICIT_COMMIT } from '../../common/model/names.js';
-import type { ModuleLoop, OrderedStep } from '../../explore/free-run/module-loop.js';
-import { createFault, type Move } from '../../explore/free-run/move.js';
-import { ProcessLoop } from '../../explore/free-run/process-loop.js';
-import { FaultPlan } from '../../simulator/engine/operations/fault-plan.js';
-import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
-import type { Request } from '../../simulator/programs/ports.js';
-import { nameSession } from '../postgres/session.js';
-import { describeDivergence } from '../problems/sandbox-problems.js';
-import type { ModuleProcess } from './module-process.js';
-import { awaitsClock } from './module-state.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { limits } from '../../common/base/limits.ts';
+import type { Fault, FaultKind } from '../../common/model/fault.ts';
+import { IMPLICIT_COMMIT } from '../../common/model/names.ts';
+import type { ModuleLoop, OrderedStep } from '../../explore/free-run/module-loop.ts';
+import { createFault, type Move } from '../../explore/free-run/move.ts';
+import { ProcessLoop } from '../../explore/free-run/process-loop.ts';
+import { FaultPlan } from '../../simulator/engine/operations/fault-plan.ts';
+import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.ts';
+import type { Request } from '../../simulator/programs/ports.ts';
+import { nameSession } from '../postgres/session.ts';
+import { describeDivergence } from '../problems/sandbox-problems.ts';
+import type { ModuleProcess } from './module-process.ts';
+import { awaitsClock } from './module-state.ts';
 
 const sessionNumbers = Array.from({ length: limits.modules.sessions }, (_, index) => index + 1);
 

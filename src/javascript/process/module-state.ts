@@ -1,10 +1,10 @@
-import { limits } from '../../common/base/limits.js';
-import type { Instant } from '../../common/base/time.js';
-import type { UnitRunResult } from '../../simulator/engine/participants/process.js';
-import { nextTimeout } from '../../simulator/engine/world/timeouts.js';
-import type { PendingCall, ProgramInstance } from '../instance/instance.js';
-import type { WorkLoop } from '../loops/work-loop.js';
-import { movesClock, type TimerActivity } from './timer-activity.js';
+import { limits } from '../../common/base/limits.ts';
+import type { Instant } from '../../common/base/time.ts';
+import type { UnitRunResult } from '../../simulator/engine/participants/process.ts';
+import { nextTimeout } from '../../simulator/engine/world/timeouts.ts';
+import type { PendingCall, ProgramInstance } from '../instance/instance.ts';
+import type { WorkLoop } from '../loops/work-loop.ts';
+import { movesClock, type TimerActivity } from './timer-activity.ts';
 
 /** The statements of one process that were pending when a timer fired early, and what has happened since; see `slow-statement.ts`. */
 export class SlowStatements {

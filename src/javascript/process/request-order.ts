@@ -1,11 +1,11 @@
 // The order in which a module's concurrent Kafka requests may reach the broker.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { NewRecord } from '../../common/model/record.js';
-import { partitionOfKey } from '../../servers/kafka/producer/partitioner.js';
-import { ProduceCall } from '../../simulator/engine/operations/produce-call.js';
-import type { ServerCall } from '../../simulator/engine/operations/server-call.js';
-import type { Process } from '../../simulator/engine/participants/process.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { NewRecord } from '../../common/model/record.ts';
+import { partitionOfKey } from '../../servers/kafka/producer/partitioner.ts';
+import { ProduceCall } from '../../simulator/engine/operations/produce-call.ts';
+import type { ServerCall } from '../../simulator/engine/operations/server-call.ts';
+import type { Process } from '../../simulator/engine/participants/process.ts';
 
 export class SendCall extends ProduceCall {
   /** Equal for the records of one partition. */

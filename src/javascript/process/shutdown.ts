@@ -1,6 +1,6 @@
-import { limits } from '../../common/base/limits.js';
-import { FaultPlan } from '../../simulator/engine/operations/fault-plan.js';
-import type { ModuleState } from './module-state.js';
+import { limits } from '../../common/base/limits.ts';
+import { FaultPlan } from '../../simulator/engine/operations/fault-plan.ts';
+import type { ModuleState } from './module-state.ts';
 
 interface StoppingProcess {
   settle(): Promise<void>;

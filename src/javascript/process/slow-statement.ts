@@ -2,15 +2,15 @@
 // then outlast further timers. To keep the search finite, the clock goes on only until something new happens: a line
 // sets its first timer or sends its first operation since then, or a process ends.
 
-import { limits } from '../../common/base/limits.js';
-import { earliest } from '../../common/base/time.js';
-import { isSqlOperation } from '../../common/model/names.js';
-import type { World } from '../../simulator/engine/world/world.js';
-import type { PendingCall } from '../instance/instance.js';
-import type { VirtualTimer } from '../sandbox/timers.js';
-import type { ModuleProcess } from './module-process.js';
-import { type ModuleState, SlowStatements } from './module-state.js';
-import { digestStoredData, movesClock } from './timer-activity.js';
+import { limits } from '../../common/base/limits.ts';
+import { earliest } from '../../common/base/time.ts';
+import { isSqlOperation } from '../../common/model/names.ts';
+import type { World } from '../../simulator/engine/world/world.ts';
+import type { PendingCall } from '../instance/instance.ts';
+import type { VirtualTimer } from '../sandbox/timers.ts';
+import type { ModuleProcess } from './module-process.ts';
+import { type ModuleState, SlowStatements } from './module-state.ts';
+import { digestStoredData, movesClock } from './timer-activity.ts';
 
 function listStates(processes: readonly ModuleProcess[]): ModuleState[] {
   return processes.flatMap(({ current }) => current ?? []);

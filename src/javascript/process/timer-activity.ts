@@ -2,10 +2,10 @@
 // fired a few times in a row while nothing changed. An idle timer still fires whenever the clock passes it, but the clock
 // no longer moves for its sake.
 
-import { limits } from '../../common/base/limits.js';
-import type { WorldState } from '../../simulator/trace/world-state.js';
-import { digest } from '../instance/input-history.js';
-import type { VirtualTimer } from '../sandbox/timers.js';
+import { limits } from '../../common/base/limits.ts';
+import type { WorldState } from '../../simulator/trace/world-state.ts';
+import { digest } from '../instance/input-history.ts';
+import type { VirtualTimer } from '../sandbox/timers.ts';
 
 /** Digests of the rows, records and external calls. */
 export interface StoredData {

@@ -11,9 +11,9 @@ import http2 from 'node:http2';
 import net from 'node:net';
 import { PassThrough } from 'node:stream';
 import workerThreads from 'node:worker_threads';
-import { isForwardingLog } from './log-patches.js';
-import { Patch, wrapFunction } from './patches.js';
-import { ProgramEnded, running } from './sandbox.js';
+import { isForwardingLog } from './log-patches.ts';
+import { Patch, wrapFunction } from './patches.ts';
+import { ProgramEnded, running } from './sandbox.ts';
 
 /** Follows a program into a real callback, which runs outside any turn. */
 export const programContext = new AsyncLocalStorage<true>();

@@ -4,10 +4,10 @@ import fs from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { type EntrySandbox, patchForEntry } from '../network/entry-sandbox.js';
-import { describeReadLog } from '../problems/sandbox-problems.js';
-import { standardError } from './log-patches.js';
-import type { FilePatch, Patch } from './patches.js';
+import { type EntrySandbox, patchForEntry } from '../network/entry-sandbox.ts';
+import { describeReadLog } from '../problems/sandbox-problems.ts';
+import { standardError } from './log-patches.ts';
+import type { FilePatch, Patch } from './patches.ts';
 
 /** By module, because a file would survive a crash. */
 const logFiles = new WeakMap<object, Set<string>>();

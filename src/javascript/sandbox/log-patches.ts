@@ -3,8 +3,8 @@
 
 import fs from 'node:fs';
 import { format } from 'node:util';
-import { type AnyFunction, type Patch, patchFunction, wrapFunction } from './patches.js';
-import { outsideSandbox, running } from './sandbox.js';
+import { type AnyFunction, type Patch, patchFunction, wrapFunction } from './patches.ts';
+import { outsideSandbox, running } from './sandbox.ts';
 
 const standardOutput = 1;
 export const standardError = 2;

@@ -3,8 +3,8 @@
 import os from 'node:os';
 import { performance } from 'node:perf_hooks';
 import v8 from 'node:v8';
-import { type Patch, wrapFunction } from './patches.js';
-import { running } from './sandbox.js';
+import { type Patch, wrapFunction } from './patches.ts';
+import { running } from './sandbox.ts';
 
 const mebibyte = 1024 * 1024;
 const memory = { rss: 128 * mebibyte, heapTotal: 64 * mebibyte, heapUsed: 32 * mebibyte, external: 0, arrayBuffers: 0 };

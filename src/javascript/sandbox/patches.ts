@@ -1,4 +1,4 @@
-import { running, type Sandbox } from './sandbox.js';
+import { running, type Sandbox } from './sandbox.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: a patch stands in for a function with any signature
 export type AnyFunction = (...parameters: any[]) => any;

@@ -2,11 +2,11 @@
 
 import { EventEmitter } from 'node:events';
 import net from 'node:net';
-import { findRunningEntry } from '../network/entry-sandbox.js';
-import { EntrySocket } from '../network/entry-socket.js';
-import { refuse } from './guards.js';
-import { type AnyFunction, Patch, patchFunction, type Simulation } from './patches.js';
-import { ProgramEnded, running, type Sandbox } from './sandbox.js';
+import { findRunningEntry } from '../network/entry-sandbox.ts';
+import { EntrySocket } from '../network/entry-socket.ts';
+import { refuse } from './guards.ts';
+import { type AnyFunction, Patch, patchFunction, type Simulation } from './patches.ts';
+import { ProgramEnded, running, type Sandbox } from './sandbox.ts';
 
 function catchErrors(sandbox: Sandbox, callback: AnyFunction): AnyFunction {
   return (...values) => {

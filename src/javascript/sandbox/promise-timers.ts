@@ -1,8 +1,8 @@
 // The functions of `node:timers/promises`, on the virtual clock.
 
-import { identifyTimerOrigin } from '../call-stack.js';
-import type { Sandbox } from './sandbox.js';
-import type { VirtualTimer } from './timers.js';
+import { identifyTimerOrigin } from '../call-stack.ts';
+import type { Sandbox } from './sandbox.ts';
+import type { VirtualTimer } from './timers.ts';
 
 interface WaitOptions {
   readonly signal?: AbortSignal | undefined;

@@ -1,6 +1,6 @@
 import crypto from 'node:crypto';
-import { type Patch, patchFunction, type Simulation } from './patches.js';
-import { outsideSandbox, type Sandbox } from './sandbox.js';
+import { type Patch, patchFunction, type Simulation } from './patches.ts';
+import { outsideSandbox, type Sandbox } from './sandbox.ts';
 
 const uuidBytes = 16;
 

@@ -1,9 +1,9 @@
 // Reports the real asynchronous resources that a program creates, and that no guard has refused.
 
 import { AsyncResource, createHook } from 'node:async_hooks';
-import { refuse, workerResource } from './guards.js';
-import { wrapFunction } from './patches.js';
-import { running } from './sandbox.js';
+import { refuse, workerResource } from './guards.ts';
+import { wrapFunction } from './patches.ts';
+import { running } from './sandbox.ts';
 
 /** Node's native resources have upper-case names. */
 const realResource = /^(?:Timeout|Immediate|[A-Z\d_]+)$/;

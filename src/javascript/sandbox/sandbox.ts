@@ -1,7 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
-import type { Instant } from '../../common/base/time.js';
-import type { TimerQueue } from './timers.js';
+import type { Instant } from '../../common/base/time.ts';
+import type { TimerQueue } from './timers.ts';
 
 /** What a program sees in place of the real clock, random numbers, network and process. */
 export interface Sandbox {

@@ -3,11 +3,11 @@
 import { constants } from 'node:os';
 import performanceHooks from 'node:perf_hooks';
 import { PassThrough } from 'node:stream';
-import { type EntrySandbox, findRunningEntry, patchForEntry } from '../network/entry-sandbox.js';
-import { describeNativeCode } from '../problems/sandbox-problems.js';
-import { refuse } from './guards.js';
-import { accessGetter, type Patch } from './patches.js';
-import { ProgramEnded, type Sandbox } from './sandbox.js';
+import { type EntrySandbox, findRunningEntry, patchForEntry } from '../network/entry-sandbox.ts';
+import { describeNativeCode } from '../problems/sandbox-problems.ts';
+import { refuse } from './guards.ts';
+import { accessGetter, type Patch } from './patches.ts';
+import { ProgramEnded, type Sandbox } from './sandbox.ts';
 
 /** Without a listener, any other signal ends a Node process. */
 const ignoredSignals = ['SIGUSR1', 'SIGPIPE', 'SIGCHLD', 'SIGCONT', 'SIGURG', 'SIGWINCH'];

@@ -4,8 +4,8 @@
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import zlib from 'node:zlib';
-import { type EntrySandbox, patchForEntry } from '../network/entry-sandbox.js';
-import type { AnyFunction, Patch } from './patches.js';
+import { type EntrySandbox, patchForEntry } from '../network/entry-sandbox.ts';
+import type { AnyFunction, Patch } from './patches.ts';
 
 const pathReads = ['readFile', 'readdir', 'readlink', 'realpath', 'access', 'stat', 'lstat'];
 /** A stream uses these. The guard of `openSync` refuses to open a file for writing. */

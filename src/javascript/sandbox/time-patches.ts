@@ -1,12 +1,12 @@
 import timers from 'node:timers';
 import timerPromises from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { scenarioStart } from '../../common/base/time.js';
-import { identifyTimerOrigin } from '../call-stack.js';
-import { type AnyFunction, Patch, patchFunction, patchGetter, type Simulation } from './patches.js';
-import { nextImmediate, repeat, sleep } from './promise-timers.js';
-import { running, type Sandbox } from './sandbox.js';
-import { VirtualTimer } from './timers.js';
+import { scenarioStart } from '../../common/base/time.ts';
+import { identifyTimerOrigin } from '../call-stack.ts';
+import { type AnyFunction, Patch, patchFunction, patchGetter, type Simulation } from './patches.ts';
+import { nextImmediate, repeat, sleep } from './promise-timers.ts';
+import { running, type Sandbox } from './sandbox.ts';
+import { VirtualTimer } from './timers.ts';
 
 /** The callback gets its timer as `this`. */
 function bindCallback(callback: unknown, values: readonly unknown[]): () => void {

@@ -1,5 +1,5 @@
 import { AsyncResource } from 'node:async_hooks';
-import type { Instant } from '../../common/base/time.js';
+import type { Instant } from '../../common/base/time.ts';
 
 /** Node uses 1 ms for a longer delay. */
 const maxDelayMilliseconds = 2 ** 31 - 1;

@@ -4,19 +4,19 @@
 
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
-import { networkPatches } from '../network/network-patches.js';
-import { guards, programContext } from './guards.js';
-import { logFilePatches } from './log-file-patches.js';
-import { consolePatches, logPatches } from './log-patches.js';
-import { metricPatches } from './metric-patches.js';
-import { sharePatches } from './patches.js';
-import { listenerPatches, processPatches } from './process-patches.js';
-import { builtInRandomPatches, globalRandomPatches } from './random-patches.js';
-import { createResourceHook } from './resource-hook.js';
-import { running, type Sandbox } from './sandbox.js';
-import { servicePatches, swapExitCode } from './service-patches.js';
-import { threadPoolPatches } from './thread-pool-patches.js';
-import { builtInTimePatches, globalTimePatches } from './time-patches.js';
+import { networkPatches } from '../network/network-patches.ts';
+import { guards, programContext } from './guards.ts';
+import { logFilePatches } from './log-file-patches.ts';
+import { consolePatches, logPatches } from './log-patches.ts';
+import { metricPatches } from './metric-patches.ts';
+import { sharePatches } from './patches.ts';
+import { listenerPatches, processPatches } from './process-patches.ts';
+import { builtInRandomPatches, globalRandomPatches } from './random-patches.ts';
+import { createResourceHook } from './resource-hook.ts';
+import { running, type Sandbox } from './sandbox.ts';
+import { servicePatches, swapExitCode } from './service-patches.ts';
+import { threadPoolPatches } from './thread-pool-patches.ts';
+import { builtInTimePatches, globalTimePatches } from './time-patches.ts';
 
 const { setImmediate: setRealImmediate } = timers;
 

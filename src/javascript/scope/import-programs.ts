@@ -3,11 +3,11 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { LocalText } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { Programs } from '../program-types.js';
-import { divertLogs } from '../sandbox/log-patches.js';
-import { patchBuiltInModules, patchGlobals } from '../sandbox/turn.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { Programs } from '../program-types.ts';
+import { divertLogs } from '../sandbox/log-patches.ts';
+import { patchBuiltInModules, patchGlobals } from '../sandbox/turn.ts';
 
 type ToError = (problem: LocalText) => Error;
 

@@ -1,15 +1,15 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { withoutInstanceNumber } from '../../common/model/instance-name.js';
-import { setModuleLookup } from '../../common/model/program-module.js';
-import type { ExplorableModule } from '../../explore/free-run/module-loop.js';
-import type { ProcessLoop } from '../../explore/free-run/process-loop.js';
-import type { World } from '../../simulator/engine/world/world.js';
-import { isInlineProgram } from '../../simulator/report/narration/inline-program.js';
-import { trackQueryOrigins } from '../postgres/query-origins.js';
-import { FreeModuleLoop } from '../process/module-loop.js';
-import { WorldModules } from '../process/runtime.js';
-import { patchBuiltInModules } from '../sandbox/turn.js';
-import { ObservedModule } from './observed-module.js';
+import { withoutInstanceNumber } from '../../common/model/instance-name.ts';
+import { setModuleLookup } from '../../common/model/program-module.ts';
+import type { ExplorableModule } from '../../explore/free-run/module-loop.ts';
+import type { ProcessLoop } from '../../explore/free-run/process-loop.ts';
+import type { World } from '../../simulator/engine/world/world.ts';
+import { isInlineProgram } from '../../simulator/report/narration/inline-program.ts';
+import { trackQueryOrigins } from '../postgres/query-origins.ts';
+import { FreeModuleLoop } from '../process/module-loop.ts';
+import { WorldModules } from '../process/runtime.ts';
+import { patchBuiltInModules } from '../sandbox/turn.ts';
+import { ObservedModule } from './observed-module.ts';
 
 class LoadedModule extends ObservedModule implements ExplorableModule {
   readonly isEntry = this.entry !== null;

@@ -1,8 +1,8 @@
 // What the runs of a module have shown, as plain data. The workers of a search pass it to each other.
 
-import type { ModuleBehavior, SourceSite, UncaughtError } from '../../common/model/program-module.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { ObservedModule } from './observed-module.js';
+import type { ModuleBehavior, SourceSite, UncaughtError } from '../../common/model/program-module.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { ObservedModule } from './observed-module.ts';
 
 /** The facts on which the runs and the outcome of a subtest may depend. */
 export interface ModulePremises {

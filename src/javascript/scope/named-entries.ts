@@ -1,11 +1,11 @@
 // Loads and checks the entries that `--entry` or the option `entries` names.
 
 import { existsSync, statSync } from 'node:fs';
-import type { LocalText } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { findSimilarNames } from '../../common/yaml/nearest.js';
-import type { LoadedEntry } from '../entry/loaded-entry.js';
-import { acceptsEntry, listSeenProcesses, listUnusedPrograms, toExportName } from './loaded-module.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { findSimilarNames } from '../../common/yaml/nearest.ts';
+import type { LoadedEntry } from '../entry/loaded-entry.ts';
+import { acceptsEntry, listSeenProcesses, listUnusedPrograms, toExportName } from './loaded-module.ts';
 
 export type NamedEntry = readonly [process: string, path: string];
 
@@ -34,7 +34,7 @@ export async function loadEntries(
         ru: `${file} — это папка; укажите файл, с которого стартует сервис`,
       });
   }
-  const { loadEntry } = await import('../entry/load-entry.js');
+  const { loadEntry } = await import('../entry/load-entry.ts');
   const loaded = new Map<string, LoadedEntry>();
   try {
     for (const [process, path] of entries) loaded.set(process, await loadEntry(path));

@@ -4,16 +4,16 @@ import {
   type ProgramModule,
   type SourceSite,
   type UncaughtError,
-} from '../../common/model/program-module.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { LoadedEntry } from '../entry/loaded-entry.js';
-import { locateFunction } from '../inspection/function-source.js';
-import { ProgramInspection } from '../inspection/program-inspection.js';
-import { ReactionLog } from '../instance/input-history.js';
-import { ModuleDriver } from '../postgres/module-driver.js';
-import { analyzeStatement, type StatementFacts } from '../postgres/statement-facts.js';
-import type { ChangedState } from '../problems/sandbox-problems.js';
-import type { ProgramContext } from '../program-types.js';
+} from '../../common/model/program-module.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { LoadedEntry } from '../entry/loaded-entry.ts';
+import { locateFunction } from '../inspection/function-source.ts';
+import { ProgramInspection } from '../inspection/program-inspection.ts';
+import { ReactionLog } from '../instance/input-history.ts';
+import { ModuleDriver } from '../postgres/module-driver.ts';
+import { analyzeStatement, type StatementFacts } from '../postgres/statement-facts.ts';
+import type { ChangedState } from '../problems/sandbox-problems.ts';
+import type { ProgramContext } from '../program-types.ts';
 
 /** A user's function, and what its runs within one command or library call have shown. */
 export class ObservedModule implements ProgramModule {

@@ -1,11 +1,11 @@
 // Shows the user's progress in the table of contents, and exports it as a results file.
 
-import type { Language } from '../../common/model/text.js';
-import { type AnswerKey, scoreLessons } from '../../course/gradebook/lesson-scores.js';
-import type { Score } from '../../course/progress.js';
-import { cleanName, renderResultsFile, resultsFileName } from '../../course/results-file.js';
-import { openStore } from '../work/open-store.js';
-import { showPath, showWins } from './path-progress.js';
+import type { Language } from '../../common/model/text.ts';
+import { type AnswerKey, scoreLessons } from '../../course/gradebook/lesson-scores.ts';
+import type { Score } from '../../course/progress.ts';
+import { cleanName, renderResultsFile, resultsFileName } from '../../course/results-file.ts';
+import { openStore } from '../work/open-store.ts';
+import { showPath, showWins } from './path-progress.ts';
 
 const en = {
   read: '✓ read',

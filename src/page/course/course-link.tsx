@@ -1,6 +1,6 @@
-import type { Language } from '../../common/model/text.js';
-import type { PageCourse } from '../../simulator/json-trace/page-data.js';
-import { labels } from '../player/labels.js';
+import type { Language } from '../../common/model/text.ts';
+import type { PageCourse } from '../../simulator/json-trace/page-data.ts';
+import { labels } from '../player/labels.ts';
 
 /** The link to the table of contents, and the page's position in the course. */
 export function CourseLink({ course, lang }: { course: PageCourse; lang: Language }) {

@@ -1,10 +1,10 @@
 // Switches the language of the course's index, and passes it on to the lessons.
 
-import { LANGUAGES } from '../../common/model/text.js';
-import { toWindowsExample } from '../../common/text/windows-shell.js';
-import { storeForOffline } from '../site/store-offline.js';
-import { showProgress, watchProgress } from './contents-progress.js';
-import { entryLanguage, readerLanguage, rememberLanguage } from './language.js';
+import { LANGUAGES } from '../../common/model/text.ts';
+import { toWindowsExample } from '../../common/text/windows-shell.ts';
+import { storeForOffline } from '../site/store-offline.ts';
+import { showProgress, watchProgress } from './contents-progress.ts';
+import { entryLanguage, readerLanguage, rememberLanguage } from './language.ts';
 import './course.css';
 import './path.css';
 import './recap.css';

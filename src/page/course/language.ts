@@ -1,6 +1,6 @@
 // Chooses the language of a site's pages. A language in a link takes priority over the reader's earlier choice.
 
-import { LANGUAGES, type Language } from '../../common/model/text.js';
+import { LANGUAGES, type Language } from '../../common/model/text.ts';
 
 const KEY = 'inbox-sim:language';
 

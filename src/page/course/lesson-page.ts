@@ -1,9 +1,9 @@
 // A lesson page's place in its course: its questions and its links.
 
-import type { Language } from '../../common/model/text.js';
-import { questionSignature } from '../../simulator/catalog/questions.js';
-import type { PageCourse } from '../../simulator/json-trace/page-data.js';
-import type { PictureEnd, PictureQuestion } from '../../simulator/picture/picture.js';
+import type { Language } from '../../common/model/text.ts';
+import { questionSignature } from '../../simulator/catalog/questions.ts';
+import type { PageCourse } from '../../simulator/json-trace/page-data.ts';
+import type { PictureEnd, PictureQuestion } from '../../simulator/picture/picture.ts';
 
 export function isChallengePage({ lessons, lesson }: PageCourse): boolean {
   return lessons.some(({ id, challenge }) => id === lesson && challenge);

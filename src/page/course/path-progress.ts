@@ -1,9 +1,9 @@
 // Shows the user's position on the learning path in the table of contents.
 
-import type { Language } from '../../common/model/text.js';
-import { pathWordings } from '../../course/messages/path-wordings.js';
-import { findPathPosition } from '../../course/path.js';
-import type { PageProgress } from '../work/work-store.js';
+import type { Language } from '../../common/model/text.ts';
+import { pathWordings } from '../../course/messages/path-wordings.ts';
+import { findPathPosition } from '../../course/path.ts';
+import type { PageProgress } from '../work/work-store.ts';
 
 const pathItems = [...document.querySelectorAll<HTMLElement>('.path [data-minutes]')].map((card) => ({
   lesson: card.dataset.id === undefined ? undefined : { id: card.dataset.id, element: card },

@@ -1,8 +1,8 @@
-import { clientId, externalSystemId } from '../../simulator/picture/nodes.js';
-import type { PictureNode } from '../../simulator/picture/picture.js';
-import { Prose } from '../popup/terms.js';
-import { Broker, Database, ExternalCalls } from './stores.js';
-import { titleOf, type View } from './view.js';
+import { clientId, externalSystemId } from '../../simulator/picture/nodes.ts';
+import type { PictureNode } from '../../simulator/picture/picture.ts';
+import { Prose } from '../popup/terms.tsx';
+import { Broker, Database, ExternalCalls } from './stores.tsx';
+import { titleOf, type View } from './view.ts';
 
 interface CardProps {
   readonly view: View;

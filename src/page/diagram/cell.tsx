@@ -1,13 +1,13 @@
 import type { ComponentChildren } from 'preact';
-import { durationText } from '../../common/text/duration.js';
-import type { PictureViolation } from '../../simulator/picture/picture.js';
-import { elapsedAt, type Scene } from '../../simulator/picture/scene.js';
-import type { ScenePartition, SceneRecord } from '../../simulator/picture/scene-partition.js';
-import { useOpenPopup } from '../popup/popup.js';
-import { Term } from '../popup/terms.js';
-import { prettyPrintValue } from './record-value.js';
-import { shortenIds } from './short-id.js';
-import type { View } from './view.js';
+import { durationText } from '../../common/text/duration.ts';
+import type { PictureViolation } from '../../simulator/picture/picture.ts';
+import { elapsedAt, type Scene } from '../../simulator/picture/scene.ts';
+import type { ScenePartition, SceneRecord } from '../../simulator/picture/scene-partition.ts';
+import { useOpenPopup } from '../popup/popup.tsx';
+import { Term } from '../popup/terms.tsx';
+import { prettyPrintValue } from './record-value.ts';
+import { shortenIds } from './short-id.ts';
+import type { View } from './view.ts';
 import './cell.css';
 
 interface LogProps {

@@ -1,4 +1,4 @@
-import type { SyntaxSpan } from '../../course/report/challenge/highlight.js';
+import type { SyntaxSpan } from '../../course/report/challenge/highlight.ts';
 
 /** A highlighted line. An empty one gets a space, so that it keeps its height. */
 export function CodeLine({ spans }: { spans: readonly SyntaxSpan[] }) {

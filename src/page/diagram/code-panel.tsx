@@ -1,15 +1,15 @@
 import { Fragment } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { isSqlOperation } from '../../common/model/names.js';
-import { highlight, type SyntaxSpan } from '../../course/report/challenge/highlight.js';
-import { CodeLine } from './code-line.js';
-import { useFaultMenu } from './fault-menu.js';
-import type { Participant } from './layout.js';
-import { describeResult } from './line-result.js';
-import { scrollableProps } from './parts.js';
-import { findReminder } from './reminder.js';
-import { shortenIds } from './short-id.js';
-import type { View } from './view.js';
+import { isSqlOperation } from '../../common/model/names.ts';
+import { highlight, type SyntaxSpan } from '../../course/report/challenge/highlight.ts';
+import { CodeLine } from './code-line.tsx';
+import { useFaultMenu } from './fault-menu.tsx';
+import type { Participant } from './layout.ts';
+import { describeResult } from './line-result.ts';
+import { scrollableProps } from './parts.tsx';
+import { findReminder } from './reminder.ts';
+import { shortenIds } from './short-id.ts';
+import type { View } from './view.ts';
 import {
   coversLine,
   findPreviousWork,
@@ -17,7 +17,7 @@ import {
   listStatements,
   type ProgramLine,
   type ProgramState,
-} from './work-units.js';
+} from './work-units.ts';
 
 interface Props {
   readonly view: View;

@@ -1,7 +1,7 @@
 // Recognizes an event in a record, a row or a request, so that it has the same color everywhere.
 
-import type { Row } from '../../common/model/sql.js';
-import type { Moment, Picture, PictureChange } from '../../simulator/picture/picture.js';
+import type { Row } from '../../common/model/sql.ts';
+import type { Moment, Picture, PictureChange } from '../../simulator/picture/picture.ts';
 
 const colorCount = 6;
 

@@ -1,7 +1,7 @@
-import { clientId } from '../../simulator/picture/nodes.js';
-import { messageLegs, replyLabel, requestLabel } from './legs.js';
-import { shortenIds } from './short-id.js';
-import { nameOf, type View } from './view.js';
+import { clientId } from '../../simulator/picture/nodes.ts';
+import { messageLegs, replyLabel, requestLabel } from './legs.ts';
+import { shortenIds } from './short-id.ts';
+import { nameOf, type View } from './view.ts';
 
 const signs = { lost: '✕', hanging: '…', none: '' };
 

@@ -1,10 +1,10 @@
 import { createContext } from 'preact';
 import { useContext, useState } from 'preact/hooks';
-import type { FaultKind } from '../../common/model/fault.js';
-import { useOpenPopup } from '../popup/popup.js';
-import { shortenIds } from './short-id.js';
-import type { View } from './view.js';
-import type { Action, ProgramLine } from './work-units.js';
+import type { FaultKind } from '../../common/model/fault.ts';
+import { useOpenPopup } from '../popup/popup.tsx';
+import { shortenIds } from './short-id.ts';
+import type { View } from './view.ts';
+import type { Action, ProgramLine } from './work-units.ts';
 
 export interface FaultInjector {
   /** Called when a menu opens. */

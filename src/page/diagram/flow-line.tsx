@@ -1,6 +1,6 @@
-import type { Flow } from './layout.js';
-import { describeHop } from './legs.js';
-import { nameOf, type View } from './view.js';
+import type { Flow } from './layout.ts';
+import { describeHop } from './legs.ts';
+import { nameOf, type View } from './view.ts';
 
 /** The data flow as "shop → Kafka → billing", for a stage whose cards scroll and leave no room for arrows. */
 export function FlowLine({ view, hiddenIds }: { view: View; hiddenIds: readonly string[] }) {

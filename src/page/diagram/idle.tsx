@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
-import { Card } from './card.js';
-import { ShowAll } from './parts.js';
-import type { View } from './view.js';
+import { Card } from './card.tsx';
+import { ShowAll } from './parts.tsx';
+import type { View } from './view.ts';
 
 /** One line for the databases that the run does not touch, such as those of other branches. */
 export function IdleDatabases({ view }: { view: View }) {

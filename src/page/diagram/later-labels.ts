@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
-import { createTermFinder } from '../../simulator/messages/term-finder.js';
-import type { Picture } from '../../simulator/picture/picture.js';
-import type { View } from './view.js';
+import { createTermFinder } from '../../simulator/messages/term-finder.ts';
+import type { Picture } from '../../simulator/picture/picture.ts';
+import type { View } from './view.ts';
 
 /** The labels of a log, and their glossary terms. A pointer's label is also the kind of change that moves it. */
 const labelTerms = { topic: 'topic', end: 'log', position: 'position', committed: 'committed offset' };

@@ -1,9 +1,9 @@
 // Gives every card its place for the whole run: the servers above, and the programs below, both in data flow order.
 
-import { activeNodes, brokerId, clientId, databaseId } from '../../simulator/picture/nodes.js';
-import type { Picture, PictureNode } from '../../simulator/picture/picture.js';
-import { emptyTableSpace, type ReservedSpace, topicsIn, topicWidth } from './reserved-space.js';
-import { describeColumns, firstColumnWidth, informativeWidth } from './table-columns.js';
+import { activeNodes, brokerId, clientId, databaseId } from '../../simulator/picture/nodes.ts';
+import type { Picture, PictureNode } from '../../simulator/picture/picture.ts';
+import { emptyTableSpace, type ReservedSpace, topicsIn, topicWidth } from './reserved-space.ts';
+import { describeColumns, firstColumnWidth, informativeWidth } from './table-columns.ts';
 
 export type Participant = Extract<PictureNode, { kind: 'participant' }>;
 

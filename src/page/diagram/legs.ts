@@ -1,8 +1,8 @@
-import { effectOnRequest } from '../../common/model/fault.js';
-import { clientId, findReplication, isLocalCall } from '../../simulator/picture/nodes.js';
-import type { Message } from '../../simulator/picture/picture.js';
-import type { Labels } from './labels.js';
-import type { View } from './view.js';
+import { effectOnRequest } from '../../common/model/fault.ts';
+import { clientId, findReplication, isLocalCall } from '../../simulator/picture/nodes.ts';
+import type { Message } from '../../simulator/picture/picture.ts';
+import type { Labels } from './labels.ts';
+import type { View } from './view.ts';
 
 /** The delivery state of a request or reply. */
 export type DeliveryState = 'arrived' | 'lost' | 'hanging' | 'none';

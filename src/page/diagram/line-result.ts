@@ -1,6 +1,6 @@
-import { messageLegs, silenceLabel } from './legs.js';
-import type { View } from './view.js';
-import { type Action, isEmptyPoll } from './work-units.js';
+import { messageLegs, silenceLabel } from './legs.ts';
+import type { View } from './view.ts';
+import { type Action, isEmptyPoll } from './work-units.ts';
 
 interface LineResult {
   /** `harm` marks a successful operation that violates an invariant. */

@@ -1,5 +1,5 @@
-import type { Picture } from '../../simulator/picture/picture.js';
-import type { Scene } from '../../simulator/picture/scene.js';
+import type { Picture } from '../../simulator/picture/picture.ts';
+import type { Scene } from '../../simulator/picture/scene.ts';
 
 /**
  * Lists the consumers that own a partition, in the groups that have several consumers on the stage. An evicted consumer

@@ -1,6 +1,6 @@
-import type { PictureViolation } from '../../simulator/picture/picture.js';
-import type { Labels } from './labels.js';
-import type { View } from './view.js';
+import type { PictureViolation } from '../../simulator/picture/picture.ts';
+import type { Labels } from './labels.ts';
+import type { View } from './view.ts';
 
 export function ShowAll(props: { name: string; isOpen: boolean; words: Labels; onChange(isOpen: boolean): void }) {
   const { name, isOpen, words, onChange } = props;

@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
-import { Prose } from '../popup/terms.js';
-import { Badge, describeRole, stateOf } from './card.js';
-import { CodePanel } from './code-panel.js';
-import { hasLongListing, type Participant } from './layout.js';
-import { shortenIds } from './short-id.js';
-import type { View } from './view.js';
-import { deriveProgramState, type ProgramState } from './work-units.js';
+import { Prose } from '../popup/terms.tsx';
+import { Badge, describeRole, stateOf } from './card.tsx';
+import { CodePanel } from './code-panel.tsx';
+import { hasLongListing, type Participant } from './layout.ts';
+import { shortenIds } from './short-id.ts';
+import type { View } from './view.ts';
+import { deriveProgramState, type ProgramState } from './work-units.ts';
 import './programs.css';
 
 interface Props {

@@ -1,7 +1,7 @@
-import type { Moment } from '../../simulator/picture/picture.js';
-import type { Participant } from './layout.js';
-import { shortenIds } from './short-id.js';
-import { nameOf, type View } from './view.js';
+import type { Moment } from '../../simulator/picture/picture.ts';
+import type { Participant } from './layout.ts';
+import { shortenIds } from './short-id.ts';
+import { nameOf, type View } from './view.ts';
 import './reader-screen.css';
 
 const maxPages = 2;

@@ -1,6 +1,6 @@
-import { isJsonNumber, isJsonObject, parseJson, stringifyJson } from '../../common/model/json.js';
-import type { PictureRecord } from '../../simulator/picture/picture.js';
-import { shortenIds } from './short-id.js';
+import { isJsonNumber, isJsonObject, parseJson, stringifyJson } from '../../common/model/json.ts';
+import type { PictureRecord } from '../../simulator/picture/picture.ts';
+import { shortenIds } from './short-id.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,12 +1,12 @@
 // What a code panel recalls between two lines: why the program repeats its work, or how long it stood still.
 
-import { durationText } from '../../common/text/duration.js';
-import type { Moment } from '../../simulator/picture/picture.js';
-import { elapsedAt } from '../../simulator/picture/scene.js';
-import { silenceLabel } from './legs.js';
-import { shortenIds } from './short-id.js';
-import { nameOf, type View } from './view.js';
-import type { ProgramState } from './work-units.js';
+import { durationText } from '../../common/text/duration.ts';
+import type { Moment } from '../../simulator/picture/picture.ts';
+import { elapsedAt } from '../../simulator/picture/scene.ts';
+import { silenceLabel } from './legs.ts';
+import { shortenIds } from './short-id.ts';
+import { nameOf, type View } from './view.ts';
+import type { ProgramState } from './work-units.ts';
 
 export interface Reminder {
   /** The number of lines above it. */

@@ -1,10 +1,10 @@
-import type { PictureReplicas } from '../../simulator/picture/picture.js';
-import type { ScenePartition } from '../../simulator/picture/scene-partition.js';
-import { inSyncBrokers } from '../../simulator/trace/log-event.js';
-import { Term } from '../popup/terms.js';
-import { recordName } from './cell.js';
-import type { LogSpace } from './reserved-space.js';
-import type { View } from './view.js';
+import type { PictureReplicas } from '../../simulator/picture/picture.ts';
+import type { ScenePartition } from '../../simulator/picture/scene-partition.ts';
+import { inSyncBrokers } from '../../simulator/trace/log-event.ts';
+import { Term } from '../popup/terms.tsx';
+import { recordName } from './cell.tsx';
+import type { LogSpace } from './reserved-space.ts';
+import type { View } from './view.ts';
 import './replicas.css';
 
 const maxRecords = 3;

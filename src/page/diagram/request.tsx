@@ -1,5 +1,5 @@
-import { scrollableProps } from './parts.js';
-import { nameOf, type View } from './view.js';
+import { scrollableProps } from './parts.tsx';
+import { nameOf, type View } from './view.ts';
 import './request.css';
 
 /** Shows the current request and the record that it sends or fetches. */

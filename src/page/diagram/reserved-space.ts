@@ -1,15 +1,15 @@
 // Computes the maximum space that each table and log needs during a run. Cards reserve it, so that the layout never
 // shifts.
 
-import type { Row } from '../../common/model/sql.js';
-import { databaseId } from '../../simulator/picture/nodes.js';
-import type { Moment, Picture } from '../../simulator/picture/picture.js';
-import { advance, type Scene, type SceneTable, sceneAt } from '../../simulator/picture/scene.js';
-import type { ScenePartition } from '../../simulator/picture/scene-partition.js';
-import { findViolatingMoments } from '../../simulator/picture/violating-moments.js';
-import { listOwners } from './owners.js';
-import { shortenIds } from './short-id.js';
-import { buildTableLines, buildTableNotes, countNoteLines, measureHeight } from './table-lines.js';
+import type { Row } from '../../common/model/sql.ts';
+import { databaseId } from '../../simulator/picture/nodes.ts';
+import type { Moment, Picture } from '../../simulator/picture/picture.ts';
+import { advance, type Scene, type SceneTable, sceneAt } from '../../simulator/picture/scene.ts';
+import type { ScenePartition } from '../../simulator/picture/scene-partition.ts';
+import { findViolatingMoments } from '../../simulator/picture/violating-moments.ts';
+import { listOwners } from './owners.ts';
+import { shortenIds } from './short-id.ts';
+import { buildTableLines, buildTableNotes, countNoteLines, measureHeight } from './table-lines.ts';
 
 export interface TableSpace {
   height: number;

@@ -1,10 +1,10 @@
 // The contents of the servers' cards.
 
-import type { PictureNode } from '../../simulator/picture/picture.js';
-import type { Scene } from '../../simulator/picture/scene.js';
-import { Term } from '../popup/terms.js';
-import { emptyTableSpace, topicsIn } from './reserved-space.js';
-import { Table } from './table.js';
+import type { PictureNode } from '../../simulator/picture/picture.ts';
+import type { Scene } from '../../simulator/picture/scene.ts';
+import { Term } from '../popup/terms.tsx';
+import { emptyTableSpace, topicsIn } from './reserved-space.ts';
+import { Table } from './table.tsx';
 import {
   buildTableLines,
   buildTableNotes,
@@ -12,9 +12,9 @@ import {
   type Line,
   listRolledBackLines,
   measureHeight,
-} from './table-lines.js';
-import { Topic } from './topic.js';
-import type { View } from './view.js';
+} from './table-lines.ts';
+import { Topic } from './topic.tsx';
+import type { View } from './view.ts';
 
 export function Broker({ view, member }: { view: View; member: PictureNode & { kind: 'broker' } }) {
   const groupsOf = (topic: string) => member.groups.filter((group) => group.topic === topic).map(({ name }) => name);

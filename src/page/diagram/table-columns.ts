@@ -1,5 +1,5 @@
-import type { Row, SqlValue } from '../../common/model/sql.js';
-import { shortenIds } from './short-id.js';
+import type { Row, SqlValue } from '../../common/model/sql.ts';
+import { shortenIds } from './short-id.ts';
 
 export interface Column {
   readonly index: number;

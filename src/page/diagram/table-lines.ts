@@ -1,7 +1,7 @@
-import type { Row } from '../../common/model/sql.js';
-import { databaseId } from '../../simulator/picture/nodes.js';
-import type { Picture, PictureViolation } from '../../simulator/picture/picture.js';
-import { isSameRow, type Scene, type SceneTable, sceneAt } from '../../simulator/picture/scene.js';
+import type { Row } from '../../common/model/sql.ts';
+import { databaseId } from '../../simulator/picture/nodes.ts';
+import type { Picture, PictureViolation } from '../../simulator/picture/picture.ts';
+import { isSameRow, type Scene, type SceneTable, sceneAt } from '../../simulator/picture/scene.ts';
 
 export interface Line {
   readonly values: Row;

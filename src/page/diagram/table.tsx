@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'preact/hooks';
-import { databaseId } from '../../simulator/picture/nodes.js';
-import type { Labels } from './labels.js';
-import { ShowAll, scrollableProps, ViolationNote } from './parts.js';
-import type { TableSpace } from './reserved-space.js';
-import { type Column, describeColumns, firstColumnWidth, fitColumns } from './table-columns.js';
-import { type Line, selectVisibleLines, type TableNote } from './table-lines.js';
-import { useWidth } from './use-width.js';
-import type { View } from './view.js';
+import { databaseId } from '../../simulator/picture/nodes.ts';
+import type { Labels } from './labels.ts';
+import { ShowAll, scrollableProps, ViolationNote } from './parts.tsx';
+import type { TableSpace } from './reserved-space.ts';
+import { type Column, describeColumns, firstColumnWidth, fitColumns } from './table-columns.ts';
+import { type Line, selectVisibleLines, type TableNote } from './table-lines.ts';
+import { useWidth } from './use-width.ts';
+import type { View } from './view.ts';
 import './table.css';
 
 interface TableProps {

@@ -1,16 +1,16 @@
 import { useMemo, useState } from 'preact/hooks';
-import { sceneAt } from '../../simulator/picture/scene.js';
-import type { OffsetPointer, ScenePartition } from '../../simulator/picture/scene-partition.js';
-import { Prose, Term } from '../popup/terms.js';
-import { Cell, violationsIn } from './cell.js';
-import { listOwners } from './owners.js';
-import { ShowAll, scrollableProps, ViolationNote } from './parts.js';
-import { createValueSummarizer } from './record-value.js';
-import { Replicas } from './replicas.js';
-import { cellIndex, type LogSpace, logWidth, topicWidth, windowStart } from './reserved-space.js';
-import { countNoteLines, withoutRepeats } from './table-lines.js';
-import { useWidth } from './use-width.js';
-import type { View } from './view.js';
+import { sceneAt } from '../../simulator/picture/scene.ts';
+import type { OffsetPointer, ScenePartition } from '../../simulator/picture/scene-partition.ts';
+import { Prose, Term } from '../popup/terms.tsx';
+import { Cell, violationsIn } from './cell.tsx';
+import { listOwners } from './owners.ts';
+import { ShowAll, scrollableProps, ViolationNote } from './parts.tsx';
+import { createValueSummarizer } from './record-value.ts';
+import { Replicas } from './replicas.tsx';
+import { cellIndex, type LogSpace, logWidth, topicWidth, windowStart } from './reserved-space.ts';
+import { countNoteLines, withoutRepeats } from './table-lines.ts';
+import { useWidth } from './use-width.ts';
+import type { View } from './view.ts';
 import './topic.css';
 
 const maxListedCells = 9;

@@ -1,6 +1,6 @@
 import type { RefObject } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { View } from './view.js';
+import type { View } from './view.ts';
 
 const WRITTEN = 'li[data-new="true"], tbody[data-new="true"] > *, tbody:not([data-session]) > [data-sign]';
 

@@ -1,13 +1,13 @@
 import { useMemo } from 'preact/hooks';
-import type { Language } from '../../common/model/text.js';
-import { clientId } from '../../simulator/picture/nodes.js';
-import type { Moment, Picture, PictureNode } from '../../simulator/picture/picture.js';
-import { type Scene, sceneAt } from '../../simulator/picture/scene.js';
-import { EventIndex } from './events.js';
-import { type Labels, labels } from './labels.js';
-import { type Flow, traceFlow } from './layout.js';
-import { measureReservedSpace, type ReservedSpace } from './reserved-space.js';
-import { splitIntoUnits, type WorkUnit } from './work-units.js';
+import type { Language } from '../../common/model/text.ts';
+import { clientId } from '../../simulator/picture/nodes.ts';
+import type { Moment, Picture, PictureNode } from '../../simulator/picture/picture.ts';
+import { type Scene, sceneAt } from '../../simulator/picture/scene.ts';
+import { EventIndex } from './events.ts';
+import { type Labels, labels } from './labels.ts';
+import { type Flow, traceFlow } from './layout.ts';
+import { measureReservedSpace, type ReservedSpace } from './reserved-space.ts';
+import { splitIntoUnits, type WorkUnit } from './work-units.ts';
 
 /** The data shared by all diagram components. */
 export interface View {

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { describeHop } from './legs.js';
-import { type Box, computeRoute } from './route.js';
-import type { View } from './view.js';
+import { describeHop } from './legs.ts';
+import { type Box, computeRoute } from './route.ts';
+import type { View } from './view.ts';
 
 /** An overlay with an arrow for each hop of the data flow. The current request's hop is highlighted. */
 export function Wires({ view, hiddenIds }: { view: View; hiddenIds: readonly string[] }) {

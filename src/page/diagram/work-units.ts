@@ -1,9 +1,9 @@
 // Splits each participant's moments into units of work, and derives what its code panel shows at one moment.
 
-import type { Moment, Picture } from '../../simulator/picture/picture.js';
-import type { Scene } from '../../simulator/picture/scene.js';
-import type { EventIndex } from './events.js';
-import type { Participant } from './layout.js';
+import type { Moment, Picture } from '../../simulator/picture/picture.ts';
+import type { Scene } from '../../simulator/picture/scene.ts';
+import type { EventIndex } from './events.ts';
+import type { Participant } from './layout.ts';
 
 /** A moment with its 1-based number and the event that its actor is handling. */
 export interface Action extends Moment {

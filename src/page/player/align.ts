@@ -1,5 +1,5 @@
-import { align } from '../../common/base/align.js';
-import type { Moment } from '../../simulator/picture/picture.js';
+import { align } from '../../common/base/align.ts';
+import type { Moment } from '../../simulator/picture/picture.ts';
 
 /** Longer runs are paired by position, because computing the score table would freeze the page. */
 const MAX_SCORES = 1_000_000;

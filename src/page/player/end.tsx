@@ -1,8 +1,8 @@
-import type { PictureEnd } from '../../simulator/picture/picture.js';
-import { courseSuggestions, sectionLink } from '../course/lesson-page.js';
-import { Prose, Term } from '../popup/terms.js';
-import { branchName, type Run, siblingBranches, siblingVariants } from './runs.js';
-import type { Playback } from './use-playback.js';
+import type { PictureEnd } from '../../simulator/picture/picture.ts';
+import { courseSuggestions, sectionLink } from '../course/lesson-page.ts';
+import { Prose, Term } from '../popup/terms.tsx';
+import { branchName, type Run, siblingBranches, siblingVariants } from './runs.ts';
+import type { Playback } from './use-playback.ts';
 import './end.css';
 
 const signs = { violated: '✗', 'not-exercised': '?', holds: '✓' };

@@ -1,12 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { LANGUAGES, type Language } from '../../common/model/text.js';
-import { CourseLink } from '../course/course-link.js';
-import { nextLink } from '../course/lesson-page.js';
-import { GlossaryButton } from '../popup/terms.js';
-import { isEmbeddedPage } from '../site/embedding.js';
-import { labels, languageNames } from './labels.js';
-import type { Playback } from './use-playback.js';
+import { LANGUAGES, type Language } from '../../common/model/text.ts';
+import { CourseLink } from '../course/course-link.tsx';
+import { nextLink } from '../course/lesson-page.ts';
+import { GlossaryButton } from '../popup/terms.tsx';
+import { isEmbeddedPage } from '../site/embedding.ts';
+import { labels, languageNames } from './labels.ts';
+import type { Playback } from './use-playback.ts';
 import './header.css';
 
 export function Header({

@@ -1,14 +1,14 @@
 import './narration.css';
 import { useContext } from 'preact/hooks';
-import { durationText } from '../../common/text/duration.js';
-import type { Moment, PictureRoutine, PictureViolation } from '../../simulator/picture/picture.js';
-import { elapsedAt } from '../../simulator/picture/scene.js';
-import { FaultInjection } from '../diagram/fault-menu.js';
-import { Prose } from '../popup/terms.js';
-import { End } from './end.js';
-import { Answer, Question } from './quiz.js';
-import { branchName, type Run, siblingBranches } from './runs.js';
-import type { Playback } from './use-playback.js';
+import { durationText } from '../../common/text/duration.ts';
+import type { Moment, PictureRoutine, PictureViolation } from '../../simulator/picture/picture.ts';
+import { elapsedAt } from '../../simulator/picture/scene.ts';
+import { FaultInjection } from '../diagram/fault-menu.tsx';
+import { Prose } from '../popup/terms.tsx';
+import { End } from './end.tsx';
+import { Answer, Question } from './quiz.tsx';
+import { branchName, type Run, siblingBranches } from './runs.ts';
+import type { Playback } from './use-playback.ts';
 
 interface Props {
   readonly playback: Playback;

@@ -1,5 +1,5 @@
-import type { LocalText } from '../../common/model/text.js';
-import type { Picture } from '../../simulator/picture/picture.js';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Picture } from '../../simulator/picture/picture.ts';
 
 export interface Opening {
   /** The text of the start screen. */

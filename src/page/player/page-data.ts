@@ -1,6 +1,6 @@
-import { unpackJson } from '../../common/html/packed-json.js';
-import type { PageData } from '../../simulator/json-trace/page-data.js';
-import { readerLanguage } from '../course/language.js';
+import { unpackJson } from '../../common/html/packed-json.ts';
+import type { PageData } from '../../simulator/json-trace/page-data.ts';
+import { readerLanguage } from '../course/language.ts';
 
 /** Reads the data embedded in the page, with `lang` set to the initial language. */
 export function readPageData(): PageData {

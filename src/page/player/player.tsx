@@ -1,25 +1,25 @@
 import './player.css';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import type { PageData } from '../../simulator/json-trace/page-data.js';
-import { lastDeferredViolation, revealDeferredViolations } from '../../simulator/picture/deferred-violations.js';
-import { findFirstAppearances } from '../../simulator/picture/first-appearances.js';
-import { Diagram } from '../diagram/diagram.js';
-import { scrollableProps } from '../diagram/parts.js';
-import { Request } from '../diagram/request.js';
-import { useView } from '../diagram/view.js';
-import { PopupHost } from '../popup/popup.js';
-import { TermsProvider } from '../popup/terms.js';
-import { NoPlaygroundNote } from '../site/without-playground.js';
-import { Timeline } from '../timeline/timeline.js';
-import { Controls, Header } from './header.js';
-import { Narration } from './narration.js';
-import { RunChoice, SideChoice } from './run-choice.js';
-import { extractRuns, type Run, runName } from './runs.js';
-import { useAddress } from './use-address.js';
-import { useFollow } from './use-follow.js';
-import { useKeys } from './use-keys.js';
-import { type Playback, usePlayback } from './use-playback.js';
+import type { PageData } from '../../simulator/json-trace/page-data.ts';
+import { lastDeferredViolation, revealDeferredViolations } from '../../simulator/picture/deferred-violations.ts';
+import { findFirstAppearances } from '../../simulator/picture/first-appearances.ts';
+import { Diagram } from '../diagram/diagram.tsx';
+import { scrollableProps } from '../diagram/parts.tsx';
+import { Request } from '../diagram/request.tsx';
+import { useView } from '../diagram/view.ts';
+import { PopupHost } from '../popup/popup.tsx';
+import { TermsProvider } from '../popup/terms.tsx';
+import { NoPlaygroundNote } from '../site/without-playground.tsx';
+import { Timeline } from '../timeline/timeline.tsx';
+import { Controls, Header } from './header.tsx';
+import { Narration } from './narration.tsx';
+import { RunChoice, SideChoice } from './run-choice.tsx';
+import { extractRuns, type Run, runName } from './runs.ts';
+import { useAddress } from './use-address.ts';
+import { useFollow } from './use-follow.ts';
+import { useKeys } from './use-keys.ts';
+import { type Playback, usePlayback } from './use-playback.ts';
 
 /** The plain player, which shows only the traces stored in the page. */
 export function Player(data: PageData) {

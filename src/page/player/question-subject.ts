@@ -1,4 +1,4 @@
-import type { Picture } from '../../simulator/picture/picture.js';
+import type { Picture } from '../../simulator/picture/picture.ts';
 
 /**
  * Guesses which server a question is about: one that it names, or else the database of the step that answers it.

@@ -1,6 +1,6 @@
-import type { PictureQuestion } from '../../simulator/picture/picture.js';
-import { Prose } from '../popup/terms.js';
-import type { Playback } from './use-playback.js';
+import type { PictureQuestion } from '../../simulator/picture/picture.ts';
+import { Prose } from '../popup/terms.tsx';
+import type { Playback } from './use-playback.ts';
 import './quiz.css';
 
 interface Props {

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
-import { useOpenPopup } from '../popup/popup.js';
-import { branchName, type Run, runName, siblingBranches, siblingVariants } from './runs.js';
-import type { Playback } from './use-playback.js';
+import { useOpenPopup } from '../popup/popup.tsx';
+import { branchName, type Run, runName, siblingBranches, siblingVariants } from './runs.ts';
+import type { Playback } from './use-playback.ts';
 import './run-choice.css';
 
 /** A list entry. Without `run`, `value` names a variant that must be run first. */

@@ -1,8 +1,8 @@
-import type { Language } from '../../common/model/text.js';
-import type { TraceDocument } from '../../simulator/json-trace/document.js';
-import { extractPictures } from '../../simulator/json-trace/pictures.js';
-import type { Picture } from '../../simulator/picture/picture.js';
-import { labels } from './labels.js';
+import type { Language } from '../../common/model/text.ts';
+import type { TraceDocument } from '../../simulator/json-trace/document.ts';
+import { extractPictures } from '../../simulator/json-trace/pictures.ts';
+import type { Picture } from '../../simulator/picture/picture.ts';
+import { labels } from './labels.ts';
 
 /** One branch of one variant. A name is empty if the scenario has no branches or no variants. */
 export interface Run {

@@ -1,5 +1,5 @@
-import type { Moment, PictureQuestion, PictureRoutine } from '../../simulator/picture/picture.js';
-import { alignRuns, sharedPairs } from './align.js';
+import type { Moment, PictureQuestion, PictureRoutine } from '../../simulator/picture/picture.ts';
+import { alignRuns, sharedPairs } from './align.ts';
 
 /** What the player shows between two presses of Next. The arrays have one entry for each side. */
 export interface Screen {

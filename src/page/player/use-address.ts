@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { entryLanguage } from '../course/language.js';
+import { entryLanguage } from '../course/language.ts';
 
 /**
  * The keys in the URL fragment. Anyone can edit them, so values may be invalid. Unknown keys are preserved. `vs` is the

@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'preact/hooks';
-import type { PageCourse } from '../../simulator/json-trace/page-data.js';
-import { openStore } from '../work/open-store.js';
+import type { PageCourse } from '../../simulator/json-trace/page-data.ts';
+import { openStore } from '../work/open-store.ts';
 
 /** Whether the user is reading the path's first lesson for the first time. Stays false once `needsTools` was true. */
 export function useFirstReading(course: PageCourse | undefined, needsTools: boolean): boolean {

@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'preact/hooks';
-import { equalizeScrollRanges, linkScrolling, scrollAllTo } from './linked-scroll.js';
-import { findQuestionSubject } from './question-subject.js';
-import type { Playback } from './use-playback.js';
+import { equalizeScrollRanges, linkScrolling, scrollAllTo } from './linked-scroll.ts';
+import { findQuestionSubject } from './question-subject.ts';
+import type { Playback } from './use-playback.ts';
 
 const NEW_ROWS = 'tbody:not([data-session]) [data-sign], tbody[data-new="true"]';
 /** What a moment can change, from the least to the most important. */

@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'preact/hooks';
-import type { Playback } from './use-playback.js';
+import type { Playback } from './use-playback.ts';
 
 /**
  * Handles keyboard shortcuts. Listens in the capture phase, so that arrow keys stop at questions and reach the end

@@ -1,14 +1,14 @@
 import { useMemo, useState } from 'preact/hooks';
-import { LANGUAGES, type Language } from '../../common/model/text.js';
-import type { PageCourse, PageData } from '../../simulator/json-trace/page-data.js';
-import { rememberLanguage } from '../course/language.js';
-import { isChallengePage } from '../course/lesson-page.js';
-import { isEmbeddedPage } from '../site/embedding.js';
-import { openStore } from '../work/open-store.js';
-import { sharedLength } from './align.js';
-import { labels } from './labels.js';
-import { findOpening } from './opening.js';
-import { branchAfter, type Run } from './runs.js';
+import { LANGUAGES, type Language } from '../../common/model/text.ts';
+import type { PageCourse, PageData } from '../../simulator/json-trace/page-data.ts';
+import { rememberLanguage } from '../course/language.ts';
+import { isChallengePage } from '../course/lesson-page.ts';
+import { isEmbeddedPage } from '../site/embedding.ts';
+import { openStore } from '../work/open-store.ts';
+import { sharedLength } from './align.ts';
+import { labels } from './labels.ts';
+import { findOpening } from './opening.ts';
+import { branchAfter, type Run } from './runs.ts';
 import {
   buildScreens,
   collapseRoutines,
@@ -17,10 +17,10 @@ import {
   jumpTarget,
   type Screen,
   stopAtOpenQuestion,
-} from './screens.js';
-import type { UrlState } from './use-address.js';
-import { useFirstReading } from './use-first-reading.js';
-import { useQuiz } from './use-quiz.js';
+} from './screens.ts';
+import type { UrlState } from './use-address.ts';
+import { useFirstReading } from './use-first-reading.ts';
+import { useQuiz } from './use-quiz.ts';
 
 export type Playback = ReturnType<typeof usePlayback>;
 

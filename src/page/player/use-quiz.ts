@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
-import type { PageCourse } from '../../simulator/json-trace/page-data.js';
-import type { PictureQuestion } from '../../simulator/picture/picture.js';
-import { findQuestionKey } from '../course/lesson-page.js';
-import { useStore } from '../work/use-store.js';
-import { isOpenQuestion } from '../work/work-store.js';
-import { questionKey } from './screens.js';
+import type { PageCourse } from '../../simulator/json-trace/page-data.ts';
+import type { PictureQuestion } from '../../simulator/picture/picture.ts';
+import { findQuestionKey } from '../course/lesson-page.ts';
+import { useStore } from '../work/use-store.ts';
+import { isOpenQuestion } from '../work/work-store.ts';
+import { questionKey } from './screens.ts';
 
 /** What a question's screens show. Choices are 0-based. */
 export interface QuestionState {

@@ -1,6 +1,6 @@
-import { findDraftTitle } from './state/draft-title.js';
-import type { Draft } from './state/drafts.js';
-import type { Playground } from './use-playground.js';
+import { findDraftTitle } from './state/draft-title.ts';
+import type { Draft } from './state/drafts.ts';
+import type { Playground } from './use-playground.ts';
 
 /** Lists the user's saved drafts, except the one in the editor. */
 export function DraftList({ playground: { store, words, lang } }: { playground: Playground }) {

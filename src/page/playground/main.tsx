@@ -1,11 +1,11 @@
 import '../theme.css';
 import './controls.css';
 import { render } from 'preact';
-import { readPageData } from '../player/page-data.js';
-import { ChallengePage } from './challenge/page.js';
-import { SchedulePage } from './challenge/schedule-page.js';
-import { PlaygroundPage } from './playground-page.js';
-import type { PlaygroundData } from './state/run-set.js';
+import { readPageData } from '../player/page-data.ts';
+import { ChallengePage } from './challenge/page.tsx';
+import { SchedulePage } from './challenge/schedule-page.tsx';
+import { PlaygroundPage } from './playground-page.tsx';
+import type { PlaygroundData } from './state/run-set.ts';
 
 const data = readPageData() as PlaygroundData;
 // `lab` is the stored name of the playground's data.

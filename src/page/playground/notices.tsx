@@ -1,7 +1,7 @@
-import type { Run } from '../player/runs.js';
-import { firstDifferenceScreen } from '../player/screens.js';
-import { usePlaygroundStatus } from './client/status.js';
-import type { Playground } from './use-playground.js';
+import type { Run } from '../player/runs.ts';
+import { firstDifferenceScreen } from '../player/screens.ts';
+import { usePlaygroundStatus } from './client/status.tsx';
+import type { Playground } from './use-playground.ts';
 
 /** Shows notices about the displayed run. Renders nothing for the unmodified lesson. */
 export function Notices({ playground }: { playground: Playground }) {

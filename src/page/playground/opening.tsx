@@ -1,7 +1,7 @@
-import { EngineStatus } from './client/status.js';
-import { LinkError } from './state/link.js';
-import { isSameSource, textOf } from './state/run-set.js';
-import type { Playground } from './use-playground.js';
+import { EngineStatus } from './client/status.tsx';
+import { LinkError } from './state/link.ts';
+import { isSameSource, textOf } from './state/run-set.ts';
+import type { Playground } from './use-playground.ts';
 
 /** Shown instead of the player while a linked run is loading, or if it cannot be run. */
 export function OpeningScreen({

@@ -1,5 +1,5 @@
-import { PANELS, type PanelName } from './labels.js';
-import type { Playground } from './use-playground.js';
+import { PANELS, type PanelName } from './labels.ts';
+import type { Playground } from './use-playground.ts';
 
 const icons: Record<PanelName, string> = {
   break: 'M9 1.5 3 9h4.5L7 14.5 13 7H8.5z',

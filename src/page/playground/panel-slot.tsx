@@ -1,10 +1,10 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { EngineStatus } from './client/status.js';
-import { DraftList } from './draft-list.js';
-import { PANELS, type PanelName } from './labels.js';
-import { RunError } from './notices.js';
-import { type Panel, panels } from './panels.js';
-import type { Playground } from './use-playground.js';
+import { EngineStatus } from './client/status.tsx';
+import { DraftList } from './draft-list.tsx';
+import { PANELS, type PanelName } from './labels.ts';
+import { RunError } from './notices.tsx';
+import { type Panel, panels } from './panels.ts';
+import type { Playground } from './use-playground.ts';
 
 /** Hosts the panels. A closed panel stays mounted, so that it keeps its undo history or search state. */
 export function PanelSlot({ playground }: { playground: Playground }) {

@@ -1,14 +1,14 @@
-import { FaultInjection } from '../diagram/fault-menu.js';
-import { PlayerView } from '../player/player.js';
-import { buildUrl } from '../player/use-address.js';
-import { createLineInjector } from './break/line-faults.js';
-import { EngineStatus } from './client/status.js';
-import { Notices } from './notices.js';
-import { OpeningScreen } from './opening.js';
-import { PanelButtons } from './panel-buttons.js';
-import { PanelSlot } from './panel-slot.js';
-import type { PlaygroundData } from './state/run-set.js';
-import { type Playground, usePlayground } from './use-playground.js';
+import { FaultInjection } from '../diagram/fault-menu.tsx';
+import { PlayerView } from '../player/player.tsx';
+import { buildUrl } from '../player/use-address.ts';
+import { createLineInjector } from './break/line-faults.ts';
+import { EngineStatus } from './client/status.tsx';
+import { Notices } from './notices.tsx';
+import { OpeningScreen } from './opening.tsx';
+import { PanelButtons } from './panel-buttons.tsx';
+import { PanelSlot } from './panel-slot.tsx';
+import type { PlaygroundData } from './state/run-set.ts';
+import { type Playground, usePlayground } from './use-playground.ts';
 import './playground-page.css';
 
 /** The player with the four panels around it. */

@@ -1,13 +1,13 @@
 import { useEffect, useLayoutEffect, useReducer, useState } from 'preact/hooks';
-import type { RunSpec } from '../../course/playground/run-spec.js';
-import { resolveLanguage, usePlayback } from '../player/use-playback.js';
-import { isEmbeddedPage } from '../site/embedding.js';
-import { PlaygroundClient } from './client/client.js';
-import type { PlaygroundError } from './client/playground-error.js';
-import { labels, PANELS, type PanelName } from './labels.js';
-import type { PlaygroundData } from './state/run-set.js';
-import { PlaygroundStore, type Target, type TextState } from './state/store.js';
-import { browserTab } from './state/tab.js';
+import type { RunSpec } from '../../course/playground/run-spec.ts';
+import { resolveLanguage, usePlayback } from '../player/use-playback.ts';
+import { isEmbeddedPage } from '../site/embedding.ts';
+import { PlaygroundClient } from './client/client.ts';
+import type { PlaygroundError } from './client/playground-error.ts';
+import { labels, PANELS, type PanelName } from './labels.ts';
+import type { PlaygroundData } from './state/run-set.ts';
+import { PlaygroundStore, type Target, type TextState } from './state/store.ts';
+import { browserTab } from './state/tab.ts';
 
 /** The state and actions available to the panels. */
 export type Playground = ReturnType<typeof usePlayground>;

@@ -1,9 +1,9 @@
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext, useMemo } from 'preact/hooks';
-import type { Language, LocalText } from '../../common/model/text.js';
-import { createTermFinder } from '../../simulator/messages/term-finder.js';
-import type { PictureTerm } from '../../simulator/picture/picture.js';
-import { useOpenPopup } from './popup.js';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import { createTermFinder } from '../../simulator/messages/term-finder.ts';
+import type { PictureTerm } from '../../simulator/picture/picture.ts';
+import { useOpenPopup } from './popup.tsx';
 
 interface TermsProps {
   readonly terms: readonly PictureTerm[];

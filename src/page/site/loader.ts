@@ -1,7 +1,7 @@
 // The first script on every site page. Loads either the playground or the plain player.
 
-import { isEmbeddedPage } from './embedding.js';
-import { storeForOffline } from './store-offline.js';
+import { isEmbeddedPage } from './embedding.ts';
+import { storeForOffline } from './store-offline.ts';
 
 /** The files that lab.js imports statically. The build fills them in. */
 declare const FIRST_CHUNKS: readonly string[];

@@ -1,6 +1,6 @@
 // Keeps a site working offline. Assets are served from the cache; pages are served from it only if the network fails.
 
-import { type OfflineReply, type OfflineVersion, serviceWorkerAddress } from '../../course/site/offline.js';
+import { type OfflineReply, type OfflineVersion, serviceWorkerAddress } from '../../course/site/offline.ts';
 
 /** The site build prepends this constant to the bundle. */
 declare const OFFLINE_FILES: OfflineVersion;

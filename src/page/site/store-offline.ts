@@ -1,4 +1,4 @@
-import { type OfflineReply, serviceWorkerAddress } from '../../course/site/offline.js';
+import { type OfflineReply, serviceWorkerAddress } from '../../course/site/offline.ts';
 
 /** Asks the service worker to store the site, and shows its progress in the `data-offline` attribute of the page. */
 export async function storeForOffline(release: string): Promise<void> {

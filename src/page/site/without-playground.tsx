@@ -2,15 +2,15 @@
 
 import './without-playground.css';
 import { useLayoutEffect } from 'preact/hooks';
-import type { Language, LocalText } from '../../common/model/text.js';
-import type { PageChallenge } from '../../simulator/json-trace/page-challenge.js';
-import type { PageData } from '../../simulator/json-trace/page-data.js';
-import { CourseLink } from '../course/course-link.js';
-import { rememberLanguage } from '../course/language.js';
-import { LanguageChoice } from '../player/header.js';
-import { useAddress } from '../player/use-address.js';
-import { resolveLanguage } from '../player/use-playback.js';
-import { GoalText } from '../playground/challenge/goal.js';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import type { PageChallenge } from '../../simulator/json-trace/page-challenge.ts';
+import type { PageData } from '../../simulator/json-trace/page-data.ts';
+import { CourseLink } from '../course/course-link.tsx';
+import { rememberLanguage } from '../course/language.ts';
+import { LanguageChoice } from '../player/header.tsx';
+import { useAddress } from '../player/use-address.ts';
+import { resolveLanguage } from '../player/use-playback.ts';
+import { GoalText } from '../playground/challenge/goal.tsx';
 
 const reasons = {
   file: {

@@ -1,13 +1,13 @@
 import { useMemo } from 'preact/hooks';
-import type { Language } from '../../common/model/text.js';
-import { durationText } from '../../common/text/duration.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { Moment, Picture } from '../../simulator/picture/picture.js';
-import { symbolLabels } from '../../simulator/report/timeline/labels.js';
-import { HEADER, type Layout, layOut } from '../../simulator/report/timeline/layout.js';
-import { drawSection } from '../../simulator/report/timeline/section.js';
-import { drawLegendSample, mark, SAMPLE, type Shape } from '../../simulator/report/timeline/shapes.js';
-import { useScroller } from './use-scroller.js';
+import type { Language } from '../../common/model/text.ts';
+import { durationText } from '../../common/text/duration.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { Moment, Picture } from '../../simulator/picture/picture.ts';
+import { symbolLabels } from '../../simulator/report/timeline/labels.ts';
+import { HEADER, type Layout, layOut } from '../../simulator/report/timeline/layout.ts';
+import { drawSection } from '../../simulator/report/timeline/section.ts';
+import { drawLegendSample, mark, SAMPLE, type Shape } from '../../simulator/report/timeline/shapes.ts';
+import { useScroller } from './use-scroller.ts';
 import './timeline.css';
 
 const labels = {

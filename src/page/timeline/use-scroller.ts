@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Column } from '../../simulator/report/timeline/canvas.js';
+import type { Column } from '../../simulator/report/timeline/canvas.ts';
 
 /** The drawn range moves by this many pixels at a time, so most scroll events draw nothing. */
 const TILE = 1000;

@@ -1,9 +1,9 @@
 import '../theme.css';
 import { render } from 'preact';
-import { unpackJson } from '../../common/html/packed-json.js';
-import type { VerificationData } from '../../verify/report/page/verification-data.js';
-import { Report } from './report.js';
-import { Verification } from './verification.js';
+import { unpackJson } from '../../common/html/packed-json.ts';
+import type { VerificationData } from '../../verify/report/page/verification-data.ts';
+import { Report } from './report.ts';
+import { Verification } from './verification.tsx';
 import './report.css';
 import './map.css';
 

@@ -1,4 +1,4 @@
-import type { Language } from '../../common/model/text.js';
+import type { Language } from '../../common/model/text.ts';
 
 /** Controls the report that is embedded in the HTML file, once per language. */
 export class Report {

@@ -1,11 +1,11 @@
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { Language } from '../../common/model/text.js';
-import type { Picture } from '../../simulator/picture/picture.js';
-import type { VerificationData } from '../../verify/report/page/verification-data.js';
-import { PlayerView } from '../player/player.js';
-import { type UrlState, useAddress } from '../player/use-address.js';
-import { resolveLanguage, usePlayback } from '../player/use-playback.js';
-import type { Report } from './report.js';
+import type { Language } from '../../common/model/text.ts';
+import type { Picture } from '../../simulator/picture/picture.ts';
+import type { VerificationData } from '../../verify/report/page/verification-data.ts';
+import { PlayerView } from '../player/player.tsx';
+import { type UrlState, useAddress } from '../player/use-address.ts';
+import { resolveLanguage, usePlayback } from '../player/use-playback.ts';
+import type { Report } from './report.ts';
 
 const backLabels = { en: 'All results', ru: 'Все результаты' };
 

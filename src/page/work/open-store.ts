@@ -1,5 +1,5 @@
-import { probeKey } from './field-storage.js';
-import { WorkStore } from './work-store.js';
+import { probeKey } from './field-storage.ts';
+import { WorkStore } from './work-store.ts';
 
 const stores = new Map<string, WorkStore>();
 

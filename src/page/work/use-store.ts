@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { openStore } from './open-store.js';
+import { openStore } from './open-store.ts';
 
 /** Reads a course's work, and renders again when this tab or another changes it. `revision` counts those changes. */
 export function useStore(course: string | undefined) {

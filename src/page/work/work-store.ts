@@ -1,9 +1,9 @@
 // The one record of a student's work in a course. Every page reads it, and changes it field by field.
 
-import { type CourseProgress, isObject, toProgress } from '../../course/progress.js';
-import type { PageMove } from '../../simulator/json-trace/page-challenge.js';
-import { type BrowserStorage, FieldStorage } from './field-storage.js';
-import { listWholeRecordKeys, readWholeRecords } from './whole-records.js';
+import { type CourseProgress, isObject, toProgress } from '../../course/progress.ts';
+import type { PageMove } from '../../simulator/json-trace/page-challenge.ts';
+import { type BrowserStorage, FieldStorage } from './field-storage.ts';
+import { listWholeRecordKeys, readWholeRecords } from './whole-records.ts';
 
 export interface PageProgress extends CourseProgress {
   /** The keys of the questions whose answer the student asked to see, instead of answering. */

@@ -1,6 +1,6 @@
-import type { StatementWatcher } from '../../servers/wire/postgres-proxy/statements.js';
-import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
-import type { Database } from '../../verify/database/database.js';
+import type { StatementWatcher } from '../../servers/wire/postgres-proxy/statements.ts';
+import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.ts';
+import type { Database } from '../../verify/database/database.ts';
 
 /** Long enough for a migration's next statement, which would be several times slower with a new session. */
 const idleMilliseconds = 500;

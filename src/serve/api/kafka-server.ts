@@ -1,20 +1,20 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
-import type { FaultRule, RequestSummary } from '../../servers/wire/kafka/faults/fault-rule.js';
-import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
-import { BrokerReader } from '../broker-reader.js';
-import { CaFile } from '../ca-file.js';
-import { checkChoice, checkFields, checkInteger, checkPort, checkString } from '../checks.js';
-import { ConsumerHistory } from '../consumer-history.js';
-import { DirectProducer } from '../direct-producer.js';
-import { FaultInjector } from '../fault-injector.js';
-import { checkTopicName, readCredentials, readKafkaContents } from '../kafka-options.js';
-import { openBackendPort, portOption } from '../listen.js';
-import { serve as words } from '../messages/serve.en.js';
-import { Monitor } from '../monitor.js';
-import { rejectionText } from '../report/port-narrator.js';
-import { readKafkaRule } from '../rule-argument.js';
-import type { KafkaOptions, KafkaServer } from '../server-types.js';
-import { createSimulatedBackend } from '../simulated-backend.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
+import type { FaultRule, RequestSummary } from '../../servers/wire/kafka/faults/fault-rule.ts';
+import type { PortEvent } from '../../servers/wire/kafka/port-event.ts';
+import { BrokerReader } from '../broker-reader.ts';
+import { CaFile } from '../ca-file.ts';
+import { checkChoice, checkFields, checkInteger, checkPort, checkString } from '../checks.ts';
+import { ConsumerHistory } from '../consumer-history.ts';
+import { DirectProducer } from '../direct-producer.ts';
+import { FaultInjector } from '../fault-injector.ts';
+import { checkTopicName, readCredentials, readKafkaContents } from '../kafka-options.ts';
+import { openBackendPort, portOption } from '../listen.ts';
+import { serve as words } from '../messages/serve.en.ts';
+import { Monitor } from '../monitor.ts';
+import { rejectionText } from '../report/port-narrator.ts';
+import { readKafkaRule } from '../rule-argument.ts';
+import type { KafkaOptions, KafkaServer } from '../server-types.ts';
+import { createSimulatedBackend } from '../simulated-backend.ts';
 
 export async function createKafkaServer(options: KafkaOptions): Promise<KafkaServer> {
   checkFields('options', options, ['topics', 'config', 'port', 'waitTimeout', 'username', 'password']);

@@ -1,18 +1,18 @@
-import { checkBoolean, checkPostgres, stringCheck } from '../../common/api/arguments.js';
-import { UsageError } from '../../common/model/errors.js';
-import { isLocaleName, localServer, versionRange } from '../../servers/local-postgres/option.js';
-import type { Commit, CommitRule } from '../../servers/wire/postgres-proxy/commit-rule.js';
-import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import { CaFile } from '../ca-file.js';
-import { checkFields, checkInteger, checkPort } from '../checks.js';
-import { FaultInjector } from '../fault-injector.js';
-import { portOption } from '../listen.js';
-import { serve as words } from '../messages/serve.en.js';
-import { Monitor } from '../monitor.js';
-import { proxyRejectionText } from '../report/commit-lines.js';
-import { readPostgresRule } from '../rule-argument.js';
-import type { PostgresOptions, PostgresServer, SqlRewrite } from '../server-types.js';
-import { openProxiedDatabase, type TemporaryServerOptions } from './proxied-database.js';
+import { checkBoolean, checkPostgres, stringCheck } from '../../common/api/arguments.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { isLocaleName, localServer, versionRange } from '../../servers/local-postgres/option.ts';
+import type { Commit, CommitRule } from '../../servers/wire/postgres-proxy/commit-rule.ts';
+import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.ts';
+import { CaFile } from '../ca-file.ts';
+import { checkFields, checkInteger, checkPort } from '../checks.ts';
+import { FaultInjector } from '../fault-injector.ts';
+import { portOption } from '../listen.ts';
+import { serve as words } from '../messages/serve.en.ts';
+import { Monitor } from '../monitor.ts';
+import { proxyRejectionText } from '../report/commit-lines.ts';
+import { readPostgresRule } from '../rule-argument.ts';
+import type { PostgresOptions, PostgresServer, SqlRewrite } from '../server-types.ts';
+import { openProxiedDatabase, type TemporaryServerOptions } from './proxied-database.ts';
 
 export async function createPostgresServer(options: PostgresOptions): Promise<PostgresServer> {
   checkFields('options', options, ['server', 'port', 'waitTimeout', 'version', 'locale', 'mapNames']);

@@ -1,18 +1,18 @@
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { localServer } from '../../servers/local-postgres/option.js';
-import { serverErrorText } from '../../servers/messages/server-messages.js';
-import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
-import type { CommitFaults } from '../../servers/wire/postgres-proxy/commit-rule.js';
-import { openPostgresProxy } from '../../servers/wire/postgres-proxy/proxy.js';
-import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import type { Rewrite, Rewrites } from '../../servers/wire/postgres-proxy/rewrites.js';
-import { openServiceDatabases } from '../../verify/database/service-databases.js';
-import { CannotVerify } from '../../verify/model/setup-error.js';
-import type { SetupFile } from '../../verify/service-file/service.js';
-import { explainListenError, type ListenOptions } from '../listen.js';
-import { IdleSessions } from './idle-sessions.js';
-import { RealNames } from './real-names.js';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { localServer } from '../../servers/local-postgres/option.ts';
+import { serverErrorText } from '../../servers/messages/server-messages.ts';
+import { ServerUnavailable } from '../../servers/postgres/server/unavailable.ts';
+import type { CommitFaults } from '../../servers/wire/postgres-proxy/commit-rule.ts';
+import { openPostgresProxy } from '../../servers/wire/postgres-proxy/proxy.ts';
+import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.ts';
+import type { Rewrite, Rewrites } from '../../servers/wire/postgres-proxy/rewrites.ts';
+import { openServiceDatabases } from '../../verify/database/service-databases.ts';
+import { CannotVerify } from '../../verify/model/setup-error.ts';
+import type { SetupFile } from '../../verify/service-file/service.ts';
+import { explainListenError, type ListenOptions } from '../listen.ts';
+import { IdleSessions } from './idle-sessions.ts';
+import { RealNames } from './real-names.ts';
 
 export interface ProxiedDatabase {
   readonly url: string;

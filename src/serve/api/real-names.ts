@@ -1,18 +1,18 @@
-import type { ServerAddress } from '../../servers/postgres/server/address.js';
+import type { ServerAddress } from '../../servers/postgres/server/address.ts';
 import {
   findClaimedNames,
   type NameClaim,
   type NameKind,
   resolveAliases,
-} from '../../servers/wire/postgres-proxy/name-aliases.js';
-import { ConnectionRejected } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import { slotNamespaceSetting } from '../../servers/wire/postgres-proxy/replication/slot-names.js';
-import type { Login, Route } from '../../servers/wire/postgres-proxy/routes.js';
-import type { StatementWatcher } from '../../servers/wire/postgres-proxy/statements.js';
-import { asRole, type Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
-import type { Database } from '../../verify/database/database.js';
-import type { Databases } from '../../verify/database/databases.js';
-import type { IdleSessions } from './idle-sessions.js';
+} from '../../servers/wire/postgres-proxy/name-aliases.ts';
+import { ConnectionRejected } from '../../servers/wire/postgres-proxy/proxy-event.ts';
+import { slotNamespaceSetting } from '../../servers/wire/postgres-proxy/replication/slot-names.ts';
+import type { Login, Route } from '../../servers/wire/postgres-proxy/routes.ts';
+import type { StatementWatcher } from '../../servers/wire/postgres-proxy/statements.ts';
+import { asRole, type Upstream } from '../../servers/wire/postgres-proxy/upstream.ts';
+import type { Database } from '../../verify/database/database.ts';
+import type { Databases } from '../../verify/database/databases.ts';
+import type { IdleSessions } from './idle-sessions.ts';
 
 /** Omits `postgres`, the database of our own sessions, so that a login to it selects the default database. */
 const catalogQuery = `SELECT 'database', datname, oid, datallowconn, datconnlimit >= 0 FROM pg_database

@@ -1,14 +1,14 @@
-import { exitCodes } from '../../cli/exit-codes.js';
-import { whileInForeground } from '../../cli/terminal/foreground.js';
-import { detectDisplay, isInCi } from '../../cli/terminal/terminal.js';
-import { createPalette } from '../../common/text/paint.js';
-import { LineReader } from '../../simulator/commands/external-handler/line-reader.js';
-import type { ServeWording } from '../messages/serve.en.js';
-import type { Controls } from './controls.js';
-import { jsonSink } from './json-sink.js';
-import type { LineSink } from './line-feed.js';
-import { pipeSink } from './pipe-sink.js';
-import type { ServeFlags } from './serve-flags.js';
+import { exitCodes } from '../../cli/exit-codes.ts';
+import { whileInForeground } from '../../cli/terminal/foreground.ts';
+import { detectDisplay, isInCi } from '../../cli/terminal/terminal.ts';
+import { createPalette } from '../../common/text/paint.ts';
+import { LineReader } from '../../simulator/commands/external-handler/line-reader.ts';
+import type { ServeWording } from '../messages/serve.en.ts';
+import type { Controls } from './controls.ts';
+import { jsonSink } from './json-sink.ts';
+import type { LineSink } from './line-feed.ts';
+import { pipeSink } from './pipe-sink.ts';
+import type { ServeFlags } from './serve-flags.ts';
 
 /** The standard streams as `serve` uses them. */
 export interface ServeConsole {
@@ -34,7 +34,7 @@ export async function openConsole(
   stdin.on('error', () => {});
   const paint = createPalette(detectDisplay(stdout, env, false).color);
   const isJson = format === 'json';
-  const screen = stdout.isTTY && !isJson ? new (await import('./screen.js')).Screen(stdout, paint) : null;
+  const screen = stdout.isTTY && !isJson ? new (await import('./screen.ts')).Screen(stdout, paint) : null;
   const sink = screen ?? (isJson ? jsonSink(stdout) : pipeSink(stdout, paint));
   const createLineInput = (controls: Controls, stop: (exitCode: number) => void) =>
     lineInput(controls, () => {
@@ -50,8 +50,8 @@ export async function openConsole(
       hint: words.hints.lines,
       listen: (controls, stop) => whileInForeground(createLineInput(controls, stop).start).end,
     };
-  const { Keyboard } = await import('./keyboard.js');
-  const { Legend } = await import('./legend.js');
+  const { Keyboard } = await import('./keyboard.ts');
+  const { Legend } = await import('./legend.ts');
   return {
     sink,
     hint: null,

@@ -1,12 +1,12 @@
-import { UsageError } from '../../common/model/errors.js';
-import type { NodeState } from '../../servers/kafka/broker/replicas/replica-set.js';
-import type { Cluster, GroupMember } from '../../servers/wire/kafka/cluster.js';
-import type { PortFaults } from '../port-faults.js';
-import type { PortNarrator } from '../report/port-narrator.js';
-import { ruleText, type ServeRule } from '../report/rule-text.js';
-import type { ServeLine, Tone } from '../report/serve-line.js';
-import { OPERATIONS, parseRule, tokenize, unquote } from '../rule-parser.js';
-import type { LineFeed } from './line-feed.js';
+import { UsageError } from '../../common/model/errors.ts';
+import type { NodeState } from '../../servers/kafka/broker/replicas/replica-set.ts';
+import type { Cluster, GroupMember } from '../../servers/wire/kafka/cluster.ts';
+import type { PortFaults } from '../port-faults.ts';
+import type { PortNarrator } from '../report/port-narrator.ts';
+import { ruleText, type ServeRule } from '../report/rule-text.ts';
+import type { ServeLine, Tone } from '../report/serve-line.ts';
+import { OPERATIONS, parseRule, tokenize, unquote } from '../rule-parser.ts';
+import type { LineFeed } from './line-feed.ts';
 
 /** Limits the number of rules, because every request is checked against all of them. */
 const maxArmedRules = 1000;

@@ -1,6 +1,6 @@
-import { toEscapedJson } from '../../common/text/escaped-json.js';
-import { lineToJson } from '../report/json-events.js';
-import type { LineSink } from './line-feed.js';
+import { toEscapedJson } from '../../common/text/escaped-json.ts';
+import { lineToJson } from '../report/json-events.ts';
+import type { LineSink } from './line-feed.ts';
 
 /** Writes one JSON object per line. A test may wait for any of them, so there is no rate limit. */
 export function jsonSink(stream: NodeJS.WriteStream): LineSink {

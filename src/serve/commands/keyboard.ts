@@ -1,8 +1,8 @@
 import { emitKeypressEvents, type Key } from 'node:readline';
-import { exitCodes } from '../../cli/exit-codes.js';
-import type { Controls, NamedMember } from './controls.js';
-import { actionKeys, type Legend, membersPerPage, ruleForKey } from './legend.js';
-import type { Screen } from './screen.js';
+import { exitCodes } from '../../cli/exit-codes.ts';
+import type { Controls, NamedMember } from './controls.ts';
+import { actionKeys, type Legend, membersPerPage, ruleForKey } from './legend.ts';
+import type { Screen } from './screen.ts';
 
 /** The same physical keys in both layouts, so that the shortcuts work in either. */
 const russianKeys = 'фывапячсмиукгй';

@@ -1,14 +1,14 @@
-import { isDelay } from '../../common/model/fault.js';
-import type { KafkaOperation } from '../../common/model/names.js';
-import { splitGraphemes, widthOf } from '../../common/text/layout.js';
-import type { Palette } from '../../common/text/paint.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { WireFault } from '../../servers/wire/armed-faults.js';
-import type { ServeWording } from '../messages/serve.en.js';
-import { ruleText, type ServeRule } from '../report/rule-text.js';
-import { LINK_FAULTS } from '../rule-parser.js';
-import type { NamedMember } from './controls.js';
-import type { LegendRow } from './screen.js';
+import { isDelay } from '../../common/model/fault.ts';
+import type { KafkaOperation } from '../../common/model/names.ts';
+import { splitGraphemes, widthOf } from '../../common/text/layout.ts';
+import type { Palette } from '../../common/text/paint.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { WireFault } from '../../servers/wire/armed-faults.ts';
+import type { ServeWording } from '../messages/serve.en.ts';
+import { ruleText, type ServeRule } from '../report/rule-text.ts';
+import { LINK_FAULTS } from '../rule-parser.ts';
+import type { NamedMember } from './controls.ts';
+import type { LegendRow } from './screen.ts';
 
 /** One keyboard row per operation, with one key for each of `LINK_FAULTS`. All of these errors are retriable. */
 const faultRows = [

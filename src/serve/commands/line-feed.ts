@@ -1,6 +1,6 @@
-import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
-import type { OmittedCounts } from '../messages/serve.en.js';
-import type { ServeLine } from '../report/serve-line.js';
+import type { PortEvent } from '../../servers/wire/kafka/port-event.ts';
+import type { OmittedCounts } from '../messages/serve.en.ts';
+import type { ServeLine } from '../report/serve-line.ts';
 
 /** Records, commits and transactions can arrive in bulk, so they share the `flood` quota. */
 type Quota = 'flood' | 'other';

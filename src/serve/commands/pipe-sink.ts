@@ -1,7 +1,7 @@
-import type { Palette } from '../../common/text/paint.js';
-import { escapeCiCommands } from '../../common/text/visible.js';
-import { renderServeLine, type ServeLine } from '../report/serve-line.js';
-import type { LineSink } from './line-feed.js';
+import type { Palette } from '../../common/text/paint.ts';
+import { escapeCiCommands } from '../../common/text/visible.ts';
+import { renderServeLine, type ServeLine } from '../report/serve-line.ts';
+import type { LineSink } from './line-feed.ts';
 
 const withoutWrapping = (text: string) => [text];
 

@@ -1,19 +1,19 @@
-import { withStartupStatus } from '../../cli/startup-status.js';
-import { writeStderr } from '../../cli/stderr.js';
-import { currentLanguage } from '../../common/messages/language.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { toPsqlScripts } from '../../servers/postgres/schemas/psql-scripts.js';
-import type { CommitFaults } from '../../servers/wire/postgres-proxy/commit-rule.js';
-import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { safetyWordings } from '../../verify/messages/safety-wordings.js';
-import type { SetupFile } from '../../verify/service-file/service.js';
-import { openProxiedDatabase, type TemporaryServerOptions } from '../api/proxied-database.js';
-import { describeCommit, describeCommitFault, describeConfirm, proxyRejectionText } from '../report/commit-lines.js';
-import { postgresEventToJson, withJson } from '../report/json-events.js';
-import type { PortNarrator } from '../report/port-narrator.js';
-import type { LogEntry } from '../report/serve-line.js';
-import type { LineFeed } from './line-feed.js';
+import { withStartupStatus } from '../../cli/startup-status.ts';
+import { writeStderr } from '../../cli/stderr.ts';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { toPsqlScripts } from '../../servers/postgres/schemas/psql-scripts.ts';
+import type { CommitFaults } from '../../servers/wire/postgres-proxy/commit-rule.ts';
+import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
+import { safetyWordings } from '../../verify/messages/safety-wordings.ts';
+import type { SetupFile } from '../../verify/service-file/service.ts';
+import { openProxiedDatabase, type TemporaryServerOptions } from '../api/proxied-database.ts';
+import { describeCommit, describeCommitFault, describeConfirm, proxyRejectionText } from '../report/commit-lines.ts';
+import { postgresEventToJson, withJson } from '../report/json-events.ts';
+import type { PortNarrator } from '../report/port-narrator.ts';
+import type { LogEntry } from '../report/serve-line.ts';
+import type { LineFeed } from './line-feed.ts';
 
 export interface PostgresPort {
   readonly url: string;
@@ -80,7 +80,7 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
 
 /** The scenario's first database maps to the `public` schema. Each other database maps to a schema with its name. */
 async function buildSetupFiles(scenario: Scenario): Promise<SetupFile[]> {
-  const { buildDefinitions } = await import('../../simulator/engine/world/databases.js');
+  const { buildDefinitions } = await import('../../simulator/engine/world/databases.ts');
   const primaries = { ...scenario, databases: scenario.databases.filter(({ replica }) => replica === null) };
   const definitions = buildDefinitions(primaries, undefined) ?? [];
   const scripts = toPsqlScripts(definitions);

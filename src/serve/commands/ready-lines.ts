@@ -1,6 +1,6 @@
-import type { Address } from '../../servers/wire/kafka/cluster.js';
-import type { Credentials } from '../../servers/wire/kafka/sasl/credentials.js';
-import type { ServeFlags } from './serve-flags.js';
+import type { Address } from '../../servers/wire/kafka/cluster.ts';
+import type { Credentials } from '../../servers/wire/kafka/sasl/credentials.ts';
+import type { ServeFlags } from './serve-flags.ts';
 
 export interface ConnectionDetails {
   readonly address: Address;

@@ -1,14 +1,14 @@
-import { withoutSignalHandlers } from '../../cli/interrupt.js';
-import { StatusLine } from '../../cli/terminal/status-line.js';
-import { currentLanguage } from '../../common/messages/language.js';
-import { UsageError } from '../../common/model/errors.js';
-import { findSimilarNames } from '../../common/yaml/nearest.js';
-import { loadAndWarn } from '../../simulator/commands/load.js';
-import { buildInitialContents, type KafkaContents } from '../../simulator/engine/kafka-contents.js';
-import { readScenario } from '../../simulator/load/scenario-files.js';
-import { simulatorMessages } from '../../simulator/messages/simulator-messages.js';
-import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
-import type { ServeWording } from '../messages/serve.en.js';
+import { withoutSignalHandlers } from '../../cli/interrupt.ts';
+import { StatusLine } from '../../cli/terminal/status-line.ts';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { findSimilarNames } from '../../common/yaml/nearest.ts';
+import { loadAndWarn } from '../../simulator/commands/load.ts';
+import { buildInitialContents, type KafkaContents } from '../../simulator/engine/kafka-contents.ts';
+import { readScenario } from '../../simulator/load/scenario-files.ts';
+import { simulatorMessages } from '../../simulator/messages/simulator-messages.ts';
+import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.ts';
+import type { ServeWording } from '../messages/serve.en.ts';
 
 /**
  * Returns the scenario's Kafka contents and a description of them.

@@ -1,8 +1,8 @@
-import { limits } from '../../common/base/limits.js';
-import { widthOf, wrap } from '../../common/text/layout.js';
-import type { Palette } from '../../common/text/paint.js';
-import { renderServeLine, type ServeLine } from '../report/serve-line.js';
-import type { LineSink } from './line-feed.js';
+import { limits } from '../../common/base/limits.ts';
+import { widthOf, wrap } from '../../common/text/layout.ts';
+import type { Palette } from '../../common/text/paint.ts';
+import { renderServeLine, type ServeLine } from '../report/serve-line.ts';
+import type { LineSink } from './line-feed.ts';
 
 /** One row of the legend. It must be narrower than the terminal. */
 export interface LegendRow {

@@ -1,15 +1,15 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { parseInteger } from '../../cli/flag-parsers.js';
-import { exitCodesHelp } from '../../cli/help.js';
-import { cliMessages } from '../../cli/messages/cli-messages.js';
-import { languageOption } from '../../cli/shared-options.js';
-import { launchCommand } from '../../common/api/launcher.js';
-import { limits } from '../../common/base/limits.js';
-import { quoteArgument } from '../../common/text/shell.js';
-import { isLocaleName, versionRange } from '../../servers/local-postgres/option.js';
-import { parseHostAndPort } from '../../servers/wire/address.js';
-import type { Address } from '../../servers/wire/kafka/cluster.js';
-import { serveMessages } from '../messages/serve-messages.js';
+import { parseInteger } from '../../cli/flag-parsers.ts';
+import { exitCodesHelp } from '../../cli/help.ts';
+import { cliMessages } from '../../cli/messages/cli-messages.ts';
+import { languageOption } from '../../cli/shared-options.ts';
+import { launchCommand } from '../../common/api/launcher.ts';
+import { limits } from '../../common/base/limits.ts';
+import { quoteArgument } from '../../common/text/shell.ts';
+import { isLocaleName, versionRange } from '../../servers/local-postgres/option.ts';
+import { parseHostAndPort } from '../../servers/wire/address.ts';
+import type { Address } from '../../servers/wire/kafka/cluster.ts';
+import { serveMessages } from '../messages/serve-messages.ts';
 
 interface NewTopic {
   readonly name: string;

@@ -1,33 +1,33 @@
-import { exitCodes } from '../../cli/exit-codes.js';
-import { interruptSignal } from '../../cli/interrupt.js';
-import { cliMessages as cliWords } from '../../cli/messages/cli-messages.js';
-import { writeStderr } from '../../cli/stderr.js';
-import { bugText } from '../../cli/version.js';
-import { unlessAborted } from '../../common/api/abort.js';
-import { fileErrorText } from '../../common/messages/common-messages.js';
-import { currentLanguage } from '../../common/messages/language.js';
-import { UsageError } from '../../common/model/errors.js';
-import { localServer } from '../../servers/local-postgres/option.js';
-import type { Address } from '../../servers/wire/kafka/cluster.js';
-import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
-import { credentialPattern, withDefaultCredentials } from '../../servers/wire/kafka/sasl/credentials.js';
-import type { KafkaContents } from '../../simulator/engine/kafka-contents.js';
-import type { Backend } from '../backend.js';
-import { openBackendPort } from '../listen.js';
-import type { OmittedCounts, ServeWording } from '../messages/serve.en.js';
-import { PortFaults } from '../port-faults.js';
-import { kafkaEventToJson, withJson } from '../report/json-events.js';
-import { PortNarrator } from '../report/port-narrator.js';
-import type { ServeRule } from '../report/rule-text.js';
-import type { ServeLine } from '../report/serve-line.js';
-import { parseRule } from '../rule-parser.js';
-import { openConsole } from './console.js';
-import { Controls } from './controls.js';
-import { categorizeEvent, LineFeed } from './line-feed.js';
-import type { PostgresPort } from './postgres-port.js';
-import { formatReadyLines } from './ready-lines.js';
-import type { ServeFlags } from './serve-flags.js';
-import { closePort, exitIfOutputUnread } from './shutdown.js';
+import { exitCodes } from '../../cli/exit-codes.ts';
+import { interruptSignal } from '../../cli/interrupt.ts';
+import { cliMessages as cliWords } from '../../cli/messages/cli-messages.ts';
+import { writeStderr } from '../../cli/stderr.ts';
+import { bugText } from '../../cli/version.ts';
+import { unlessAborted } from '../../common/api/abort.ts';
+import { fileErrorText } from '../../common/messages/common-messages.ts';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { localServer } from '../../servers/local-postgres/option.ts';
+import type { Address } from '../../servers/wire/kafka/cluster.ts';
+import type { PortEvent } from '../../servers/wire/kafka/port-event.ts';
+import { credentialPattern, withDefaultCredentials } from '../../servers/wire/kafka/sasl/credentials.ts';
+import type { KafkaContents } from '../../simulator/engine/kafka-contents.ts';
+import type { Backend } from '../backend.ts';
+import { openBackendPort } from '../listen.ts';
+import type { OmittedCounts, ServeWording } from '../messages/serve.en.ts';
+import { PortFaults } from '../port-faults.ts';
+import { kafkaEventToJson, withJson } from '../report/json-events.ts';
+import { PortNarrator } from '../report/port-narrator.ts';
+import type { ServeRule } from '../report/rule-text.ts';
+import type { ServeLine } from '../report/serve-line.ts';
+import { parseRule } from '../rule-parser.ts';
+import { openConsole } from './console.ts';
+import { Controls } from './controls.ts';
+import { categorizeEvent, LineFeed } from './line-feed.ts';
+import type { PostgresPort } from './postgres-port.ts';
+import { formatReadyLines } from './ready-lines.ts';
+import type { ServeFlags } from './serve-flags.ts';
+import { closePort, exitIfOutputUnread } from './shutdown.ts';
 
 /** Serves the Kafka protocol until the user quits, a signal arrives or stdout closes. Returns the exit code. */
 export async function serve(target: string | undefined, flags: ServeFlags): Promise<number> {
@@ -54,14 +54,14 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
     report,
   );
   const shutdownContext = { port, backend, feed, words, signal };
-  const caFile = flags.tls ? new (await import('../ca-file.js')).CaFile(words) : null;
+  const caFile = flags.tls ? new (await import('../ca-file.ts')).CaFile(words) : null;
   let tlsCa: string | null = null;
   let postgres: PostgresPort | null = null;
   try {
     if (caFile) tlsCa = await caFile.open();
     if (flags.kafka) await fillWithStatus(backend, port.address, contents, words);
     if (flags.postgres !== undefined) {
-      const { openPostgresPort } = await import('./postgres-port.js');
+      const { openPostgresPort } = await import('./postgres-port.ts');
       const reportBug = (error: unknown) => report({ kind: 'bug', error });
       postgres = await openPostgresPort({
         postgres: flags.postgres,
@@ -137,7 +137,7 @@ async function readContents(target: string | undefined, { topic = [], branch }: 
   const { scenario, contents, sentences } =
     target === undefined
       ? { scenario: null, contents: empty, sentences: [] }
-      : await (await import('./scenario-contents.js')).scenarioContents(target, branch, words);
+      : await (await import('./scenario-contents.ts')).scenarioContents(target, branch, words);
   const duplicateTopic = topic.find(({ name }) => contents.topics.some((existing) => existing.name === name));
   if (duplicateTopic) throw new UsageError(words.topicOfScenario(duplicateTopic.name));
   const topics = [...contents.topics, ...topic.map((newTopic) => ({ ...newTopic, config: {} }))];
@@ -152,12 +152,12 @@ async function createBackend(
   signal: AbortSignal,
 ): Promise<Backend> {
   return kafka
-    ? (await import('../real-backend.js')).createRealBackend(kafka, contents, words, signal)
-    : (await import('../simulated-backend.js')).createSimulatedBackend(contents, words, report);
+    ? (await import('../real-backend.ts')).createRealBackend(kafka, contents, words, signal)
+    : (await import('../simulated-backend.ts')).createSimulatedBackend(contents, words, report);
 }
 
 async function fillWithStatus(backend: Backend, address: Address, { records }: KafkaContents, words: ServeWording) {
-  const { StatusLine } = await import('../../cli/terminal/status-line.js');
+  const { StatusLine } = await import('../../cli/terminal/status-line.ts');
   let sentCount = 0;
   const status = new StatusLine().autoRefresh(() => words.loading(sentCount, records.length));
   const onProgress = (count: number) => {

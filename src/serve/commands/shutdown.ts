@@ -1,12 +1,12 @@
-import { onInterrupt } from '../../cli/interrupt.js';
-import { writeStderr } from '../../cli/stderr.js';
-import { unlessAborted } from '../../common/api/abort.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { CleanupResult } from '../../servers/wire/kafka/cluster.js';
-import type { KafkaPort } from '../../servers/wire/kafka/port.js';
-import type { Backend } from '../backend.js';
-import type { ServeWording } from '../messages/serve.en.js';
-import type { LineFeed } from './line-feed.js';
+import { onInterrupt } from '../../cli/interrupt.ts';
+import { writeStderr } from '../../cli/stderr.ts';
+import { unlessAborted } from '../../common/api/abort.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { CleanupResult } from '../../servers/wire/kafka/cluster.ts';
+import type { KafkaPort } from '../../servers/wire/kafka/port.ts';
+import type { Backend } from '../backend.ts';
+import type { ServeWording } from '../messages/serve.en.ts';
+import type { LineFeed } from './line-feed.ts';
 
 interface ShutdownContext {
   readonly port: Pick<KafkaPort, 'close'>;

@@ -1,6 +1,6 @@
-import { currentLanguage } from '../../common/messages/language.js';
-import { en } from './commands.en.js';
-import { ru } from './commands.ru.js';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { en } from './commands.en.ts';
+import { ru } from './commands.ru.ts';
 
 export function serveMessages(): typeof en {
   return { en, ru }[currentLanguage()];

@@ -1,9 +1,9 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
-import { type PartitionRef, type PhraseForm, partitionText, recordText } from '../../common/model/place-text.js';
-import type { CompactionCause, TransactionEndCause } from '../../servers/kafka/broker/broker-event.js';
-import type { TransactionOutcome } from '../../servers/kafka/protocol/transactions.js';
-import type { UnavailableReason } from '../../servers/wire/kafka/forward/cluster-unavailable.js';
-import { brokerFacts, sides } from '../../simulator/messages/broker.en.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
+import { type PartitionRef, type PhraseForm, partitionText, recordText } from '../../common/model/place-text.ts';
+import type { CompactionCause, TransactionEndCause } from '../../servers/kafka/broker/broker-event.ts';
+import type { TransactionOutcome } from '../../servers/kafka/protocol/transactions.ts';
+import type { UnavailableReason } from '../../servers/wire/kafka/forward/cluster-unavailable.ts';
+import { brokerFacts, sides } from '../../simulator/messages/broker.en.ts';
 
 /** Counts of the events that `serve` did not print. */
 export type OmittedCounts = Readonly<Record<'records' | 'commits' | 'transactions' | 'other', number>>;

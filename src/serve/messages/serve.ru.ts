@@ -1,7 +1,7 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import { partitionText, recordText } from '../../common/model/place-text.js';
-import { brokerFacts, sides } from '../../simulator/messages/broker.ru.js';
-import type { ServeWording } from './serve.en.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import { partitionText, recordText } from '../../common/model/place-text.ts';
+import { brokerFacts, sides } from '../../simulator/messages/broker.ru.ts';
+import type { ServeWording } from './serve.en.ts';
 
 const fromClient = (client: string | null) => (client === null ? '' : ` от ${client}`);
 const records = (count: number) => pluralize(count, 'запись', 'записи', 'записей');

@@ -1,17 +1,17 @@
-import type { PartitionRef, PhraseForm } from '../../common/model/place-text.js';
-import type { BrokerEvent, CompactionCause, GroupView } from '../../servers/kafka/broker/broker-event.js';
+import type { PartitionRef, PhraseForm } from '../../common/model/place-text.ts';
+import type { BrokerEvent, CompactionCause, GroupView } from '../../servers/kafka/broker/broker-event.ts';
 import {
   type Assignment,
   consumerProtocolType,
   decodeAssignment,
-} from '../../servers/kafka/protocol/consumer-protocol.js';
-import type { BatchRecord } from '../../servers/kafka/protocol/record-batch.js';
-import type { ServeWording } from '../messages/serve.en.js';
-import type { MemberNames } from './member-names.js';
-import { replicaLine } from './replica-lines.js';
-import type { LogEntry, Tone } from './serve-line.js';
-import { bytesText, nameText, truncateTopicName } from './shown-text.js';
-import { transactionLine } from './transaction-lines.js';
+} from '../../servers/kafka/protocol/consumer-protocol.ts';
+import type { BatchRecord } from '../../servers/kafka/protocol/record-batch.ts';
+import type { ServeWording } from '../messages/serve.en.ts';
+import type { MemberNames } from './member-names.ts';
+import { replicaLine } from './replica-lines.ts';
+import type { LogEntry, Tone } from './serve-line.ts';
+import { bytesText, nameText, truncateTopicName } from './shown-text.ts';
+import { transactionLine } from './transaction-lines.ts';
 
 export type { LogEntry };
 

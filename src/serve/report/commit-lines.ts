@@ -1,17 +1,17 @@
 // Log lines for the PostgreSQL port: what a commit wrote, and the client's and the server's view of an injected fault.
 
-import { builtInOperations } from '../../common/model/operations.js';
-import type { RowChange } from '../../common/model/sql.js';
-import type { Language } from '../../common/model/text.js';
-import type { ProxyEvent, ProxyRejection } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import { proxyLimits, reportLimits } from '../../servers/wire/postgres-proxy/proxy-limits.js';
-import type { SlotState } from '../../servers/wire/postgres-proxy/replication/slot.js';
-import { isTlsRejection } from '../../servers/wire/tls/tls-rejection.js';
-import type { ServeWording } from '../messages/serve.en.js';
-import type { LogEntry } from './broker-lines.js';
-import { describeBothViews } from './fault-lines.js';
-import { type EntryPoint, tlsRejectionText } from './security-text.js';
-import { nameText } from './shown-text.js';
+import { builtInOperations } from '../../common/model/operations.ts';
+import type { RowChange } from '../../common/model/sql.ts';
+import type { Language } from '../../common/model/text.ts';
+import type { ProxyEvent, ProxyRejection } from '../../servers/wire/postgres-proxy/proxy-event.ts';
+import { proxyLimits, reportLimits } from '../../servers/wire/postgres-proxy/proxy-limits.ts';
+import type { SlotState } from '../../servers/wire/postgres-proxy/replication/slot.ts';
+import { isTlsRejection } from '../../servers/wire/tls/tls-rejection.ts';
+import type { ServeWording } from '../messages/serve.en.ts';
+import type { LogEntry } from './broker-lines.ts';
+import { describeBothViews } from './fault-lines.ts';
+import { type EntryPoint, tlsRejectionText } from './security-text.ts';
+import { nameText } from './shown-text.ts';
 
 type FaultEvent = Extract<ProxyEvent, { kind: 'fault' | 'released' }>;
 

@@ -1,15 +1,15 @@
 // Log lines for an injected fault, with the client's and the broker's view.
 
-import { faultTexts } from '../../common/model/fault-descriptions.js';
-import { builtInOperations } from '../../common/model/operations.js';
-import type { Language } from '../../common/model/text.js';
-import { durationText } from '../../common/text/duration.js';
-import { matchesPartition, type RequestSummary } from '../../servers/wire/kafka/faults/fault-rule.js';
-import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
-import type { ServeWording } from '../messages/serve.en.js';
-import type { ServeRule } from './rule-text.js';
-import type { LogEntry } from './serve-line.js';
-import { nameText, truncateTopicName } from './shown-text.js';
+import { faultTexts } from '../../common/model/fault-descriptions.ts';
+import { builtInOperations } from '../../common/model/operations.ts';
+import type { Language } from '../../common/model/text.ts';
+import { durationText } from '../../common/text/duration.ts';
+import { matchesPartition, type RequestSummary } from '../../servers/wire/kafka/faults/fault-rule.ts';
+import type { PortEvent } from '../../servers/wire/kafka/port-event.ts';
+import type { ServeWording } from '../messages/serve.en.ts';
+import type { ServeRule } from './rule-text.ts';
+import type { LogEntry } from './serve-line.ts';
+import { nameText, truncateTopicName } from './shown-text.ts';
 
 type FaultEvent = Extract<PortEvent, { kind: 'fault' | 'released' }>;
 

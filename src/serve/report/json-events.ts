@@ -1,12 +1,12 @@
 // The objects of `serve --format json`. Scripts depend on their types and keys, so only add to them.
 
-import type { RowChange } from '../../common/model/sql.js';
-import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
-import { toLogRecord } from '../../servers/kafka/protocol/record-text.js';
-import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
-import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import { ruleText } from './rule-text.js';
-import type { JsonEvent, ServeLine } from './serve-line.js';
+import type { RowChange } from '../../common/model/sql.ts';
+import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.ts';
+import { toLogRecord } from '../../servers/kafka/protocol/record-text.ts';
+import type { PortEvent } from '../../servers/wire/kafka/port-event.ts';
+import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.ts';
+import { ruleText } from './rule-text.ts';
+import type { JsonEvent, ServeLine } from './serve-line.ts';
 
 /** Attaches an event's JSON form to its log lines. It is built only if the output is JSON. */
 export function withJson(lines: readonly ServeLine[], convert: (message: string) => JsonEvent[]): ServeLine[] {

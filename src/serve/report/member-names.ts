@@ -1,7 +1,7 @@
-import type { GroupView } from '../../servers/kafka/broker/broker-event.js';
-import { type Assignment, decodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.js';
-import type { GroupMember } from '../../servers/wire/kafka/cluster.js';
-import { nameText } from './shown-text.js';
+import type { GroupView } from '../../servers/kafka/broker/broker-event.ts';
+import { type Assignment, decodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.ts';
+import type { GroupMember } from '../../servers/wire/kafka/cluster.ts';
+import { nameText } from './shown-text.ts';
 
 interface MemberEntry {
   readonly clientId: string;

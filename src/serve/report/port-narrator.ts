@@ -1,16 +1,16 @@
-import type { Instant } from '../../common/base/time.js';
-import type { Language } from '../../common/model/text.js';
-import type { PortEvent, PortRejection } from '../../servers/wire/kafka/port-event.js';
-import { portLimits } from '../../servers/wire/kafka/port-limits.js';
-import { isTlsRejection } from '../../servers/wire/tls/tls-rejection.js';
-import { serve as en, type ServeWording } from '../messages/serve.en.js';
-import { serve as ru } from '../messages/serve.ru.js';
-import { describeBrokerEvent, type LogEntry } from './broker-lines.js';
-import { describeFault } from './fault-lines.js';
-import { MemberNames } from './member-names.js';
-import { type EntryPoint, saslRejectionText, tlsRejectionText } from './security-text.js';
-import type { ServeLine, Tone } from './serve-line.js';
-import { nameText } from './shown-text.js';
+import type { Instant } from '../../common/base/time.ts';
+import type { Language } from '../../common/model/text.ts';
+import type { PortEvent, PortRejection } from '../../servers/wire/kafka/port-event.ts';
+import { portLimits } from '../../servers/wire/kafka/port-limits.ts';
+import { isTlsRejection } from '../../servers/wire/tls/tls-rejection.ts';
+import { serve as en, type ServeWording } from '../messages/serve.en.ts';
+import { serve as ru } from '../messages/serve.ru.ts';
+import { describeBrokerEvent, type LogEntry } from './broker-lines.ts';
+import { describeFault } from './fault-lines.ts';
+import { MemberNames } from './member-names.ts';
+import { type EntryPoint, saslRejectionText, tlsRejectionText } from './security-text.ts';
+import type { ServeLine, Tone } from './serve-line.ts';
+import { nameText } from './shown-text.ts';
 
 export const serveWordings: Readonly<Record<Language, ServeWording>> = { en, ru };
 

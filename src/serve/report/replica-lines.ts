@@ -1,7 +1,7 @@
-import type { BrokerEvent, ReplicationView } from '../../servers/kafka/broker/broker-event.js';
-import type { ServeWording } from '../messages/serve.en.js';
-import type { LogEntry } from './serve-line.js';
-import { truncateTopicName } from './shown-text.js';
+import type { BrokerEvent, ReplicationView } from '../../servers/kafka/broker/broker-event.ts';
+import type { ServeWording } from '../messages/serve.en.ts';
+import type { LogEntry } from './serve-line.ts';
+import { truncateTopicName } from './shown-text.ts';
 
 /** Formats a leader or ISR change as a log entry. Returns null if neither changed. */
 export function replicaLine(

@@ -1,6 +1,6 @@
-import { formatDuration } from '../../common/base/time.js';
-import type { FaultRule, PortOperation } from '../../servers/wire/kafka/faults/fault-rule.js';
-import type { CommitRule } from '../../servers/wire/postgres-proxy/commit-rule.js';
+import { formatDuration } from '../../common/base/time.ts';
+import type { FaultRule, PortOperation } from '../../servers/wire/kafka/faults/fault-rule.ts';
+import type { CommitRule } from '../../servers/wire/postgres-proxy/commit-rule.ts';
 
 export type ServeRule = FaultRule | CommitRule;
 

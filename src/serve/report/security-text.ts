@@ -1,7 +1,7 @@
-import type { SaslRejection } from '../../servers/wire/kafka/sasl/mechanism.js';
-import type { TlsRejection } from '../../servers/wire/tls/tls-rejection.js';
-import type { ServeWording } from '../messages/serve.en.js';
-import { nameText } from './shown-text.js';
+import type { SaslRejection } from '../../servers/wire/kafka/sasl/mechanism.ts';
+import type { TlsRejection } from '../../servers/wire/tls/tls-rejection.ts';
+import type { ServeWording } from '../messages/serve.en.ts';
+import { nameText } from './shown-text.ts';
 
 /** What started the server. The advice names its flags, options or templates. */
 export type EntryPoint = keyof ServeWording['offers'];

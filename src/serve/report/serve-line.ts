@@ -1,5 +1,5 @@
-import type { Palette } from '../../common/text/paint.js';
-import { escapeControlChars } from '../../common/text/visible.js';
+import type { Palette } from '../../common/text/paint.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
 
 export type Tone = 'plain' | keyof Palette;
 

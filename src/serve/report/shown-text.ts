@@ -1,7 +1,7 @@
 // Truncates client input for display. Each function takes constant time regardless of input length.
 
-import type { PartitionRef } from '../../common/model/place-text.js';
-import { bytesToHex } from '../../servers/kafka/protocol/record-text.js';
+import type { PartitionRef } from '../../common/model/place-text.ts';
+import { bytesToHex } from '../../servers/kafka/protocol/record-text.ts';
 
 /** Kafka's maximum topic name length. Client and group ids may be much longer. */
 const maxNameLength = 249;

@@ -1,7 +1,7 @@
-import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
-import type { ServeWording } from '../messages/serve.en.js';
-import type { LogEntry } from './serve-line.js';
-import { nameText, truncateTopicName } from './shown-text.js';
+import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.ts';
+import type { ServeWording } from '../messages/serve.en.ts';
+import type { LogEntry } from './serve-line.ts';
+import { nameText, truncateTopicName } from './shown-text.ts';
 
 type Kind =
   'producer-initialized' | 'transaction-ended' | 'marker-appended' | 'offset-sent' | 'transactional-id-expired';

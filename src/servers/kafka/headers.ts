@@ -1,4 +1,4 @@
-import type { Headers } from '../../common/model/record.js';
+import type { Headers } from '../../common/model/record.ts';
 
 /** The value of the last header called `name` (rule L9, `Headers.lastHeader`); undefined when there is none. */
 export function lastHeader(headers: Headers, name: string): string | null | undefined {

@@ -1,7 +1,7 @@
-import { earliest, type Instant } from '../../common/base/time.js';
-import type { Broker } from './broker/broker.js';
-import type { BackgroundClient, ClientNetwork } from './client/broker-link.js';
-import type { Api, Request, Respond } from './protocol/api.js';
+import { earliest, type Instant } from '../../common/base/time.ts';
+import type { Broker } from './broker/broker.ts';
+import type { BackgroundClient, ClientNetwork } from './client/broker-link.ts';
+import type { Api, Request, Respond } from './protocol/api.ts';
 
 /** Connects the simulated clients to the broker, and fires the timers of both sides on the virtual clock. */
 export class Network implements ClientNetwork {

@@ -4,14 +4,14 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
-import { withCmdShim } from '../../common/api/path-lookup.js';
-import { fileErrorText } from '../../common/messages/common-messages.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { serverMessages } from '../messages/server-messages.js';
-import { oldestVersion } from '../postgres/server/unavailable.js';
-import { findPackage } from './embedded-package.js';
-import type { ServerUser } from './server-user.js';
+import { withCmdShim } from '../../common/api/path-lookup.ts';
+import { fileErrorText } from '../../common/messages/common-messages.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { serverMessages } from '../messages/server-messages.ts';
+import { oldestVersion } from '../postgres/server/unavailable.ts';
+import { findPackage } from './embedded-package.ts';
+import type { ServerUser } from './server-user.ts';
 
 export interface Installation {
   /** The folder with `initdb`, `pg_ctl` and `postgres`. */

@@ -1,12 +1,12 @@
-import { UsageError } from '../../common/model/errors.js';
-import { type EngineOptions, openEngine, type PostgresEngine } from '../engine.js';
-import { serverErrorText } from '../messages/server-messages.js';
-import { readAddress } from '../postgres/server/address.js';
-import { ServerConnection } from '../postgres/server/connection.js';
-import { commonSettings } from '../postgres/server/settings.js';
-import { ServerUnavailable } from '../postgres/server/unavailable.js';
-import type { LocalServer } from './local-server.js';
-import { startOnThisMachine } from './this-machine.js';
+import { UsageError } from '../../common/model/errors.ts';
+import { type EngineOptions, openEngine, type PostgresEngine } from '../engine.ts';
+import { serverErrorText } from '../messages/server-messages.ts';
+import { readAddress } from '../postgres/server/address.ts';
+import { ServerConnection } from '../postgres/server/connection.ts';
+import { commonSettings } from '../postgres/server/settings.ts';
+import { ServerUnavailable } from '../postgres/server/unavailable.ts';
+import type { LocalServer } from './local-server.ts';
+import { startOnThisMachine } from './this-machine.ts';
 
 /** PostgreSQL's default `max_connections`. */
 const connectionsPerWorker = 100;

@@ -2,14 +2,14 @@ import { randomBytes } from 'node:crypto';
 import { chmodSync, chownSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { fileErrorText } from '../../common/messages/common-messages.js';
-import { UsageError } from '../../common/model/errors.js';
-import { ProcessReaper } from '../../common/processes/process-reaper.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { serverMessages } from '../messages/server-messages.js';
-import { markServerReachable } from '../postgres/server/connect-timeout.js';
-import type { Installation } from './installation.js';
-import { canEnter, type ServerUser } from './server-user.js';
+import { fileErrorText } from '../../common/messages/common-messages.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { ProcessReaper } from '../../common/processes/process-reaper.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { serverMessages } from '../messages/server-messages.ts';
+import { markServerReachable } from '../postgres/server/connect-timeout.ts';
+import type { Installation } from './installation.ts';
+import { canEnter, type ServerUser } from './server-user.ts';
 
 /** This is passed on the process reaper's command line, so it must not contain secrets. */
 export interface ServerPlan {

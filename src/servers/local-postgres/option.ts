@@ -1,4 +1,4 @@
-import { oldestVersion } from '../postgres/server/unavailable.js';
+import { oldestVersion } from '../postgres/server/unavailable.ts';
 
 /** The value of the `postgres` option that starts a temporary server. */
 export const localServer = 'local';

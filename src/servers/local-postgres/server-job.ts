@@ -5,9 +5,9 @@ import { once } from 'node:events';
 import { closeSync, openSync, readFileSync, unlinkSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
-import type { ReaperJob } from '../../common/processes/process-reaper.js';
-import { copyPackage } from './embedded-package.js';
-import type { ServerPlan } from './local-server.js';
+import type { ReaperJob } from '../../common/processes/process-reaper.ts';
+import { copyPackage } from './embedded-package.ts';
+import type { ServerPlan } from './local-server.ts';
 
 /** The startup timeout is generous, because startup can take minutes on an overloaded machine. */
 const startSeconds = 300;

@@ -1,7 +1,7 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { UsageError } from '../../common/model/errors.js';
-import { serverMessages } from '../messages/server-messages.js';
+import { UsageError } from '../../common/model/errors.ts';
+import { serverMessages } from '../messages/server-messages.ts';
 
 /** The user that a server runs as when root starts it. PostgreSQL refuses to run as root. */
 export interface ServerUser {

@@ -1,6 +1,6 @@
-import { findInstallation } from './installation.js';
-import { type LocalServer, type StartOptions, startLocalServer } from './local-server.js';
-import { pickServerUser } from './server-user.js';
+import { findInstallation } from './installation.ts';
+import { type LocalServer, type StartOptions, startLocalServer } from './local-server.ts';
+import { pickServerUser } from './server-user.ts';
 
 /**
  * Finds and starts a local PostgreSQL server.

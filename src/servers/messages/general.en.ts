@@ -1,4 +1,4 @@
-import { server } from './server.en.js';
+import { server } from './server.en.ts';
 
 /** Errors and warnings about PostgreSQL. Callers escape the names that they pass. */
 export const en = {

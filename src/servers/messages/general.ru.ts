@@ -1,5 +1,5 @@
-import type { en } from './general.en.js';
-import { server } from './server.ru.js';
+import type { en } from './general.en.ts';
+import { server } from './server.ru.ts';
 
 export const ru = {
   noArchive:

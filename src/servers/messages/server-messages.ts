@@ -1,8 +1,8 @@
-import { currentLanguage } from '../../common/messages/language.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { ServerUnavailable } from '../postgres/server/unavailable.js';
-import { en } from './general.en.js';
-import { ru } from './general.ru.js';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { ServerUnavailable } from '../postgres/server/unavailable.ts';
+import { en } from './general.en.ts';
+import { ru } from './general.ru.ts';
 
 export function serverMessages(): typeof en {
   return { en, ru }[currentLanguage()];

@@ -1,4 +1,4 @@
-import { embeddedPackage, oldestVersion, type UnavailableReason } from '../postgres/server/unavailable.js';
+import { embeddedPackage, oldestVersion, type UnavailableReason } from '../postgres/server/unavailable.ts';
 
 /** Connection errors for `--postgres`. Each follows the server's address and a colon. */
 export const server = {

@@ -1,5 +1,5 @@
-import { embeddedPackage, oldestVersion } from '../postgres/server/unavailable.js';
-import type * as en from './server.en.js';
+import { embeddedPackage, oldestVersion } from '../postgres/server/unavailable.ts';
+import type * as en from './server.en.ts';
 
 export const server = {
   url: 'URL в --postgres',

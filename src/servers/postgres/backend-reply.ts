@@ -1,6 +1,6 @@
-import type { ErrorFields, SqlFailure, SqlNotice, SqlValue } from '../../common/model/sql.js';
-import type { ReplyLimits } from './reply-reader.js';
-import type { TypedResult } from './server-ids.js';
+import type { ErrorFields, SqlFailure, SqlNotice, SqlValue } from '../../common/model/sql.ts';
+import type { ReplyLimits } from './reply-reader.ts';
+import type { TypedResult } from './server-ids.ts';
 
 /** The status in ReadyForQuery: idle, in a transaction, in an aborted transaction. */
 export type TransactionStatus = 'I' | 'T' | 'E';

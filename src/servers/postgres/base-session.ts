@@ -1,11 +1,11 @@
-import type { SqlValue } from '../../common/model/sql.js';
-import { executeOnStandby } from './changes/hot-standby.js';
-import type { ConversionResult, SessionResult } from './database.js';
-import { type Conversion, convertToBinary, convertToText, withTextRows } from './driver/binary-format.js';
-import { unpackBytes } from './driver/binary-parameters.js';
-import type { DriverSql } from './driver/driver-sql.js';
-import type { ChannelNotification } from './notifications.js';
-import type { SessionCall } from './session-call.js';
+import type { SqlValue } from '../../common/model/sql.ts';
+import { executeOnStandby } from './changes/hot-standby.ts';
+import type { ConversionResult, SessionResult } from './database.ts';
+import { type Conversion, convertToBinary, convertToText, withTextRows } from './driver/binary-format.ts';
+import { unpackBytes } from './driver/binary-parameters.ts';
+import type { DriverSql } from './driver/driver-sql.ts';
+import type { ChannelNotification } from './notifications.ts';
+import type { SessionCall } from './session-call.ts';
 
 /** Implements the session methods in terms of `SessionCall` requests. Shared by both engines. */
 export abstract class BaseSession {

@@ -1,9 +1,9 @@
-import type { RowChange, SqlFailure, SqlResult } from '../../common/model/sql.js';
-import type { BackendReply } from './backend-reply.js';
-import { EngineBroken, LimitExceeded, type ResumedStatement } from './database.js';
-import { driverResult } from './driver/driver-reply.js';
-import type { ReplyLimits } from './reply-reader.js';
-import type { TypedResult } from './server-ids.js';
+import type { RowChange, SqlFailure, SqlResult } from '../../common/model/sql.ts';
+import type { BackendReply } from './backend-reply.ts';
+import { EngineBroken, LimitExceeded, type ResumedStatement } from './database.ts';
+import { driverResult } from './driver/driver-reply.ts';
+import type { ReplyLimits } from './reply-reader.ts';
+import type { TypedResult } from './server-ids.ts';
 
 export const transactionStates = { I: 'none', T: 'open', E: 'aborted' } as const;
 

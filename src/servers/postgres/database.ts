@@ -1,9 +1,9 @@
 // The database interfaces that the simulator uses. Two engines implement them: `pglite/` (in process) and `server/` (a
 // real PostgreSQL).
 
-import type { Instant } from '../../common/base/time.js';
-import type { Row, RowChange, SqlFailure, SqlResult, SqlValue } from '../../common/model/sql.js';
-import type { ChannelNotification } from './notifications.js';
+import type { Instant } from '../../common/base/time.ts';
+import type { Row, RowChange, SqlFailure, SqlResult, SqlValue } from '../../common/model/sql.ts';
+import type { ChannelNotification } from './notifications.ts';
 
 /** The reply to a statement, or the notice that it is blocked. */
 export type Answer =

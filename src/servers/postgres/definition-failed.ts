@@ -1,8 +1,8 @@
-import { type SqlFailure, textOffset } from '../../common/model/sql.js';
-import type { Span } from './sql/lexer.js';
-import { splitStatements } from './sql/split.js';
-import { describeDefinition, statementAt } from './sql/statement.js';
-import type { UnsupportedSql } from './sql/unsupported.js';
+import { type SqlFailure, textOffset } from '../../common/model/sql.ts';
+import type { Span } from './sql/lexer.ts';
+import { splitStatements } from './sql/split.ts';
+import { describeDefinition, statementAt } from './sql/statement.ts';
+import type { UnsupportedSql } from './sql/unsupported.ts';
 
 /** Why a database definition was rejected: a PostgreSQL error, unsupported SQL, or a transaction left open. */
 export type DefinitionProblem =

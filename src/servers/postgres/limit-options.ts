@@ -1,4 +1,4 @@
-import type { EngineLimits } from './watchdog.js';
+import type { EngineLimits } from './watchdog.ts';
 
 /** The user's overrides of `limits.engine`. */
 export interface LimitOptions {

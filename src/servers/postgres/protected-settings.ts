@@ -1,5 +1,5 @@
-import type { Row } from '../../common/model/sql.js';
-import type { TransactionStatus } from './backend-reply.js';
+import type { Row } from '../../common/model/sql.ts';
+import type { TransactionStatus } from './backend-reply.ts';
 
 /** Inside a transaction, SET LOCAL may change these. A driver may change them for its session. */
 const outputFormats = ['TimeZone', 'DateStyle', 'IntervalStyle'];

@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import { headerBytes, sizeAt } from './framing.js';
+import { headerBytes, sizeAt } from './framing.ts';
 
 export interface ReplyLimits {
   readonly rowsPerAnswer: number;

@@ -1,5 +1,5 @@
-import type { Row, SqlResult } from '../../common/model/sql.js';
-import type { RelocatedIds } from './relocated-ids.js';
+import type { Row, SqlResult } from '../../common/model/sql.ts';
+import type { RelocatedIds } from './relocated-ids.ts';
 
 /** The types whose values come from server-wide counters, by type OID. Each is followed by its array type. */
 const kindOfType = new Map<number, 'transaction' | 'object'>([

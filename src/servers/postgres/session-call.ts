@@ -1,7 +1,7 @@
-import type { SqlValue } from '../../common/model/sql.js';
-import type { BoundValue } from './backend-reply.js';
-import type { ReplyLimits } from './reply-reader.js';
-import { literal } from './sql/quote.js';
+import type { SqlValue } from '../../common/model/sql.ts';
+import type { BoundValue } from './backend-reply.ts';
+import type { ReplyLimits } from './reply-reader.ts';
+import { literal } from './sql/quote.ts';
 
 /** A request to a session. For `raise`, `text` is the SQLSTATE and the optional parameter is the message. */
 export interface SessionCall {

@@ -1,4 +1,4 @@
-import { scenarioStart } from '../../common/base/time.js';
+import { scenarioStart } from '../../common/base/time.ts';
 
 export interface DatabaseRoles {
   /** Runs the definition and owns the objects that it creates. */

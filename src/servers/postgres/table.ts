@@ -1,5 +1,5 @@
-import type { TypedResult } from './server-ids.js';
-import { identifier, literal } from './sql/quote.js';
+import type { TypedResult } from './server-ids.ts';
+import { identifier, literal } from './sql/quote.ts';
 
 /** A table of a scenario's database. A partition counts as part of its root table. */
 export interface Table {

@@ -1,7 +1,7 @@
 // The timeouts of a waiting statement run on the virtual clock, so both engines must apply them themselves.
 
-import type { Instant } from '../../common/base/time.js';
-import { UnsupportedError } from './database.js';
+import type { Instant } from '../../common/base/time.ts';
+import { UnsupportedError } from './database.ts';
 
 export const waitErrors = {
   statement: { code: '57014', message: 'canceling statement due to statement timeout' },

@@ -1,6 +1,6 @@
-import type { Host } from '../../common/base/host.js';
-import type { limits as defaultLimits } from '../../common/base/limits.js';
-import { LimitExceeded } from './database.js';
+import type { Host } from '../../common/base/host.ts';
+import type { limits as defaultLimits } from '../../common/base/limits.ts';
+import { LimitExceeded } from './database.ts';
 
 /** `limits.engine` has the defaults. */
 export type EngineLimits = { readonly [Name in keyof typeof defaultLimits.engine]: number };

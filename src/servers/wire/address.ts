@@ -1,4 +1,4 @@
-import type { Address } from './kafka/cluster.js';
+import type { Address } from './kafka/cluster.ts';
 
 const hostAndPort = /^(?:(?<name>[\w.-]+)|\[(?<ipv6>[\da-f:.]+)\]):(?<digits>\d{1,5})$/i;
 

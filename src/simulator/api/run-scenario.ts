@@ -6,23 +6,23 @@ import {
   checkSignal,
   type OptionChecks,
   stringCheck,
-} from '../../common/api/arguments.js';
-import { enableYielding } from '../../common/base/event-loop.js';
-import { ModuleStopped, UsageError } from '../../common/model/errors.js';
-import { escapeMultiline } from '../../common/text/visible.js';
-import { checkEntries, checkPrograms, withPrograms } from '../../javascript/api/with-programs.js';
-import { checkLimits } from '../../servers/postgres/limit-options.js';
-import { toModuleFailure } from '../engine/participants/uncaught-failure.js';
-import { type LoadedScenario, loadFile } from '../load/load.js';
-import { checkVariant } from '../load/variants.js';
-import { simulatorMessages } from '../messages/simulator-messages.js';
-import { describeCrashWarning, listCrashWarnings } from '../report/findings/crash-warnings.js';
-import { evidenceNotes } from '../report/findings/evidence-notes.js';
-import { renderStoredNotes, runLoadedScenario } from '../run/run-branches.js';
-import { failureMessage, toScenarioResult } from '../run/scenario-result.js';
-import { createCase, findVariantCase } from '../suite/cases.js';
-import { withServer } from './scenario-server.js';
-import type { ScenarioOptions, ScenarioResult, ScenarioSource } from './scenario-types.js';
+} from '../../common/api/arguments.ts';
+import { enableYielding } from '../../common/base/event-loop.ts';
+import { ModuleStopped, UsageError } from '../../common/model/errors.ts';
+import { escapeMultiline } from '../../common/text/visible.ts';
+import { checkEntries, checkPrograms, withPrograms } from '../../javascript/api/with-programs.ts';
+import { checkLimits } from '../../servers/postgres/limit-options.ts';
+import { toModuleFailure } from '../engine/participants/uncaught-failure.ts';
+import { type LoadedScenario, loadFile } from '../load/load.ts';
+import { checkVariant } from '../load/variants.ts';
+import { simulatorMessages } from '../messages/simulator-messages.ts';
+import { describeCrashWarning, listCrashWarnings } from '../report/findings/crash-warnings.ts';
+import { evidenceNotes } from '../report/findings/evidence-notes.ts';
+import { renderStoredNotes, runLoadedScenario } from '../run/run-branches.ts';
+import { failureMessage, toScenarioResult } from '../run/scenario-result.ts';
+import { createCase, findVariantCase } from '../suite/cases.ts';
+import { withServer } from './scenario-server.ts';
+import type { ScenarioOptions, ScenarioResult, ScenarioSource } from './scenario-types.ts';
 
 export interface CompletedRun {
   readonly result: ScenarioResult;
@@ -59,7 +59,7 @@ export async function checkAndRun(
 }
 
 async function applyReplay({ file, scenario }: LoadedScenario, token: string): Promise<LoadedScenario> {
-  const { applyReplayToken } = await import('../../explore/replay.js');
+  const { applyReplayToken } = await import('../../explore/replay.ts');
   const applied = applyReplayToken(file.text, scenario, token);
   if ('problem' in applied) throw new UsageError(simulatorMessages().replay[applied.problem](scenario.id));
   return { ...loadFile({ ...file, text: applied.text }, 'en'), file };

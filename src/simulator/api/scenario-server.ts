@@ -1,11 +1,11 @@
-import { unlessAborted, withOwnSignal } from '../../common/api/abort.js';
-import { assertDefined } from '../../common/base/assert.js';
-import { openEngine, type PostgresEngine, startPglite } from '../../servers/engine.js';
-import { localServer } from '../../servers/local-postgres/option.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { toEngineLimits } from '../../servers/postgres/limit-options.js';
-import { SharedServer } from '../../servers/postgres/pglite/shared-server.js';
-import type { ScenarioOptions } from './scenario-types.js';
+import { unlessAborted, withOwnSignal } from '../../common/api/abort.ts';
+import { assertDefined } from '../../common/base/assert.ts';
+import { openEngine, type PostgresEngine, startPglite } from '../../servers/engine.ts';
+import { localServer } from '../../servers/local-postgres/option.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { toEngineLimits } from '../../servers/postgres/limit-options.ts';
+import { SharedServer } from '../../servers/postgres/pglite/shared-server.ts';
+import type { ScenarioOptions } from './scenario-types.ts';
 
 type Work<T> = (server: DatabaseServer, signal: AbortSignal) => Promise<T>;
 
@@ -62,7 +62,7 @@ async function connect(
   signal: AbortSignal,
 ): Promise<PostgresEngine> {
   if (options.postgres !== localServer) return openEngine(options);
-  const { openLocalEngines } = await import('../../servers/local-postgres/local-engines.js');
+  const { openLocalEngines } = await import('../../servers/local-postgres/local-engines.ts');
   const workers = 1;
   const [engine] = await openLocalEngines(options, workers, signal);
   return assertDefined(engine, 'engine');

@@ -1,13 +1,13 @@
 import { platform } from '#platform';
-import { isFileUrl, isObject, shapeCheck, stringCheck, wrongType } from '../../common/api/arguments.js';
-import { ScenarioError } from '../../common/api/errors.js';
-import { limits } from '../../common/base/limits.js';
-import { ModuleStopped, SetupAborted, UsageError } from '../../common/model/errors.js';
-import { escapeMultiline } from '../../common/text/visible.js';
-import { type LoadedScenario, loadFile, type WarningOptions } from '../load/load.js';
-import { readScenario, type ScenarioFile } from '../load/scenario-files.js';
-import { simulatorMessages } from '../messages/simulator-messages.js';
-import type { ScenarioSource } from './scenario-types.js';
+import { isFileUrl, isObject, shapeCheck, stringCheck, wrongType } from '../../common/api/arguments.ts';
+import { ScenarioError } from '../../common/api/errors.ts';
+import { limits } from '../../common/base/limits.ts';
+import { ModuleStopped, SetupAborted, UsageError } from '../../common/model/errors.ts';
+import { escapeMultiline } from '../../common/text/visible.ts';
+import { type LoadedScenario, loadFile, type WarningOptions } from '../load/load.ts';
+import { readScenario, type ScenarioFile } from '../load/scenario-files.ts';
+import { simulatorMessages } from '../messages/simulator-messages.ts';
+import type { ScenarioSource } from './scenario-types.ts';
 
 /** Also serves as the path of an inline scenario, which places it in the current directory. */
 export const inlineName = '<inline>';

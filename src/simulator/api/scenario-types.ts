@@ -1,5 +1,5 @@
-import type { Programs } from '../../javascript/program-types.js';
-import type { DocumentVerdict, TraceDocument } from '../json-trace/document.js';
+import type { Programs } from '../../javascript/program-types.ts';
+import type { DocumentVerdict, TraceDocument } from '../json-trace/document.ts';
 
 /**
  * The path of a YAML file; the id of a lesson; a file URL, such as `new URL('./my.yaml', import.meta.url)`; or the text

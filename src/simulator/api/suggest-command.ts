@@ -1,9 +1,9 @@
 import { relative } from 'node:path';
-import { launchCommand } from '../../common/api/launcher.js';
-import { formatDuration } from '../../common/base/time.js';
-import { quoteArgument, quoteHandlerCommand } from '../../common/text/shell.js';
-import { localServer } from '../../servers/local-postgres/option.js';
-import type { LimitOptions } from '../../servers/postgres/limit-options.js';
+import { launchCommand } from '../../common/api/launcher.ts';
+import { formatDuration } from '../../common/base/time.ts';
+import { quoteArgument, quoteHandlerCommand } from '../../common/text/shell.ts';
+import { localServer } from '../../servers/local-postgres/option.ts';
+import type { LimitOptions } from '../../servers/postgres/limit-options.ts';
 
 const userVariableName = /^(?!npm_)[a-z]\w*$/i;
 const fromFirstQuestionMark = /\?(.*)/s;

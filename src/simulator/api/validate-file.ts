@@ -1,13 +1,13 @@
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { parseCourseFile } from '../../course/course-file/load-course.js';
-import { parseServiceFile } from '../../verify/api/load-service.js';
-import { checkFile, composeFileError } from '../load/load.js';
-import type { ScenarioFile } from '../load/scenario-files.js';
-import type { ValidatedFile } from '../report/errors/validation.js';
-import { detectFileKind } from '../scenario/expand/definitions.js';
-import { findMissingColumns } from '../scenario/missing-columns.js';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import { parseCourseFile } from '../../course/course-file/load-course.ts';
+import { parseServiceFile } from '../../verify/api/load-service.ts';
+import { checkFile, composeFileError } from '../load/load.ts';
+import type { ScenarioFile } from '../load/scenario-files.ts';
+import type { ValidatedFile } from '../report/errors/validation.ts';
+import { detectFileKind } from '../scenario/expand/definitions.ts';
+import { findMissingColumns } from '../scenario/missing-columns.ts';
 
 const courseFileName = /(?:^|[/\\])course\.ya?ml$/;
 const scenarioKey = /^(?:steps|branches):/m;

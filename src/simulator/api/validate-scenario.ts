@@ -1,10 +1,10 @@
 import { platform } from '#platform';
-import { checkOptions, checkSignal } from '../../common/api/arguments.js';
-import { fileDocument } from '../report/errors/validation.js';
-import { resolveSource } from './scenario-source.js';
-import type { ScenarioSource } from './scenario-types.js';
-import { validateFile } from './validate-file.js';
-import type { ValidateOptions, ValidationResult } from './validation-types.js';
+import { checkOptions, checkSignal } from '../../common/api/arguments.ts';
+import { fileDocument } from '../report/errors/validation.ts';
+import { resolveSource } from './scenario-source.ts';
+import type { ScenarioSource } from './scenario-types.ts';
+import { validateFile } from './validate-file.ts';
+import type { ValidateOptions, ValidationResult } from './validation-types.ts';
 
 export async function checkAndValidate(source: ScenarioSource, options: ValidateOptions): Promise<ValidationResult> {
   const { target, read } = resolveSource(source);

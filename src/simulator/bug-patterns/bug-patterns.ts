@@ -1,11 +1,11 @@
 // Identifies bug patterns in a history consumer. A pattern only explains a violation; the invariants decide the
 // verdict.
 
-import type { CheckedInvariant } from '../engine/run.js';
-import type { EvidenceCode } from '../invariants/registry.js';
-import type { TraceEvent } from '../trace/event.js';
-import { type Delivery, extractDeliveries } from './deliveries.js';
-import { type DeliveryBug, detectBug } from './detectors.js';
+import type { CheckedInvariant } from '../engine/run.ts';
+import type { EvidenceCode } from '../invariants/registry.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import { type Delivery, extractDeliveries } from './deliveries.ts';
+import { type DeliveryBug, detectBug } from './detectors.ts';
 
 /** Bugs that can be detected only from a violated invariant, keyed by evidence code. */
 const bugsByEvidence = {

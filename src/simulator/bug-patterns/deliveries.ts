@@ -1,11 +1,11 @@
-import { isSqlOperation, type Outcome } from '../../common/model/names.js';
-import { type LogRecord, recordName } from '../../common/model/record.js';
-import type { TableRole } from '../../common/model/sql.js';
-import { decodeHistoryEvent } from '../programs/history/repository.js';
-import type { DatabaseInfo, OperationDone, RecordRef, RunNote, TraceEvent } from '../trace/event.js';
-import { fetchedRecords } from '../trace/fetched-records.js';
-import type { RowsCommitted } from '../trace/store-event.js';
-import { columnType, type ValueType } from '../trace/values/value-type.js';
+import { isSqlOperation, type Outcome } from '../../common/model/names.ts';
+import { type LogRecord, recordName } from '../../common/model/record.ts';
+import type { TableRole } from '../../common/model/sql.ts';
+import { decodeHistoryEvent } from '../programs/history/repository.ts';
+import type { DatabaseInfo, OperationDone, RecordRef, RunNote, TraceEvent } from '../trace/event.ts';
+import { fetchedRecords } from '../trace/fetched-records.ts';
+import type { RowsCommitted } from '../trace/store-event.ts';
+import { columnType, type ValueType } from '../trace/values/value-type.ts';
 
 /** What a history consumer did with one record. */
 export interface Delivery {

@@ -1,10 +1,10 @@
 // Detects common history consumer bugs in a single delivery.
 
-import { isApplied } from '../../common/model/names.js';
-import { closesSession, parseRowCount, uniqueViolation } from '../../common/model/sql.js';
-import type { OperationDone } from '../trace/event.js';
-import { isSameValue } from '../trace/values/value-type.js';
-import type { Delivery } from './deliveries.js';
+import { isApplied } from '../../common/model/names.ts';
+import { closesSession, parseRowCount, uniqueViolation } from '../../common/model/sql.ts';
+import type { OperationDone } from '../trace/event.ts';
+import { isSameValue } from '../trace/values/value-type.ts';
+import type { Delivery } from './deliveries.ts';
 
 export type DeliveryBug =
   | 'offset-as-key'

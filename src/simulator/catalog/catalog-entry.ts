@@ -1,12 +1,12 @@
-import { declaredName, listDeclared } from '../../common/model/instance-name.js';
-import { listConditions } from '../../common/model/survives.js';
-import { programs } from '../programs/registry.js';
-import { withFormerNames } from '../scenario/former-names.js';
-import { isScalable } from '../scenario/generate/instances.js';
-import type { Scenario } from '../scenario/scenario.js';
-import type { CatalogEntry, TestedProgram } from './course.js';
-import { type AuthoredQuestion, courseQuestions } from './questions.js';
-import { listShownConditions } from './taught-conditions.js';
+import { declaredName, listDeclared } from '../../common/model/instance-name.ts';
+import { listConditions } from '../../common/model/survives.ts';
+import { programs } from '../programs/registry.ts';
+import { withFormerNames } from '../scenario/former-names.ts';
+import { isScalable } from '../scenario/generate/instances.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { CatalogEntry, TestedProgram } from './course.ts';
+import { type AuthoredQuestion, courseQuestions } from './questions.ts';
+import { listShownConditions } from './taught-conditions.ts';
 
 export function toCatalogEntry({ id, title, teaches, processes, actors, branches, challenge }: Scenario): CatalogEntry {
   const defaults = processes.map(({ variant }) => variant);

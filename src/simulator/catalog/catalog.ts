@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import type { CatalogEntry } from './course.js';
+import type { CatalogEntry } from './course.ts';
 
 const { files } = platform;
 

@@ -1,8 +1,8 @@
 // Suggests what to do after a lesson or challenge in a course.
 
-import type { Language } from '../../common/model/text.js';
-import { wordings } from '../messages/wordings.js';
-import { type Course, chapterEntries, isChallenge, pathStops, stopEntries } from './course.js';
+import type { Language } from '../../common/model/text.ts';
+import { wordings } from '../messages/wordings.ts';
+import { type Course, chapterEntries, isChallenge, pathStops, stopEntries } from './course.ts';
 
 export interface Suggestion {
   /** The command without the leading `inbox-sim`. */

@@ -1,6 +1,6 @@
-import type { Condition } from '../../common/model/survives.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { CourseQuestion } from './questions.js';
+import type { Condition } from '../../common/model/survives.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { CourseQuestion } from './questions.ts';
 
 /** A lesson or a challenge in the index that the build writes, so that `list` need not parse YAML. */
 export interface CatalogEntry {

@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import type { Course } from './course.js';
+import type { Course } from './course.ts';
 
 const { files } = platform;
 

@@ -1,7 +1,7 @@
 // How stored progress identifies a question. The browser page also imports this file, so it must not use `platform`.
 
-import { fnv1a } from '../../common/base/fnv.js';
-import type { LocalText } from '../../common/model/text.js';
+import { fnv1a } from '../../common/base/fnv.ts';
+import type { LocalText } from '../../common/model/text.ts';
 
 /** A multiple-choice question as its author wrote it. `right` is the 1-based number of the correct answer. */
 export interface AuthoredQuestion {

@@ -1,10 +1,10 @@
 // A lesson teaches a condition by showing it in its steps.
 
-import { limits } from '../../common/base/limits.js';
-import { isError } from '../../common/model/fault.js';
-import { CONDITIONS, type Condition } from '../../common/model/survives.js';
-import type { Scenario, Step } from '../scenario/scenario.js';
-import { type Course, pathStops } from './course.js';
+import { limits } from '../../common/base/limits.ts';
+import { isError } from '../../common/model/fault.ts';
+import { CONDITIONS, type Condition } from '../../common/model/survives.ts';
+import type { Scenario, Step } from '../scenario/scenario.ts';
+import { type Course, pathStops } from './course.ts';
 
 type Lesson = Pick<Scenario, 'processes' | 'actors' | 'branches'>;
 

@@ -1,16 +1,16 @@
 import { Argument, type Command, Option } from 'commander';
-import { exitCodesHelp } from '../../cli/help.js';
-import { cliMessages } from '../../cli/messages/cli-messages.js';
-import { languageOption } from '../../cli/shared-options.js';
+import { exitCodesHelp } from '../../cli/help.ts';
+import { cliMessages } from '../../cli/messages/cli-messages.ts';
+import { languageOption } from '../../cli/shared-options.ts';
 import {
   entryOption,
   type ModuleFlags,
   moduleOption,
   withModuleFlag,
-} from '../../javascript/commands/module-option.js';
-import { simulatorMessages } from '../messages/simulator-messages.js';
-import type { ShowFlags } from './show.js';
-import type { ValidateFlags } from './validate.js';
+} from '../../javascript/commands/module-option.ts';
+import { simulatorMessages } from '../messages/simulator-messages.ts';
+import type { ShowFlags } from './show.ts';
+import type { ValidateFlags } from './validate.ts';
 
 export function addShow(program: Command, setExitCode: (code: number) => void): void {
   const { help } = simulatorMessages();
@@ -20,7 +20,7 @@ export function addShow(program: Command, setExitCode: (code: number) => void): 
     .argument('<scenario>', cliMessages().help.shared.scenario)
     .addOption(languageOption())
     .action(async (scenario: string, flags: ShowFlags) =>
-      setExitCode(await (await import('./show.js')).show(scenario, flags)),
+      setExitCode(await (await import('./show.ts')).show(scenario, flags)),
     );
 }
 
@@ -39,7 +39,7 @@ export function addValidate(program: Command, setExitCode: (code: number) => voi
     .addOption(entryOption())
     .addHelpText('after', exitCodesHelp(help.exitCodes.validate))
     .action(async (paths: string[], flags: ValidateFlags & ModuleFlags) => {
-      const start = async () => (await import('./validate.js')).validate(paths, flags);
+      const start = async () => (await import('./validate.ts')).validate(paths, flags);
       setExitCode(await withModuleFlag(flags, { target: null, showsConsole: false }, start));
     });
 }
@@ -53,6 +53,6 @@ export function addSchema(program: Command, setExitCode: (code: number) => void)
       new Argument('[kind]', help.schema.kind).choices(['scenario', 'service', 'course']).default('scenario'),
     )
     .action(async (kind: 'scenario' | 'service' | 'course') =>
-      setExitCode(await (await import('./schema.js')).schema(kind)),
+      setExitCode(await (await import('./schema.ts')).schema(kind)),
     );
 }

@@ -1,8 +1,8 @@
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { commonMessages, fileErrorText } from '../../common/messages/common-messages.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
+import { commonMessages, fileErrorText } from '../../common/messages/common-messages.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
 
 export interface FolderEntry {
   readonly path: string;

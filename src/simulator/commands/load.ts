@@ -1,11 +1,11 @@
-import { withoutSignalHandlers } from '../../cli/interrupt.js';
-import { writeStderr } from '../../cli/stderr.js';
-import { detectDiagnosticLayout } from '../../cli/terminal/terminal.js';
-import type { Diagnostic } from '../../common/model/diagnostic.js';
-import type { Language } from '../../common/model/text.js';
-import { type LoadedScenario, loadFile, type WarningOptions } from '../load/load.js';
-import type { ScenarioFile } from '../load/scenario-files.js';
-import type { ProgramFlags } from './external-handler/program-options.js';
+import { withoutSignalHandlers } from '../../cli/interrupt.ts';
+import { writeStderr } from '../../cli/stderr.ts';
+import { detectDiagnosticLayout } from '../../cli/terminal/terminal.ts';
+import type { Diagnostic } from '../../common/model/diagnostic.ts';
+import type { Language } from '../../common/model/text.ts';
+import { type LoadedScenario, loadFile, type WarningOptions } from '../load/load.ts';
+import type { ScenarioFile } from '../load/scenario-files.ts';
+import type { ProgramFlags } from './external-handler/program-options.ts';
 
 /** Loads a scenario without printing its warnings. @throws UsageError if it has errors. */
 export function loadQuietly(file: ScenarioFile, lang: Language, options: WarningOptions): Promise<LoadedScenario> {

@@ -1,8 +1,8 @@
-import { openNamedOutput } from '../../cli/files/named-output.js';
-import { type Output, standardOutput } from '../../cli/output.js';
-import { PromptCancelled } from '../../cli/terminal/prompt-cancelled.js';
-import { explainError } from '../run/error-texts.js';
-import type { ScenarioCommand, ScenarioFlags } from './scenario-command.js';
+import { openNamedOutput } from '../../cli/files/named-output.ts';
+import { type Output, standardOutput } from '../../cli/output.ts';
+import { PromptCancelled } from '../../cli/terminal/prompt-cancelled.ts';
+import { explainError } from '../run/error-texts.ts';
+import type { ScenarioCommand, ScenarioFlags } from './scenario-command.ts';
 
 /**
  * Calls `write` with stdout or the `--out` file, and returns the exit code. Turns errors of the run into messages for

@@ -1,9 +1,9 @@
-import { startEngine } from '../../cli/engine.js';
-import type { ForceFlag } from '../../cli/files/named-output.js';
-import { resolveLanguage } from '../../cli/terminal/terminal.js';
-import type { Language } from '../../common/model/text.js';
-import type { EngineOptions, PostgresEngine } from '../../servers/engine.js';
-import { readScenario, type ScenarioFile } from '../load/scenario-files.js';
+import { startEngine } from '../../cli/engine.ts';
+import type { ForceFlag } from '../../cli/files/named-output.ts';
+import { resolveLanguage } from '../../cli/terminal/terminal.ts';
+import type { Language } from '../../common/model/text.ts';
+import type { EngineOptions, PostgresEngine } from '../../servers/engine.ts';
+import { readScenario, type ScenarioFile } from '../load/scenario-files.ts';
 
 export interface ScenarioFlags extends EngineOptions, ForceFlag {
   readonly lang?: string;

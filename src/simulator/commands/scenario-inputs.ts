@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
-import { customCourse } from '../catalog/current-course.js';
-import type { LoadedScenario } from '../load/load.js';
+import { customCourse } from '../catalog/current-course.ts';
+import type { LoadedScenario } from '../load/load.ts';
 
 /** The paths of the scenario and its SQL and included files. No output may overwrite them. */
 export function scenarioInputPaths({ file, scenario }: Pick<LoadedScenario, 'file' | 'scenario'>): string[] {

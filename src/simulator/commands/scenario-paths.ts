@@ -1,20 +1,20 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
-import { expandWindowsWildcards } from '../../cli/files/wildcards.js';
-import { isYaml } from '../../cli/files/yaml-name.js';
-import { cliMessages } from '../../cli/messages/cli-messages.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { findSimilarNames } from '../../common/yaml/nearest.js';
-import { catalog } from '../catalog/catalog.js';
-import { testCases } from '../catalog/check-lessons.js';
-import { courseEntries } from '../catalog/course.js';
-import { customCourse, resolveLesson } from '../catalog/current-course.js';
-import { readScenario, type ScenarioFile } from '../load/scenario-files.js';
-import { simulatorMessages } from '../messages/simulator-messages.js';
-import { detectFileKind } from '../scenario/expand/definitions.js';
-import { isFolder, listRecursively } from './folder-search.js';
+import { expandWindowsWildcards } from '../../cli/files/wildcards.ts';
+import { isYaml } from '../../cli/files/yaml-name.ts';
+import { cliMessages } from '../../cli/messages/cli-messages.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { findSimilarNames } from '../../common/yaml/nearest.ts';
+import { catalog } from '../catalog/catalog.ts';
+import { testCases } from '../catalog/check-lessons.ts';
+import { courseEntries } from '../catalog/course.ts';
+import { customCourse, resolveLesson } from '../catalog/current-course.ts';
+import { readScenario, type ScenarioFile } from '../load/scenario-files.ts';
+import { simulatorMessages } from '../messages/simulator-messages.ts';
+import { detectFileKind } from '../scenario/expand/definitions.ts';
+import { isFolder, listRecursively } from './folder-search.ts';
 
 const globOptions = { ignore: '**/node_modules/**', expandDirectories: false };
 

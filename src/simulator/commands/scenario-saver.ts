@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { fileOutput } from '../../cli/output.js';
-import { UsageError } from '../../common/model/errors.js';
-import type { Language } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { Counterexample } from '../../explore/counterexample/counterexample.js';
-import { exploreWordings } from '../../explore/messages/explore-wordings.js';
-import { simulatorMessages } from '../messages/simulator-messages.js';
+import { fileOutput } from '../../cli/output.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import type { Language } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { Counterexample } from '../../explore/counterexample/counterexample.ts';
+import { exploreWordings } from '../../explore/messages/explore-wordings.ts';
+import { simulatorMessages } from '../messages/simulator-messages.ts';
 
 /** Saves the steps of `play` or `run --step` as a scenario file. */
 export class ScenarioSaver {

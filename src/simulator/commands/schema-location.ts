@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { platform } from '#platform';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { simulatorMessages } from '../messages/simulator-messages.js';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { simulatorMessages } from '../messages/simulator-messages.ts';
 
 /** The JSON Schema of the scenario language. The build generates it from the grammar. */
 export const schemaFile = platform.files.packagePath('dist/scenario.schema.json');

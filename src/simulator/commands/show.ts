@@ -1,9 +1,9 @@
-import { withoutSignalHandlers } from '../../cli/interrupt.js';
-import { standardOutput } from '../../cli/output.js';
-import { detectDisplay, resolveLanguage } from '../../cli/terminal/terminal.js';
-import { readScenario } from '../load/scenario-files.js';
-import { renderScript } from '../report/listing/script.js';
-import { loadAndWarn } from './load.js';
+import { withoutSignalHandlers } from '../../cli/interrupt.ts';
+import { standardOutput } from '../../cli/output.ts';
+import { detectDisplay, resolveLanguage } from '../../cli/terminal/terminal.ts';
+import { readScenario } from '../load/scenario-files.ts';
+import { renderScript } from '../report/listing/script.ts';
+import { loadAndWarn } from './load.ts';
 
 export interface ShowFlags {
   readonly lang?: string;

@@ -1,22 +1,22 @@
 import { resolve } from 'node:path';
-import { exitCodes } from '../../cli/exit-codes.js';
-import { scenarioIdIn } from '../../cli/files/scenario-id.js';
-import { withoutSignalHandlers } from '../../cli/interrupt.js';
-import { standardOutput } from '../../cli/output.js';
-import { detectDiagnosticLayout, resolveLanguage } from '../../cli/terminal/terminal.js';
-import { withLauncher } from '../../common/api/launcher.js';
-import { findSourceRange } from '../../common/yaml/rewrite.js';
-import { validateFile } from '../api/validate-file.js';
-import { diagnoseScenario } from '../diagnosis/scenario.js';
-import { parseFile } from '../load/load.js';
+import { exitCodes } from '../../cli/exit-codes.ts';
+import { scenarioIdIn } from '../../cli/files/scenario-id.ts';
+import { withoutSignalHandlers } from '../../cli/interrupt.ts';
+import { standardOutput } from '../../cli/output.ts';
+import { detectDiagnosticLayout, resolveLanguage } from '../../cli/terminal/terminal.ts';
+import { withLauncher } from '../../common/api/launcher.ts';
+import { findSourceRange } from '../../common/yaml/rewrite.ts';
+import { validateFile } from '../api/validate-file.ts';
+import { diagnoseScenario } from '../diagnosis/scenario.ts';
+import { parseFile } from '../load/load.ts';
 import {
   isValid,
   renderValidation,
   renderValidationJson,
   type ValidatedFile,
   warningCount,
-} from '../report/errors/validation.js';
-import { expandTargets, readTarget } from './scenario-paths.js';
+} from '../report/errors/validation.ts';
+import { expandTargets, readTarget } from './scenario-paths.ts';
 
 export interface ValidateFlags {
   readonly format: 'text' | 'json';

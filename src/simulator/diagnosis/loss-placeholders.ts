@@ -1,12 +1,12 @@
 // A sentence in a challenge's `losses` is dropped if one of its placeholders has no value.
 
-import type { Diagnostic } from '../../common/model/diagnostic.js';
-import { getJsonField, parseJson } from '../../common/model/json.js';
-import { findSourceRange } from '../../common/yaml/rewrite.js';
-import { requestTexts } from '../programs/request.js';
-import { lossPlaceholder } from '../scenario/challenge.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { withPlaceholders } from '../scenario/warnings/written-ids.js';
+import type { Diagnostic } from '../../common/model/diagnostic.ts';
+import { getJsonField, parseJson } from '../../common/model/json.ts';
+import { findSourceRange } from '../../common/yaml/rewrite.ts';
+import { requestTexts } from '../programs/request.ts';
+import { lossPlaceholder } from '../scenario/challenge.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { withPlaceholders } from '../scenario/warnings/written-ids.ts';
 
 /** Warns of each placeholder that no record and no request can fill in. `text` is the scenario's source. */
 export function diagnoseLosses(text: string, scenario: Scenario): Diagnostic[] {

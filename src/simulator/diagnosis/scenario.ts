@@ -1,17 +1,17 @@
 // Adds the diagnosis of inline code and of `losses` to the diagnostics of a scenario file. The loader does not do this itself, because
 // `runScenario()` returns its warnings, and users store them.
 
-import type { Diagnostic } from '../../common/model/diagnostic.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { findBlockRole } from '../programs/inline/commands.js';
-import { diagnoseCode } from '../programs/inline/diagnosis/diagnose.js';
-import { type CodeHint, describeHint, locateHint } from '../programs/inline/diagnosis/hint.js';
-import { type CodeBlock, listCodeBlocks } from '../scenario/code-blocks.js';
-import { locateLines } from '../scenario/link/code.js';
-import type { LoadResult } from '../scenario/load.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { diagnoseLosses } from './loss-placeholders.js';
-import { describeScope } from './scope.js';
+import type { Diagnostic } from '../../common/model/diagnostic.ts';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import { findBlockRole } from '../programs/inline/commands.ts';
+import { diagnoseCode } from '../programs/inline/diagnosis/diagnose.ts';
+import { type CodeHint, describeHint, locateHint } from '../programs/inline/diagnosis/hint.ts';
+import { type CodeBlock, listCodeBlocks } from '../scenario/code-blocks.ts';
+import { locateLines } from '../scenario/link/code.ts';
+import type { LoadResult } from '../scenario/load.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { diagnoseLosses } from './loss-placeholders.ts';
+import { describeScope } from './scope.ts';
 
 /** Returns the known errors and warnings too. A file that was valid stays valid. */
 export function diagnoseScenario(

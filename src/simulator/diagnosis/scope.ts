@@ -1,8 +1,8 @@
-import { findDeclared } from '../../common/model/instance-name.js';
-import { isJsonObject, parseJson } from '../../common/model/json.js';
-import type { CodeScope } from '../json-trace/page-challenge.js';
-import type { ChallengePart } from '../scenario/challenge.js';
-import type { Scenario } from '../scenario/scenario.js';
+import { findDeclared } from '../../common/model/instance-name.ts';
+import { isJsonObject, parseJson } from '../../common/model/json.ts';
+import type { CodeScope } from '../json-trace/page-challenge.ts';
+import type { ChallengePart } from '../scenario/challenge.ts';
+import type { Scenario } from '../scenario/scenario.ts';
 
 /** Lists the names that the code of a process can use. */
 export function describeScope(

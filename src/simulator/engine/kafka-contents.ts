@@ -1,14 +1,14 @@
-import { type Instant, scenarioStart } from '../../common/base/time.js';
-import { effectOnRequest } from '../../common/model/fault.js';
-import type { LogRecord } from '../../common/model/record.js';
-import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
-import type { ConfigValues, TopicSpec } from '../scenario/setup.js';
-import { FaultPlan } from './operations/fault-plan.js';
-import { Actor } from './participants/actor.js';
-import { NoValue } from './participants/memory.js';
-import { Recorder } from './recorder.js';
-import { describeParticipants } from './world/participant-info.js';
-import { Servers } from './world/servers.js';
+import { type Instant, scenarioStart } from '../../common/base/time.ts';
+import { effectOnRequest } from '../../common/model/fault.ts';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { BranchSpec, Scenario, Step } from '../scenario/scenario.ts';
+import type { ConfigValues, TopicSpec } from '../scenario/setup.ts';
+import { FaultPlan } from './operations/fault-plan.ts';
+import { Actor } from './participants/actor.ts';
+import { NoValue } from './participants/memory.ts';
+import { Recorder } from './recorder.ts';
+import { describeParticipants } from './world/participant-info.ts';
+import { Servers } from './world/servers.ts';
 
 /** The broker's contents before the first real client connects. */
 export interface KafkaContents {

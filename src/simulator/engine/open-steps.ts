@@ -1,9 +1,9 @@
-import { groupBy } from '../../common/base/groups.js';
-import type { Step } from '../scenario/scenario.js';
-import type { TraceEvent } from '../trace/event.js';
-import { eventsOf } from '../trace/steps.js';
-import type { FaultPlan } from './operations/fault-plan.js';
-import type { WaitingCalls } from './world/waiting-calls.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { Step } from '../scenario/scenario.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import { eventsOf } from '../trace/steps.ts';
+import type { FaultPlan } from './operations/fault-plan.ts';
+import type { WaitingCalls } from './world/waiting-calls.ts';
 
 export interface OpenStep {
   readonly number: number;

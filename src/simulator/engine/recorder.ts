@@ -1,16 +1,16 @@
-import { defaultEventIdPath, type EventIdPaths } from '../../common/model/event-id.js';
-import type { InvariantName } from '../../common/model/names.js';
-import type { LoggedError, UncaughtError } from '../../common/model/program-module.js';
-import type { NewRecord } from '../../common/model/record.js';
-import type { SqlValue } from '../../common/model/sql.js';
-import type { CustomInvariantInfo } from '../invariants/custom-invariant.js';
-import type { DataInvariantSpec } from '../invariants/data/spec.js';
-import { InvariantMonitor } from '../invariants/registry.js';
-import type { RecordConcluded, TraceEvent } from '../trace/event.js';
-import type { MissingValue } from '../trace/missing-value.js';
-import { type GroupInfo, topicsOf } from '../trace/world-event.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { SessionLog } from './session-log.js';
+import { defaultEventIdPath, type EventIdPaths } from '../../common/model/event-id.ts';
+import type { InvariantName } from '../../common/model/names.ts';
+import type { LoggedError, UncaughtError } from '../../common/model/program-module.ts';
+import type { NewRecord } from '../../common/model/record.ts';
+import type { SqlValue } from '../../common/model/sql.ts';
+import type { CustomInvariantInfo } from '../invariants/custom-invariant.ts';
+import type { DataInvariantSpec } from '../invariants/data/spec.ts';
+import { InvariantMonitor } from '../invariants/registry.ts';
+import type { RecordConcluded, TraceEvent } from '../trace/event.ts';
+import type { MissingValue } from '../trace/missing-value.ts';
+import { type GroupInfo, topicsOf } from '../trace/world-event.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { SessionLog } from './session-log.ts';
 
 /**
  * PostgreSQL's message for an unexpected error. Scenario authors need it, but it stays out of the trace because

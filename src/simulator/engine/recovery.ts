@@ -1,18 +1,18 @@
 // Work that is missing after the drain may only be waiting for a lease, a backoff or a poller's next batch. Recovery lets
 // time pass before that work counts as lost.
 
-import { limits } from '../../common/base/limits.js';
-import { findUnreadEvents } from '../invariants/data/in-transit.js';
-import type { NamedVerdict } from '../invariants/registry.js';
-import { findSqlIntervals, mayProgressWithTime } from '../scenario/clock-use.js';
-import type { BranchSpec, Scenario } from '../scenario/scenario.js';
-import type { TraceEvent } from '../trace/event.js';
-import { eventsOf } from '../trace/steps.js';
-import type { WorldState } from '../trace/world-state.js';
-import { FaultPlan } from './operations/fault-plan.js';
-import type { Process } from './participants/process.js';
-import { runUnits } from './steps/run-process.js';
-import type { World } from './world/world.js';
+import { limits } from '../../common/base/limits.ts';
+import { findUnreadEvents } from '../invariants/data/in-transit.ts';
+import type { NamedVerdict } from '../invariants/registry.ts';
+import { findSqlIntervals, mayProgressWithTime } from '../scenario/clock-use.ts';
+import type { BranchSpec, Scenario } from '../scenario/scenario.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import { eventsOf } from '../trace/steps.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import { FaultPlan } from './operations/fault-plan.ts';
+import type { Process } from './participants/process.ts';
+import { runUnits } from './steps/run-process.ts';
+import type { World } from './world/world.ts';
 
 export interface RecoveryHooks {
   /** Lets participants other than processes react to the time that just passed. */

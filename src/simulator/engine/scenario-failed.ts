@@ -1,5 +1,5 @@
-import type { EngineBroken, LimitExceeded } from '../../servers/postgres/database.js';
-import type { MissingValue } from '../trace/missing-value.js';
+import type { EngineBroken, LimitExceeded } from '../../servers/postgres/database.ts';
+import type { MissingValue } from '../trace/missing-value.ts';
 
 /** A problem in a scenario, which src/simulator/report formats as text. `message` comes from PostgreSQL. */
 export type ScenarioProblem =

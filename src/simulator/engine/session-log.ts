@@ -1,10 +1,10 @@
-import { parseRowCount, type RowChange } from '../../common/model/sql.js';
-import type { SessionResult } from '../../servers/postgres/database.js';
-import { isString, someCodeToken } from '../../servers/postgres/sql/code.js';
-import { describeStatement } from '../../servers/postgres/sql/statement.js';
-import { usesTransactionIds } from '../../servers/postgres/sql/transaction-ids.js';
-import type { TraceEvent } from '../trace/event.js';
-import { maxUncommittedRows, type SessionHistory, type TransactionChange } from '../trace/session-history.js';
+import { parseRowCount, type RowChange } from '../../common/model/sql.ts';
+import type { SessionResult } from '../../servers/postgres/database.ts';
+import { isString, someCodeToken } from '../../servers/postgres/sql/code.ts';
+import { describeStatement } from '../../servers/postgres/sql/statement.ts';
+import { usesTransactionIds } from '../../servers/postgres/sql/transaction-ids.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import { maxUncommittedRows, type SessionHistory, type TransactionChange } from '../trace/session-history.ts';
 
 /** The part of a `Connection` that the log reads. */
 export interface LoggedConnection {

@@ -1,12 +1,12 @@
-import { LimitExceeded } from '../../servers/postgres/database.js';
-import type { StepAnswer } from '../invariants/violations/checked-run.js';
-import type { CustomInvariantSpec } from '../scenario/setup.js';
-import { queryInvariant } from './expectations/custom-invariants.js';
-import { ExpectationChecker } from './expectations/expectation-checker.js';
-import { Recorder } from './recorder.js';
-import { ScenarioFailed } from './scenario-failed.js';
-import { StepRunner } from './step-runner.js';
-import { World, type WorldOptions } from './world/world.js';
+import { LimitExceeded } from '../../servers/postgres/database.ts';
+import type { StepAnswer } from '../invariants/violations/checked-run.ts';
+import type { CustomInvariantSpec } from '../scenario/setup.ts';
+import { queryInvariant } from './expectations/custom-invariants.ts';
+import { ExpectationChecker } from './expectations/expectation-checker.ts';
+import { Recorder } from './recorder.ts';
+import { ScenarioFailed } from './scenario-failed.ts';
+import { StepRunner } from './step-runner.ts';
+import { World, type WorldOptions } from './world/world.ts';
 
 /**
  * Reruns a branch and executes the invariant queries after each step that may change their results. The main run omits

@@ -1,12 +1,12 @@
 // The part of no-phantom-event about consumers that read records before their transactions commit.
 
-import { type PartitionOffset, recordName } from '../../common/model/record.js';
-import { fetchedRecords } from '../trace/fetched-records.js';
-import { topicsOf } from '../trace/world-event.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './checked-event.js';
-import { type Evidence, newDictionary } from './invariant.js';
-import { isAbortedOrAbandoned, isCommittedRecord } from './transactions.js';
+import { type PartitionOffset, recordName } from '../../common/model/record.ts';
+import { fetchedRecords } from '../trace/fetched-records.ts';
+import { topicsOf } from '../trace/world-event.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { type Evidence, newDictionary } from './invariant.ts';
+import { isAbortedOrAbandoned, isCommittedRecord } from './transactions.ts';
 
 interface DirtyRead {
   readonly group: string;

@@ -1,12 +1,12 @@
-import { isSqlOperation } from '../../common/model/names.js';
-import { recordName } from '../../common/model/record.js';
-import type { RecordRef } from '../trace/event.js';
-import { fetchedRecords } from '../trace/fetched-records.js';
-import type { StoredRecord } from '../trace/partition-state.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './checked-event.js';
-import { type EvidenceArgs, newDictionary } from './invariant.js';
-import { recordKey } from './record-key.js';
+import { isSqlOperation } from '../../common/model/names.ts';
+import { recordName } from '../../common/model/record.ts';
+import type { RecordRef } from '../trace/event.ts';
+import { fetchedRecords } from '../trace/fetched-records.ts';
+import type { StoredRecord } from '../trace/partition-state.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { type EvidenceArgs, newDictionary } from './invariant.ts';
+import { recordKey } from './record-key.ts';
 
 // Finds the record that blocks a group. It is not always at the committed offset, because a later record can fail the
 // whole batch. Actors may report no outcomes, so the record is inferred from their errors and rows.

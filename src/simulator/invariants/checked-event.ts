@@ -1,4 +1,4 @@
-import type { TraceEvent } from '../trace/event.js';
+import type { TraceEvent } from '../trace/event.ts';
 
 /**
  * Which event kinds are passed to the invariants. They see every event's effect on the world regardless. When adding a

@@ -1,10 +1,10 @@
-import { isApplied } from '../../common/model/names.js';
-import { partitionKey, recordName } from '../../common/model/record.js';
-import { isAborted, type PartitionState } from '../trace/partition-state.js';
-import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from './findings.js';
-import { affectsForwarding, type ForwardingState, isSentToRetry, trackForwarding } from './forwarded-records.js';
-import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
-import { type LateWrites, newLateWrites, trackLateWrites } from './late-writes.js';
+import { isApplied } from '../../common/model/names.ts';
+import { partitionKey, recordName } from '../../common/model/record.ts';
+import { isAborted, type PartitionState } from '../trace/partition-state.ts';
+import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from './findings.ts';
+import { affectsForwarding, type ForwardingState, isSentToRetry, trackForwarding } from './forwarded-records.ts';
+import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.ts';
+import { type LateWrites, newLateWrites, trackLateWrites } from './late-writes.ts';
 
 const texts = {
   explanation: {

@@ -1,7 +1,7 @@
-import { type LocalText, toOneLine } from '../../common/model/text.js';
-import type { QueryAnswered } from '../trace/store-event.js';
-import { addEvidence, newFindings, toVerdict } from './findings.js';
-import type { EvidenceTexts, Invariant } from './invariant.js';
+import { type LocalText, toOneLine } from '../../common/model/text.ts';
+import type { QueryAnswered } from '../trace/store-event.ts';
+import { addEvidence, newFindings, toVerdict } from './findings.ts';
+import type { EvidenceTexts, Invariant } from './invariant.ts';
 
 export const customEvidence = {
   'query-found-rows': ({ en = '', ru = '', row }) => {

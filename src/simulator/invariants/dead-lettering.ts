@@ -1,13 +1,13 @@
 // The part of no-lost-event about groups with a dead-letter topic.
 
-import { isApplied } from '../../common/model/names.js';
-import type { LogRecord } from '../../common/model/record.js';
-import type { GroupInfo } from '../trace/event.js';
-import type { StoredRecord } from '../trace/partition-state.js';
-import { topicsOf } from '../trace/world-event.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './checked-event.js';
-import { forgetTruncated, recordKey } from './record-key.js';
+import { isApplied } from '../../common/model/names.ts';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { GroupInfo } from '../trace/event.ts';
+import type { StoredRecord } from '../trace/partition-state.ts';
+import { topicsOf } from '../trace/world-event.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { forgetTruncated, recordKey } from './record-key.ts';
 
 /**
  * Whether each record without an event id was ever applied, keyed by group and record. This cannot be derived from the

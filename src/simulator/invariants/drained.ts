@@ -1,21 +1,21 @@
-import { parseJson } from '../../common/model/json.js';
-import { isApplied } from '../../common/model/names.js';
-import { recordName } from '../../common/model/record.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { GroupInfo } from '../trace/event.js';
-import { fetchedRecords } from '../trace/fetched-records.js';
-import { isAborted, type PartitionState } from '../trace/partition-state.js';
-import { restartPosition } from '../trace/restart-position.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { WriteTarget } from '../trace/write-targets.js';
-import { findBlockingRecord, newRecordErrors, type RecordErrors, trackRecordErrors } from './blocking-record.js';
-import type { CheckedEvent } from './checked-event.js';
-import { listSuccessors } from './data/replaced-groups.js';
-import { addEvidence, newFindings, toVerdict } from './findings.js';
-import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionary } from './invariant.js';
-import { groupLogs } from './read-offsets.js';
-import { forgetTruncated, recordKey } from './record-key.js';
-import { openTransactions } from './transactions.js';
+import { parseJson } from '../../common/model/json.ts';
+import { isApplied } from '../../common/model/names.ts';
+import { recordName } from '../../common/model/record.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { GroupInfo } from '../trace/event.ts';
+import { fetchedRecords } from '../trace/fetched-records.ts';
+import { isAborted, type PartitionState } from '../trace/partition-state.ts';
+import { restartPosition } from '../trace/restart-position.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { WriteTarget } from '../trace/write-targets.ts';
+import { findBlockingRecord, newRecordErrors, type RecordErrors, trackRecordErrors } from './blocking-record.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { listSuccessors } from './data/replaced-groups.ts';
+import { addEvidence, newFindings, toVerdict } from './findings.ts';
+import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionary } from './invariant.ts';
+import { groupLogs } from './read-offsets.ts';
+import { forgetTruncated, recordKey } from './record-key.ts';
+import { openTransactions } from './transactions.ts';
 
 /** `module` is the process that has received the record, if it runs a function, and `entry` if it runs a service. */
 function describeStall({ module, entry, defect }: Partial<Record<'module' | 'entry' | 'defect', string>>): LocalText {

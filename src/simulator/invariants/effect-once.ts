@@ -1,5 +1,5 @@
-import { addEvidence, newFindings, toVerdict } from './findings.js';
-import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
+import { addEvidence, newFindings, toVerdict } from './findings.ts';
+import type { BuiltInInvariant, InvariantTexts } from './invariant.ts';
 
 const texts = {
   explanation: {

@@ -1,15 +1,15 @@
 // The part of no-lost-event for topics that declare replicas. A new leader may be missing any record, but that is a
 // loss only if the record was acknowledged. Otherwise the producer knows that it must resend.
 
-import { type PartitionOffset, recordName } from '../../common/model/record.js';
-import type { OperationDone, RecordRef } from '../trace/event.js';
-import type { RecordAppended } from '../trace/store-event.js';
-import { topicsOf } from '../trace/world-event.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './checked-event.js';
-import { addEvidence, type Findings } from './findings.js';
-import { newDictionary } from './invariant.js';
-import { isAbortedOrAbandoned } from './transactions.js';
+import { type PartitionOffset, recordName } from '../../common/model/record.ts';
+import type { OperationDone, RecordRef } from '../trace/event.ts';
+import type { RecordAppended } from '../trace/store-event.ts';
+import { topicsOf } from '../trace/world-event.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { addEvidence, type Findings } from './findings.ts';
+import { newDictionary } from './invariant.ts';
+import { isAbortedOrAbandoned } from './transactions.ts';
 
 interface SentRecord extends PartitionOffset {
   readonly event: string;

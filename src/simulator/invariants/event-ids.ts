@@ -1,7 +1,7 @@
 // A row and a record can spell one event id differently: for example, a `uuid` column prints it in lowercase.
 
-import { canonicalValue, type ValueType } from '../trace/values/value-type.js';
-import type { WorldState } from '../trace/world-state.js';
+import { canonicalValue, type ValueType } from '../trace/values/value-type.ts';
+import type { WorldState } from '../trace/world-state.ts';
 
 /** Returns the spellings that records use for an id from a column of this type, or the id itself if it has no record. */
 export type SpellingLookup = (id: string, type: ValueType) => readonly string[];

@@ -1,5 +1,5 @@
-import { limits } from '../../common/base/limits.js';
-import type { Evidence, Verdict } from './invariant.js';
+import { limits } from '../../common/base/limits.ts';
+import type { Evidence, Verdict } from './invariant.ts';
 
 /** Collects evidence for a verdict. `exercised` is true once the invariant has had something to check. */
 export interface Findings<Code extends string> {

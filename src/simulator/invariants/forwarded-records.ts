@@ -1,14 +1,14 @@
 // The parts of contiguous-checkpoint about consumers that resolve a record by writing to Kafka.
 
-import { partitionKey } from '../../common/model/record.js';
-import type { GroupInfo, ParticipantInfo } from '../trace/event.js';
-import { fetchedRecords } from '../trace/fetched-records.js';
-import type { StoredRecord } from '../trace/partition-state.js';
-import { topicsOf } from '../trace/world-event.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './checked-event.js';
-import { groupLogs } from './read-offsets.js';
-import { isCommittedRecord } from './transactions.js';
+import { partitionKey } from '../../common/model/record.ts';
+import type { GroupInfo, ParticipantInfo } from '../trace/event.ts';
+import { fetchedRecords } from '../trace/fetched-records.ts';
+import type { StoredRecord } from '../trace/partition-state.ts';
+import { topicsOf } from '../trace/world-event.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { groupLogs } from './read-offsets.ts';
+import { isCommittedRecord } from './transactions.ts';
 
 /**
  * A stream processor's progress in one partition since its last start or seek. A stream processor is a transactional

@@ -1,12 +1,12 @@
 // The driver-independent part of the repository contract: the outcome must match what the delivery committed and what
 // the database replied. An external handler may order its calls freely, retry, and run other queries.
 
-import type { Outcome } from '../../common/model/names.js';
-import type { TableRole } from '../../common/model/sql.js';
-import type { OperationDone } from '../trace/event.js';
-import type { RowsCommitted } from '../trace/store-event.js';
-import { canonicalValue, isSameValue, type ValueType } from '../trace/values/value-type.js';
-import type { WorldState } from '../trace/world-state.js';
+import type { Outcome } from '../../common/model/names.ts';
+import type { TableRole } from '../../common/model/sql.ts';
+import type { OperationDone } from '../trace/event.ts';
+import type { RowsCommitted } from '../trace/store-event.ts';
+import { canonicalValue, isSameValue, type ValueType } from '../trace/values/value-type.ts';
+import type { WorldState } from '../trace/world-state.ts';
 
 /** The events that got a new row in one commit, by table role. */
 export type NewRowEvents = Partial<Record<TableRole, { readonly id: string; readonly type: ValueType }[]>>;

@@ -1,7 +1,7 @@
-import { partitionKey } from '../../common/model/record.js';
-import type { RecordAppended } from '../trace/store-event.js';
-import type { CheckedEvent } from './checked-event.js';
-import { noOwner } from './record-key.js';
+import { partitionKey } from '../../common/model/record.ts';
+import type { RecordAppended } from '../trace/store-event.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { noOwner } from './record-key.ts';
 
 interface HeldRecord {
   readonly appended: RecordAppended;

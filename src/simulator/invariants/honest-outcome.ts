@@ -1,7 +1,7 @@
-import { isApplied } from '../../common/model/names.js';
-import { recordName } from '../../common/model/record.js';
-import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
-import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
+import { isApplied } from '../../common/model/names.ts';
+import { recordName } from '../../common/model/record.ts';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.ts';
+import type { BuiltInInvariant, InvariantTexts } from './invariant.ts';
 
 const texts = {
   explanation: {

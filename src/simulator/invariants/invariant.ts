@@ -1,8 +1,8 @@
-import type { InvariantName, InvariantVerdict } from '../../common/model/names.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { Observation } from '../trace/event.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './checked-event.js';
+import type { InvariantName, InvariantVerdict } from '../../common/model/names.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Observation } from '../trace/event.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { CheckedEvent } from './checked-event.ts';
 
 export type EvidenceArgs = Readonly<Record<string, string>>;
 

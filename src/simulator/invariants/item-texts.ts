@@ -1,4 +1,4 @@
-import type { LocalText } from '../../common/model/text.js';
+import type { LocalText } from '../../common/model/text.ts';
 
 // Evidence shows an item as its value, as `-` if it is absent, or as `+` if only its presence is known.
 

@@ -1,11 +1,11 @@
 // Numbers the writes of each item and works out which version a read returned. Shared by `read-your-writes` and
 // `monotonic-reads`.
 
-import type { ItemRead, ItemWrite } from '../../common/model/item.js';
-import type { SqlValue } from '../../common/model/sql.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './checked-event.js';
-import { type Interest, newDictionary } from './invariant.js';
+import type { ItemRead, ItemWrite } from '../../common/model/item.ts';
+import type { SqlValue } from '../../common/model/sql.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { type Interest, newDictionary } from './invariant.ts';
 
 /** An item's versions count from 1, in the order in which the server applied the writes. 0 is the initial state. */
 export interface ItemVersions {

@@ -1,14 +1,14 @@
-import { sourceEventOf } from '../../common/model/sql.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './checked-event.js';
-import { eventKey, findBySourceId } from './event-ids.js';
-import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
-import { type HeldRecords, releaseRecords } from './held-records.js';
-import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionary } from './invariant.js';
-import { listModuleWrites } from './module-writes.js';
-import { placeText, withPlaceKind } from './place-kind.js';
-import { groupLogs } from './read-offsets.js';
-import { newRetryOrder, type RetryOrder, trackRetryOrder } from './retry-order.js';
+import { sourceEventOf } from '../../common/model/sql.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { eventKey, findBySourceId } from './event-ids.ts';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.ts';
+import { type HeldRecords, releaseRecords } from './held-records.ts';
+import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionary } from './invariant.ts';
+import { listModuleWrites } from './module-writes.ts';
+import { placeText, withPlaceKind } from './place-kind.ts';
+import { groupLogs } from './read-offsets.ts';
+import { newRetryOrder, type RetryOrder, trackRetryOrder } from './retry-order.ts';
 
 const texts = {
   explanation: {

@@ -1,13 +1,13 @@
 // The part of contiguous-checkpoint for handler modules. A module may batch or skip a record, so neither its return nor a
 // missing row shows that a commit is early. A write for the record after the commit does.
 
-import { recordName } from '../../common/model/record.js';
-import type { OperationDone, RecordRef } from '../trace/event.js';
-import { fetchedRecords } from '../trace/fetched-records.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './checked-event.js';
-import { type EvidenceArgs, newDictionary } from './invariant.js';
-import { findEventColumn, listModuleWrites } from './module-writes.js';
+import { recordName } from '../../common/model/record.ts';
+import type { OperationDone, RecordRef } from '../trace/event.ts';
+import { fetchedRecords } from '../trace/fetched-records.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { type EvidenceArgs, newDictionary } from './invariant.ts';
+import { findEventColumn, listModuleWrites } from './module-writes.ts';
 
 interface Delivery {
   readonly record: RecordRef;

@@ -1,7 +1,7 @@
-import type { TableRows } from '../trace/table-rows.js';
-import type { WorldState } from '../trace/world-state.js';
-import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
-import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
+import type { TableRows } from '../trace/table-rows.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.ts';
+import type { BuiltInInvariant, InvariantTexts } from './invariant.ts';
 
 const texts = {
   explanation: {

@@ -1,16 +1,16 @@
 // Compares an external handler's results with those of the built-in variant on the same records without faults.
 // Scenarios do not list this invariant: it is added to every run with an external handler.
 
-import { isApplied } from '../../common/model/names.js';
-import { type LogRecord, recordName } from '../../common/model/record.js';
-import type { Row, RowChange, SqlValue } from '../../common/model/sql.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { RecordConcluded, TraceEvent } from '../trace/event.js';
-import { fetchedRecords } from '../trace/fetched-records.js';
-import { canonicalValue, columnType, isSameValue } from '../trace/values/value-type.js';
-import type { WorldState } from '../trace/world-state.js';
-import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from './findings.js';
-import type { EvidenceArgs, EvidenceTexts, Verdict } from './invariant.js';
+import { isApplied } from '../../common/model/names.ts';
+import { type LogRecord, recordName } from '../../common/model/record.ts';
+import type { Row, RowChange, SqlValue } from '../../common/model/sql.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { RecordConcluded, TraceEvent } from '../trace/event.ts';
+import { fetchedRecords } from '../trace/fetched-records.ts';
+import { canonicalValue, columnType, isSameValue } from '../trace/values/value-type.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from './findings.ts';
+import type { EvidenceArgs, EvidenceTexts, Verdict } from './invariant.ts';
 
 export const matchesBuiltIn = 'matches-built-in';
 

@@ -1,14 +1,14 @@
 // Finds topics whose records lack the event ids that the invariants need. Used both when a scenario is loaded and after
 // a run.
 
-import { defaultEventIdPath, type EventIdPaths, guessEventIdPath } from '../../common/model/event-id.js';
-import type { InvariantName } from '../../common/model/names.js';
-import type { NewRecord } from '../../common/model/record.js';
-import type { GroupInfo } from '../trace/event.js';
-import { topicsOf } from '../trace/world-event.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { DataInvariantSpec } from './data/spec.js';
-import { invariantTraits } from './registry.js';
+import { defaultEventIdPath, type EventIdPaths, guessEventIdPath } from '../../common/model/event-id.ts';
+import type { InvariantName } from '../../common/model/names.ts';
+import type { NewRecord } from '../../common/model/record.ts';
+import type { GroupInfo } from '../trace/event.ts';
+import { topicsOf } from '../trace/world-event.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { DataInvariantSpec } from './data/spec.ts';
+import { invariantTraits } from './registry.ts';
 
 export interface TopicContents {
   readonly name: string;

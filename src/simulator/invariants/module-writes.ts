@@ -1,10 +1,10 @@
 // Attributes the durable writes of a handler module to events.
 
-import type { OperationDone } from '../trace/event.js';
-import type { RowsCommitted } from '../trace/store-event.js';
-import type { TableRows } from '../trace/table-rows.js';
-import type { WorldState } from '../trace/world-state.js';
-import { createSpellingLookup } from './event-ids.js';
+import type { OperationDone } from '../trace/event.ts';
+import type { RowsCommitted } from '../trace/store-event.ts';
+import type { TableRows } from '../trace/table-rows.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import { createSpellingLookup } from './event-ids.ts';
 
 export interface ModuleWrite {
   /** Null if the write has no event id. */

@@ -1,6 +1,6 @@
-import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
-import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
-import { readPhrase, valueNote } from './item-texts.js';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.ts';
+import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.ts';
+import { readPhrase, valueNote } from './item-texts.ts';
 import {
   findVersionRead,
   type ItemVersions,
@@ -9,7 +9,7 @@ import {
   readText,
   trackWrites,
   withoutOperationIds,
-} from './item-versions.js';
+} from './item-versions.ts';
 
 const texts = {
   explanation: {

@@ -1,4 +1,4 @@
-import type { InvariantTexts } from './invariant.js';
+import type { InvariantTexts } from './invariant.ts';
 
 export const texts = {
   explanation: {

@@ -1,16 +1,16 @@
-import { type PartitionOffset, partitionKey, recordName } from '../../common/model/record.js';
-import { sourceEventOf } from '../../common/model/sql.js';
-import type { GroupInfo } from '../trace/event.js';
-import { restartPosition } from '../trace/restart-position.js';
-import { topicsOf } from '../trace/world-event.js';
-import type { WorldState } from '../trace/world-state.js';
+import { type PartitionOffset, partitionKey, recordName } from '../../common/model/record.ts';
+import { sourceEventOf } from '../../common/model/sql.ts';
+import type { GroupInfo } from '../trace/event.ts';
+import { restartPosition } from '../trace/restart-position.ts';
+import { topicsOf } from '../trace/world-event.ts';
+import type { WorldState } from '../trace/world-state.ts';
 import {
   findDeadLettered,
   isOutcomeWithoutId,
   type OutcomesWithoutId,
   trackOutcomeWithoutId,
   unreadableRecords,
-} from './dead-lettering.js';
+} from './dead-lettering.ts';
 import {
   checkElections,
   type Elections,
@@ -18,11 +18,11 @@ import {
   mayAcknowledge,
   newElections,
   trackElections,
-} from './elections.js';
-import { createSpellingLookup } from './event-ids.js';
-import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
-import { type BuiltInInvariant, type Evidence, newDictionary } from './invariant.js';
-import { texts } from './no-lost-event-texts.js';
+} from './elections.ts';
+import { createSpellingLookup } from './event-ids.ts';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.ts';
+import { type BuiltInInvariant, type Evidence, newDictionary } from './invariant.ts';
+import { texts } from './no-lost-event-texts.ts';
 import {
   compactionStep,
   deletionStep,
@@ -32,10 +32,10 @@ import {
   stepMovedPast,
   trackReadOffsets,
   wasReadBeforeRun,
-} from './read-offsets.js';
-import { checkRowRecords, newRowRecords, type RowRecords, trackRowRecords } from './row-records.js';
-import { type SourceRows, trackSourceRows } from './source-rows.js';
-import { isAbortedOrAbandoned, isCommittedRecord } from './transactions.js';
+} from './read-offsets.ts';
+import { checkRowRecords, newRowRecords, type RowRecords, trackRowRecords } from './row-records.ts';
+import { type SourceRows, trackSourceRows } from './source-rows.ts';
+import { isAbortedOrAbandoned, isCommittedRecord } from './transactions.ts';
 
 type Code = keyof typeof texts.evidence;
 

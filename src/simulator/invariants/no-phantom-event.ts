@@ -1,17 +1,17 @@
-import { recordName } from '../../common/model/record.js';
-import { sourceEventOf } from '../../common/model/sql.js';
+import { recordName } from '../../common/model/record.ts';
+import { sourceEventOf } from '../../common/model/sql.ts';
 import {
   type DirtyReads,
   findAbortedEffects,
   mayReadDirty,
   newDirtyReads,
   trackDirtyReads,
-} from './aborted-effects.js';
-import { eventKey, findBySourceId } from './event-ids.js';
-import { addEvidence, newFindings, toVerdict } from './findings.js';
-import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
-import { requiredRecordsByRow } from './row-records.js';
-import { isCommittedRecord } from './transactions.js';
+} from './aborted-effects.ts';
+import { eventKey, findBySourceId } from './event-ids.ts';
+import { addEvidence, newFindings, toVerdict } from './findings.ts';
+import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.ts';
+import { requiredRecordsByRow } from './row-records.ts';
+import { isCommittedRecord } from './transactions.ts';
 
 const texts = {
   explanation: {

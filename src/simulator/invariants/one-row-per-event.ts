@@ -1,6 +1,6 @@
-import { addEvidence, newFindings, toVerdict } from './findings.js';
-import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
-import { timesInRussian } from './russian-times.js';
+import { addEvidence, newFindings, toVerdict } from './findings.ts';
+import type { BuiltInInvariant, InvariantTexts } from './invariant.ts';
+import { timesInRussian } from './russian-times.ts';
 
 const texts = {
   explanation: {

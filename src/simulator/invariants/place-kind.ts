@@ -1,7 +1,7 @@
 // A topic, a table and a group can have the same name, so a message must say which one it means.
 
-import type { LocalText } from '../../common/model/text.js';
-import type { Evidence } from './invariant.js';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Evidence } from './invariant.ts';
 
 const russianNouns: Readonly<Record<string, string>> = { topic: 'топике', table: 'таблице', group: 'группе' };
 

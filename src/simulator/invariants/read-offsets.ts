@@ -1,15 +1,15 @@
 // The part of no-lost-event that tracks which records each group can still read.
 
-import { type PartitionOffset, partitionKey } from '../../common/model/record.js';
-import type { GroupInfo } from '../trace/event.js';
-import { polledRecords } from '../trace/fetched-records.js';
-import { restartPosition } from '../trace/restart-position.js';
-import { isInitialOffset } from '../trace/store-event.js';
-import { topicsOf } from '../trace/world-event.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './checked-event.js';
-import { newDictionary } from './invariant.js';
-import { noOwner, recordKey } from './record-key.js';
+import { type PartitionOffset, partitionKey } from '../../common/model/record.ts';
+import type { GroupInfo } from '../trace/event.ts';
+import { polledRecords } from '../trace/fetched-records.ts';
+import { restartPosition } from '../trace/restart-position.ts';
+import { isInitialOffset } from '../trace/store-event.ts';
+import { topicsOf } from '../trace/world-event.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { newDictionary } from './invariant.ts';
+import { noOwner, recordKey } from './record-key.ts';
 
 type PartitionRef = Omit<PartitionOffset, 'offset'>;
 

@@ -1,5 +1,5 @@
-import { type LogRecord, recordName } from '../../common/model/record.js';
-import type { LogTruncated } from '../trace/store-event.js';
+import { type LogRecord, recordName } from '../../common/model/record.ts';
+import type { LogTruncated } from '../trace/store-event.ts';
 
 /** Takes the place of the group in the key of a record or a partition, for data that all groups share. */
 export const noOwner = '';

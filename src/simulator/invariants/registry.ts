@@ -1,18 +1,18 @@
-import { INVARIANTS, type InvariantName } from '../../common/model/names.js';
-import type { Language } from '../../common/model/text.js';
-import type { Observation, TraceEvent } from '../trace/event.js';
-import { WorldState } from '../trace/world-state.js';
-import { isCheckedEvent } from './checked-event.js';
-import { contiguousCheckpoint } from './contiguous-checkpoint.js';
-import { type CheckTime, type CustomInvariantInfo, createCustomInvariant, customEvidence } from './custom-invariant.js';
-import { inTransitTexts } from './data/in-transit.js';
-import { createDataInvariant, type DataEvidenceCode, dataEvidence } from './data/registry.js';
-import type { DataInvariantSpec } from './data/spec.js';
-import { drained } from './drained.js';
-import { effectOnce } from './effect-once.js';
-import { type EvidenceTrait, evidenceTraits } from './evidence-traits.js';
-import { newFindings, toVerdict } from './findings.js';
-import { honestOutcome } from './honest-outcome.js';
+import { INVARIANTS, type InvariantName } from '../../common/model/names.ts';
+import type { Language } from '../../common/model/text.ts';
+import type { Observation, TraceEvent } from '../trace/event.ts';
+import { WorldState } from '../trace/world-state.ts';
+import { isCheckedEvent } from './checked-event.ts';
+import { contiguousCheckpoint } from './contiguous-checkpoint.ts';
+import { type CheckTime, type CustomInvariantInfo, createCustomInvariant, customEvidence } from './custom-invariant.ts';
+import { inTransitTexts } from './data/in-transit.ts';
+import { createDataInvariant, type DataEvidenceCode, dataEvidence } from './data/registry.ts';
+import type { DataInvariantSpec } from './data/spec.ts';
+import { drained } from './drained.ts';
+import { effectOnce } from './effect-once.ts';
+import { type EvidenceTrait, evidenceTraits } from './evidence-traits.ts';
+import { newFindings, toVerdict } from './findings.ts';
+import { honestOutcome } from './honest-outcome.ts';
 import type {
   EvidenceArgs,
   EvidenceTexts,
@@ -21,16 +21,16 @@ import type {
   InvariantTexts,
   InvariantTraits,
   Verdict,
-} from './invariant.js';
-import { keyOrder } from './key-order.js';
-import { markerWithRow } from './marker-with-row.js';
-import { type MatchEvidenceCode, matchEvidence } from './matches-built-in.js';
-import { monotonicReads } from './monotonic-reads.js';
-import { noLostEvent } from './no-lost-event.js';
-import { noPhantomEvent } from './no-phantom-event.js';
-import { oneRowPerEvent } from './one-row-per-event.js';
-import { readYourWrites } from './read-your-writes.js';
-import { repositoryContract } from './repository-contract.js';
+} from './invariant.ts';
+import { keyOrder } from './key-order.ts';
+import { markerWithRow } from './marker-with-row.ts';
+import { type MatchEvidenceCode, matchEvidence } from './matches-built-in.ts';
+import { monotonicReads } from './monotonic-reads.ts';
+import { noLostEvent } from './no-lost-event.ts';
+import { noPhantomEvent } from './no-phantom-event.ts';
+import { oneRowPerEvent } from './one-row-per-event.ts';
+import { readYourWrites } from './read-your-writes.ts';
+import { repositoryContract } from './repository-contract.ts';
 
 /** Every invariant, in the order in which reports list them. */
 const builtInInvariants = {

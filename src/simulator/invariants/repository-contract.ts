@@ -1,9 +1,9 @@
-import { externalHandlerVariantName } from '../../common/model/external-handler.js';
-import { isApplied, isSqlOperation } from '../../common/model/names.js';
-import { recordName } from '../../common/model/record.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './checked-event.js';
-import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
+import { externalHandlerVariantName } from '../../common/model/external-handler.ts';
+import { isApplied, isSqlOperation } from '../../common/model/names.ts';
+import { recordName } from '../../common/model/record.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.ts';
 import {
   allowsOutcome,
   findNewRowEvents,
@@ -11,8 +11,8 @@ import {
   type NewRowEvents,
   newHandlerProgress,
   trackStatement,
-} from './handler-contract.js';
-import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
+} from './handler-contract.ts';
+import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.ts';
 
 const texts = {
   explanation: {

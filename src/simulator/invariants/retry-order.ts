@@ -1,8 +1,8 @@
-import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './checked-event.js';
-import { createSpellingLookup } from './event-ids.js';
-import { addEvidence, type Findings, newFindings } from './findings.js';
-import { newDictionary } from './invariant.js';
+import type { WorldState } from '../trace/world-state.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { createSpellingLookup } from './event-ids.ts';
+import { addEvidence, type Findings, newFindings } from './findings.ts';
+import { newDictionary } from './invariant.ts';
 
 // The part of key-order that tracks an event through a retry or dead-letter topic. A different group reads that topic,
 // so the order is visible only at a shared destination: a table, an external system or the consumers' database.

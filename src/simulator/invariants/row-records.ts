@@ -1,16 +1,16 @@
 // Tracks outbox rows that a relay turns into several records, or into records with different ids: a fan-out, or a
 // record plus its tombstone.
 
-import { extractEventId } from '../../common/model/event-id.js';
-import { type OutboxRow, type PublishOptions, toRecords } from '../../common/model/outbox-records.js';
-import type { NewRecord } from '../../common/model/record.js';
-import { sourceEventOf } from '../../common/model/sql.js';
-import type { RowsCommitted } from '../trace/store-event.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './checked-event.js';
-import { type TopicHistory, trackTopic } from './data/topic-events.js';
-import { newDictionary } from './invariant.js';
-import { isAbortedOrAbandoned } from './transactions.js';
+import { extractEventId } from '../../common/model/event-id.ts';
+import { type OutboxRow, type PublishOptions, toRecords } from '../../common/model/outbox-records.ts';
+import type { NewRecord } from '../../common/model/record.ts';
+import { sourceEventOf } from '../../common/model/sql.ts';
+import type { RowsCommitted } from '../trace/store-event.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import type { CheckedEvent } from './checked-event.ts';
+import { type TopicHistory, trackTopic } from './data/topic-events.ts';
+import { newDictionary } from './invariant.ts';
+import { isAbortedOrAbandoned } from './transactions.ts';
 
 /** A record that must be published for an outbox row. */
 export interface RequiredRecord {

@@ -1,7 +1,7 @@
-import { sourceEventOf } from '../../common/model/sql.js';
-import type { RowsCommitted } from '../trace/store-event.js';
-import type { ValueType } from '../trace/values/value-type.js';
-import type { WorldState } from '../trace/world-state.js';
+import { sourceEventOf } from '../../common/model/sql.ts';
+import type { RowsCommitted } from '../trace/store-event.ts';
+import type { ValueType } from '../trace/values/value-type.ts';
+import type { WorldState } from '../trace/world-state.ts';
 
 /** Every event that has ever had a row in a `source` table. */
 export type SourceRows = Record<string, SourceRow>;

@@ -1,8 +1,8 @@
 // Helpers that invariants use to check Kafka transaction state. A transaction counts as committed or aborted as soon as
 // the coordinator decides, even if its marker cannot be written yet.
 
-import type { PartitionOffset } from '../../common/model/record.js';
-import type { WorldState } from '../trace/world-state.js';
+import type { PartitionOffset } from '../../common/model/record.ts';
+import type { WorldState } from '../trace/world-state.ts';
 
 /** Whether the record's transaction is aborted, or can only be aborted because its producer has crashed. */
 export function isAbortedOrAbandoned(world: WorldState, record: PartitionOffset): boolean {

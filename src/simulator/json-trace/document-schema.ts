@@ -1,7 +1,7 @@
-import { OUTCOMES, VERDICTS } from '../../common/model/names.js';
-import { kafkaChangesSchema, kafkaFinalSchema } from './kafka-document.js';
-import { pictureDefinitions } from './picture-schema.js';
-import { count, countOrNull, list, map, object, ref, text, textOrNull } from './schema-parts.js';
+import { OUTCOMES, VERDICTS } from '../../common/model/names.ts';
+import { kafkaChangesSchema, kafkaFinalSchema } from './kafka-document.ts';
+import { pictureDefinitions } from './picture-schema.ts';
+import { count, countOrNull, list, map, object, ref, text, textOrNull } from './schema-parts.ts';
 
 const partitionNumber = { pattern: '^[0-9]+$' };
 /** With acks=0 a producer reports offset -1. */

@@ -1,7 +1,7 @@
-import type { InvariantVerdict, Outcome } from '../../common/model/names.js';
-import type { Picture } from '../picture/picture.js';
-import type { ClientView, ServerView } from '../trace/event.js';
-import type { KafkaChangesDocument, KafkaFinalDocument } from './kafka-document.js';
+import type { InvariantVerdict, Outcome } from '../../common/model/names.ts';
+import type { Picture } from '../picture/picture.ts';
+import type { ClientView, ServerView } from '../trace/event.ts';
+import type { KafkaChangesDocument, KafkaFinalDocument } from './kafka-document.ts';
 
 /**
  * The JSON output of a run. `version` increases when an existing property changes or is removed; new properties may

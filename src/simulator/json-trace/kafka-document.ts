@@ -1,8 +1,8 @@
 // The parts of the JSON trace about transactions, pauses, compaction and replicas, with their JSON Schema. A list that
 // would be empty is absent.
 
-import type { PartitionOffset } from '../../common/model/record.js';
-import { count, countOrNull, list, object, text } from './schema-parts.js';
+import type { PartitionOffset } from '../../common/model/record.ts';
+import { count, countOrNull, list, object, text } from './schema-parts.ts';
 
 interface PartitionName {
   readonly topic: string;

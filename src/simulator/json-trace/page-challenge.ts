@@ -1,8 +1,8 @@
 // The data available to a challenge page before PostgreSQL starts.
 
-import type { FaultKind } from '../../common/model/fault.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { ScheduleBoard } from '../picture/schedule-board.js';
+import type { FaultKind } from '../../common/model/fault.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { ScheduleBoard } from '../picture/schedule-board.ts';
 
 /** The names that the code of a process can use. */
 export interface CodeScope {

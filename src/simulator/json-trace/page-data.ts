@@ -1,7 +1,7 @@
-import type { Language, LocalText } from '../../common/model/text.js';
-import type { PictureEnd } from '../picture/picture.js';
-import type { TraceDocument } from './document.js';
-import type { PageChallenge } from './page-challenge.js';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import type { PictureEnd } from '../picture/picture.ts';
+import type { TraceDocument } from './document.ts';
+import type { PageChallenge } from './page-challenge.ts';
 
 /** The data embedded in a page. It is packed in the `#data` element: read it with `unpackJson`. */
 export interface PageData {

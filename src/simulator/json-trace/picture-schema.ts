@@ -1,6 +1,6 @@
-import { OUTCOMES, VERDICTS } from '../../common/model/names.js';
-import { TABLE_ROLES } from '../../common/model/sql.js';
-import { count, countOrNull, list, object, ref, text, textOrNull } from './schema-parts.js';
+import { OUTCOMES, VERDICTS } from '../../common/model/names.ts';
+import { TABLE_ROLES } from '../../common/model/sql.ts';
+import { count, countOrNull, list, object, ref, text, textOrNull } from './schema-parts.ts';
 
 const orNull = (schema: object) => ({ oneOf: [{ type: 'null' }, schema] });
 const flag = { type: 'boolean' };

@@ -1,6 +1,6 @@
-import type { Picture } from '../picture/picture.js';
-import type { TraceDocument } from './document.js';
-import { derivePicture } from './old-picture/moments.js';
+import type { Picture } from '../picture/picture.ts';
+import type { TraceDocument } from './document.ts';
+import { derivePicture } from './old-picture/moments.ts';
 
 /** One picture for each branch. If an earlier release wrote the trace, the pictures are derived from its steps. */
 export function extractPictures(document: TraceDocument): Picture[] {

@@ -1,7 +1,7 @@
 // Checks a stored trace against its JSON Schema.
 
 import { Ajv, type ValidateFunction } from 'ajv';
-import { traceSchema } from './document-schema.js';
+import { traceSchema } from './document-schema.ts';
 
 export interface Mismatch {
   /** The path of the invalid value, such as `.steps[0].actor`. */

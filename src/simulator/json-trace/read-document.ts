@@ -1,8 +1,8 @@
-import { decodeText } from '../../common/base/encoding.js';
-import { limits } from '../../common/base/limits.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { TraceDocument } from './document.js';
-import { firstMismatch, type Mismatch } from './read-document-shape.js';
+import { decodeText } from '../../common/base/encoding.ts';
+import { limits } from '../../common/base/limits.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { TraceDocument } from './document.ts';
+import { firstMismatch, type Mismatch } from './read-document-shape.ts';
 
 /** The parsed trace, or an error message. The message does not include the file name. */
 export type TraceReadResult = { readonly document: TraceDocument } | { readonly problem: LocalText };

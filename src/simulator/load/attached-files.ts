@@ -1,10 +1,10 @@
 // A page has no file system, so the files that its scenario reads are embedded in it.
 
-import type { ReadFile } from '../../common/yaml/read-file.js';
-import { isSql } from '../../servers/postgres/migrations/tool.js';
-import { loadScenario } from '../scenario/load.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { relativeFileReader, type ScenarioFile } from './scenario-files.js';
+import type { ReadFile } from '../../common/yaml/read-file.ts';
+import { isSql } from '../../servers/postgres/migrations/tool.ts';
+import { loadScenario } from '../scenario/load.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { relativeFileReader, type ScenarioFile } from './scenario-files.ts';
 
 type AttachedFiles = NonNullable<ScenarioFile['attached']>;
 

@@ -1,16 +1,16 @@
-import { type Diagnostic, isEffectWarning, isWarning } from '../../common/model/diagnostic.js';
-import { UsageError } from '../../common/model/errors.js';
-import type { Language, LocalText } from '../../common/model/text.js';
-import { quoteArgument } from '../../common/text/shell.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { diagnoseBlocks } from '../diagnosis/scenario.js';
-import { simulatorMessages } from '../messages/simulator-messages.js';
-import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../report/errors/diagnostics.js';
-import { detectFileKind } from '../scenario/expand/definitions.js';
-import { explainErrors, loadScenario } from '../scenario/load.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { readAttached } from './attached-files.js';
-import { relativeFileReader, type ScenarioFile } from './scenario-files.js';
+import { type Diagnostic, isEffectWarning, isWarning } from '../../common/model/diagnostic.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import { quoteArgument } from '../../common/text/shell.ts';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import { diagnoseBlocks } from '../diagnosis/scenario.ts';
+import { simulatorMessages } from '../messages/simulator-messages.ts';
+import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../report/errors/diagnostics.ts';
+import { detectFileKind } from '../scenario/expand/definitions.ts';
+import { explainErrors, loadScenario } from '../scenario/load.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { readAttached } from './attached-files.ts';
+import { relativeFileReader, type ScenarioFile } from './scenario-files.ts';
 
 /** A valid scenario, with the file and the language that messages about it need. */
 export interface LoadedScenario {

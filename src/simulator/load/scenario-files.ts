@@ -1,17 +1,17 @@
 import { platform } from '#platform';
-import { decodeText, detectEncoding } from '../../common/base/encoding.js';
-import { limits } from '../../common/base/limits.js';
-import { commonMessages, fileErrorText } from '../../common/messages/common-messages.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { findSimilarNames } from '../../common/yaml/nearest.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { normalizeLineEnds } from '../../servers/postgres/sql/line-ends.js';
-import { bundledPath, catalog } from '../catalog/catalog.js';
-import { testCases } from '../catalog/check-lessons.js';
-import { customCourse } from '../catalog/current-course.js';
-import { simulatorMessages } from '../messages/simulator-messages.js';
-import type { ReadFile } from '../scenario/link/databases.js';
+import { decodeText, detectEncoding } from '../../common/base/encoding.ts';
+import { limits } from '../../common/base/limits.ts';
+import { commonMessages, fileErrorText } from '../../common/messages/common-messages.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { findSimilarNames } from '../../common/yaml/nearest.ts';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import { normalizeLineEnds } from '../../servers/postgres/sql/line-ends.ts';
+import { bundledPath, catalog } from '../catalog/catalog.ts';
+import { testCases } from '../catalog/check-lessons.ts';
+import { customCourse } from '../catalog/current-course.ts';
+import { simulatorMessages } from '../messages/simulator-messages.ts';
+import type { ReadFile } from '../scenario/link/databases.ts';
 
 const { files } = platform;
 

@@ -1,13 +1,13 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { UsageError } from '../../common/model/errors.js';
-import { quoteArgument } from '../../common/text/shell.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { findSimilarNames } from '../../common/yaml/nearest.js';
-import { simulatorMessages } from '../messages/simulator-messages.js';
-import { programOf, programs } from '../programs/registry.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { scenarioVariants, type VariantInfo } from '../scenario/variants.js';
-import { listVariantNames } from '../suite/cases.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { quoteArgument } from '../../common/text/shell.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { findSimilarNames } from '../../common/yaml/nearest.ts';
+import { simulatorMessages } from '../messages/simulator-messages.ts';
+import { programOf, programs } from '../programs/registry.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { scenarioVariants, type VariantInfo } from '../scenario/variants.ts';
+import { listVariantNames } from '../suite/cases.ts';
 
 /** @throws UsageError if a variant is given and neither the scenario nor one of its programs has it. */
 export function checkVariant(scenario: Scenario, variant: string | undefined): void {

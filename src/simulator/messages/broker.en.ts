@@ -1,7 +1,7 @@
 // Messages shared by `run` and `serve`. Import only types here: `serve` must start quickly.
 
-import type { MemberRemoved } from '../trace/group-event.js';
-import type { LogStartMoved } from '../trace/store-event.js';
+import type { MemberRemoved } from '../trace/group-event.ts';
+import type { LogStartMoved } from '../trace/store-event.ts';
 
 /** Messages about the broker's background activity. */
 export const brokerFacts = {

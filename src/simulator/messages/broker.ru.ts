@@ -1,4 +1,4 @@
-import type * as en from './broker.en.js';
+import type * as en from './broker.en.ts';
 
 export const brokerFacts = {
   groupRebalancing: (group, members) => `в группе ${group} идёт ребаланс${members && ` (участники: ${members})`}`,

@@ -1,4 +1,4 @@
-import type { BugPatternKind } from '../bug-patterns/bug-patterns.js';
+import type { BugPatternKind } from '../bug-patterns/bug-patterns.ts';
 
 export interface BugPatternText {
   /** A heading, without a final period. */

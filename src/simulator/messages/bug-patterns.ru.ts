@@ -1,4 +1,4 @@
-import type { bugPatterns as english } from './bug-patterns.en.js';
+import type { bugPatterns as english } from './bug-patterns.en.ts';
 
 export const bugPatterns = {
   'offset-as-key': {

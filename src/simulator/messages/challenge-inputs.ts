@@ -1,6 +1,6 @@
 // What a student reads about the generated inputs of a fix challenge.
 
-import type { Language } from '../../common/model/text.js';
+import type { Language } from '../../common/model/text.ts';
 
 const en = {
   heading: 'generated inputs',

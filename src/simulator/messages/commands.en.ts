@@ -1,6 +1,6 @@
-import { programFlag } from './program-flag.en.js';
-import { sandbox } from './sandbox.en.js';
-import { stepping } from './stepping.en.js';
+import { programFlag } from './program-flag.en.ts';
+import { sandbox } from './sandbox.en.ts';
+import { stepping } from './stepping.en.ts';
 
 const replay: Readonly<
   Record<

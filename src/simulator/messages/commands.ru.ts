@@ -1,7 +1,7 @@
-import type { en } from './commands.en.js';
-import { programFlag } from './program-flag.ru.js';
-import { sandbox } from './sandbox.ru.js';
-import { stepping } from './stepping.ru.js';
+import type { en } from './commands.en.ts';
+import { programFlag } from './program-flag.ru.ts';
+import { sandbox } from './sandbox.ru.ts';
+import { stepping } from './stepping.ru.ts';
 
 export const ru = {
   snapshotIsReadOnly: 'файл доступен только для чтения; чтобы перезаписать, добавьте --force',

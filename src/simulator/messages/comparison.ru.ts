@@ -1,4 +1,4 @@
-import type * as en from './comparison.en.js';
+import type * as en from './comparison.en.ts';
 
 export const comparison = {
   firstDifference: 'Первое различие',

@@ -1,9 +1,9 @@
-import { limits } from '../../common/base/limits.js';
-import type { FileProblem, ImpossibleFault } from '../../common/model/diagnostic.js';
-import type { Expected, NameKind, PlainExpectation } from '../../common/model/expected.js';
-import type { NotSimulatedReason, SettingConflict } from '../../common/model/kafka-setting.js';
-import { describeFound } from '../stored/words/warnings.js';
-import { yamlParts } from './diagnostic-yaml.en.js';
+import { limits } from '../../common/base/limits.ts';
+import type { FileProblem, ImpossibleFault } from '../../common/model/diagnostic.ts';
+import type { Expected, NameKind, PlainExpectation } from '../../common/model/expected.ts';
+import type { NotSimulatedReason, SettingConflict } from '../../common/model/kafka-setting.ts';
+import { describeFound } from '../stored/words/warnings.ts';
+import { yamlParts } from './diagnostic-yaml.en.ts';
 
 /** Each text follows the word "expected". */
 const plainExpectations: Readonly<Record<PlainExpectation, string>> = {

@@ -1,7 +1,7 @@
-import { limits } from '../../common/base/limits.js';
-import type { Expected } from '../../common/model/expected.js';
-import type * as en from './diagnostic-parts.en.js';
-import { yamlParts } from './diagnostic-yaml.ru.js';
+import { limits } from '../../common/base/limits.ts';
+import type { Expected } from '../../common/model/expected.ts';
+import type * as en from './diagnostic-parts.en.ts';
+import { yamlParts } from './diagnostic-yaml.ru.ts';
 
 const plainExpectations = {
   text: 'строка',

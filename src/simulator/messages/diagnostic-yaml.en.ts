@@ -1,6 +1,6 @@
-import { limits } from '../../common/base/limits.js';
-import type { OddCharacter, YamlProblem } from '../../common/model/diagnostic.js';
-import { formatCodePoint } from '../../common/text/code-point.js';
+import { limits } from '../../common/base/limits.ts';
+import type { OddCharacter, YamlProblem } from '../../common/model/diagnostic.ts';
+import { formatCodePoint } from '../../common/text/code-point.ts';
 
 /** Message fragments for YAML syntax errors. */
 export const yamlParts = {

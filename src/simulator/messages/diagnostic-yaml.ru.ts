@@ -1,6 +1,6 @@
-import { limits } from '../../common/base/limits.js';
-import { formatCodePoint } from '../../common/text/code-point.js';
-import type * as en from './diagnostic-yaml.en.js';
+import { limits } from '../../common/base/limits.ts';
+import { formatCodePoint } from '../../common/text/code-point.ts';
+import type * as en from './diagnostic-yaml.en.ts';
 
 /** Message fragments for YAML syntax errors. */
 export const yamlParts = {

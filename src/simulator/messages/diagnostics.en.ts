@@ -1,13 +1,13 @@
-import { limits } from '../../common/base/limits.js';
-import { pluralize } from '../../common/messages/pluralize.en.js';
-import type { DiagnosticArgs, DiagnosticCode } from '../../common/model/diagnostic.js';
-import { formatCodePoint } from '../../common/text/code-point.js';
-import { classifyUnrepeatable, type UnrepeatableKind } from '../../servers/postgres/sql/unrepeatable.js';
-import { aroundWarnings, warnings } from '../stored/words/warnings.js';
-import { parts } from './diagnostic-parts.en.js';
-import { describeMistakenWord } from './not-a-step.en.js';
-import { suite } from './suite.en.js';
-import { unsupportedSql } from './unsupported-sql.en.js';
+import { limits } from '../../common/base/limits.ts';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
+import type { DiagnosticArgs, DiagnosticCode } from '../../common/model/diagnostic.ts';
+import { formatCodePoint } from '../../common/text/code-point.ts';
+import { classifyUnrepeatable, type UnrepeatableKind } from '../../servers/postgres/sql/unrepeatable.ts';
+import { aroundWarnings, warnings } from '../stored/words/warnings.ts';
+import { parts } from './diagnostic-parts.en.ts';
+import { describeMistakenWord } from './not-a-step.en.ts';
+import { suite } from './suite.en.ts';
+import { unsupportedSql } from './unsupported-sql.en.ts';
 
 const repeatableAlternatives: Record<UnrepeatableKind, string> = {
   time: 'use now(), which follows the scenario clock, or a constant',

@@ -1,12 +1,12 @@
-import { limits } from '../../common/base/limits.js';
-import type { DiagnosticArgs } from '../../common/model/diagnostic.js';
-import { formatCodePoint } from '../../common/text/code-point.js';
-import { classifyUnrepeatable, type UnrepeatableKind } from '../../servers/postgres/sql/unrepeatable.js';
-import { parts } from './diagnostic-parts.ru.js';
-import type { en } from './diagnostics.en.js';
-import { describeMistakenWord } from './not-a-step.ru.js';
-import { suite } from './suite.ru.js';
-import { unsupportedSql } from './unsupported-sql.ru.js';
+import { limits } from '../../common/base/limits.ts';
+import type { DiagnosticArgs } from '../../common/model/diagnostic.ts';
+import { formatCodePoint } from '../../common/text/code-point.ts';
+import { classifyUnrepeatable, type UnrepeatableKind } from '../../servers/postgres/sql/unrepeatable.ts';
+import { parts } from './diagnostic-parts.ru.ts';
+import type { en } from './diagnostics.en.ts';
+import { describeMistakenWord } from './not-a-step.ru.ts';
+import { suite } from './suite.ru.ts';
+import { unsupportedSql } from './unsupported-sql.ru.ts';
 
 const repeatableAlternatives: Record<UnrepeatableKind, string> = {
   time: 'используйте now() (время по часам сценария) или константу',

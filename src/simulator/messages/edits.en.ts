@@ -1,5 +1,5 @@
-import type { FaultKind } from '../../common/model/fault.js';
-import { faultNames } from './fault-names.js';
+import type { FaultKind } from '../../common/model/fault.ts';
+import { faultNames } from './fault-names.ts';
 
 /** Messages about a run that the reader modified in the browser. */
 export const edits = {

@@ -1,5 +1,5 @@
-import type * as en from './edits.en.js';
-import { faultNames } from './fault-names.js';
+import type * as en from './edits.en.ts';
+import { faultNames } from './fault-names.ts';
 
 export const edits = {
   expectationDropped: 'Прогон продолжится без этой проверки.',

@@ -1,5 +1,5 @@
-import { formatLocation } from '../../common/model/place-text.js';
-import { notExercisedSentences } from '../invariants/registry.js';
+import { formatLocation } from '../../common/model/place-text.ts';
+import { notExercisedSentences } from '../invariants/registry.ts';
 
 /** Subjects of expectations that have no keyword in the scenario language. */
 export const subjects = {

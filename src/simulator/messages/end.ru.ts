@@ -1,6 +1,6 @@
-import { formatLocation } from '../../common/model/place-text.js';
-import { notExercisedSentences } from '../invariants/registry.js';
-import type * as en from './end.en.js';
+import { formatLocation } from '../../common/model/place-text.ts';
+import { notExercisedSentences } from '../invariants/registry.ts';
+import type * as en from './end.en.ts';
 
 export const subjects = {
   offset: (group, partition) => `offset группы ${group} в ${formatLocation(partition, 'ru', 'inside')}`,

@@ -1,8 +1,8 @@
-import { errorNote } from '../stored/words/warnings.js';
-import type { StopReason } from '../trace/end-event.js';
-import { adviseOnTransactionId } from './transaction-id-advice.js';
-import { renamedSchema, unsupportedReasons } from './unsupported-reasons.en.js';
-import { unsupportedSql } from './unsupported-sql.en.js';
+import { errorNote } from '../stored/words/warnings.ts';
+import type { StopReason } from '../trace/end-event.ts';
+import { adviseOnTransactionId } from './transaction-id-advice.ts';
+import { renamedSchema, unsupportedReasons } from './unsupported-reasons.en.ts';
+import { unsupportedSql } from './unsupported-sql.en.ts';
 
 const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
   'statement-time': (limit) => `a statement took longer than ${limit}`,

@@ -1,7 +1,7 @@
-import type * as en from './failure.en.js';
-import { adviseOnTransactionId } from './transaction-id-advice.js';
-import { renamedSchema, unsupportedReasons } from './unsupported-reasons.ru.js';
-import { unsupportedSql } from './unsupported-sql.ru.js';
+import type * as en from './failure.en.ts';
+import { adviseOnTransactionId } from './transaction-id-advice.ts';
+import { renamedSchema, unsupportedReasons } from './unsupported-reasons.ru.ts';
+import { unsupportedSql } from './unsupported-sql.ru.ts';
 
 /** Errors that stop a run. */
 export const failure = {

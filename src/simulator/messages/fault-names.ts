@@ -1,5 +1,5 @@
-import type { FaultKind } from '../../common/model/fault.js';
-import type { Language } from '../../common/model/text.js';
+import type { FaultKind } from '../../common/model/fault.ts';
+import type { Language } from '../../common/model/text.ts';
 
 /** Fault labels for the page, in button order. */
 export const faultNames: Record<Language, Record<FaultKind, string>> = {

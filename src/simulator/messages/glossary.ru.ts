@@ -1,4 +1,4 @@
-import type * as en from './glossary.en.js';
+import type * as en from './glossary.en.ts';
 
 export const glossary = {
   kafka: {

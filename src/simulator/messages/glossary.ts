@@ -1,7 +1,7 @@
-import type { Language } from '../../common/model/text.js';
-import { glossary as en, type GlossaryEntry } from './glossary.en.js';
-import { glossary as ru } from './glossary.ru.js';
-import { createTermFinder, type TermMention } from './term-finder.js';
+import type { Language } from '../../common/model/text.ts';
+import { glossary as en, type GlossaryEntry } from './glossary.en.ts';
+import { glossary as ru } from './glossary.ru.ts';
+import { createTermFinder, type TermMention } from './term-finder.ts';
 
 /** A glossary term. `inbox-sim explain` also accepts it with hyphens instead of spaces. */
 export type GlossaryTerm = keyof typeof en;

@@ -1,8 +1,8 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
-import type { TransactionOperation } from '../../common/model/names.js';
-import type { PhraseForm } from '../../common/model/place-text.js';
-import type { LogCompacted, PartitionReplica } from '../trace/log-event.js';
-import type { ProducerState, TransactionOutcome } from '../trace/transaction-event.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
+import type { TransactionOperation } from '../../common/model/names.ts';
+import type { PhraseForm } from '../../common/model/place-text.ts';
+import type { LogCompacted, PartitionReplica } from '../trace/log-event.ts';
+import type { ProducerState, TransactionOutcome } from '../trace/transaction-event.ts';
 
 const marker = (outcome: TransactionOutcome): string => (outcome === 'committed' ? 'commit marker' : 'abort marker');
 const formatBrokers = (ids: readonly number[]) => `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;

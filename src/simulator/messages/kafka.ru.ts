@@ -1,6 +1,6 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import type { TransactionOutcome } from '../trace/transaction-event.js';
-import type * as en from './kafka.en.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import type { TransactionOutcome } from '../trace/transaction-event.ts';
+import type * as en from './kafka.en.ts';
 
 const marker = (outcome: TransactionOutcome) => (outcome === 'committed' ? 'маркер коммита' : 'маркер отмены');
 const mustRepeat = (call: string) => `после таймаута ${call} продюсер может только повторить этот вызов`;

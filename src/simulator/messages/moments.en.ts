@@ -1,5 +1,5 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
-import type { InvariantName } from '../../common/model/names.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
+import type { InvariantName } from '../../common/model/names.ts';
 
 /** Labels and full sentences for the page and the diagrams, which show one moment at a time. */
 export const moments = {

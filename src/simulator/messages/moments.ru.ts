@@ -1,5 +1,5 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import type * as en from './moments.en.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import type * as en from './moments.en.ts';
 
 export const moments = {
   labels: {

@@ -1,4 +1,4 @@
-import type * as en from './next-lesson.en.js';
+import type * as en from './next-lesson.en.ts';
 
 export const nextLesson = {
   challenge: { break: 'ваш ход: устройте сбой сами', mend: 'ваш ход: исправьте код' },

@@ -1,4 +1,4 @@
-import type { MistypedStep } from '../../common/model/not-a-step.js';
+import type { MistypedStep } from '../../common/model/not-a-step.ts';
 
 export function describeMistakenWord({ word, why, actor, right: correctForm }: MistypedStep): string {
   const messages = {

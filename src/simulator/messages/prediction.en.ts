@@ -1,4 +1,4 @@
-import type { QuestionKind } from './question-kinds.js';
+import type { QuestionKind } from './question-kinds.ts';
 
 const questions: Readonly<Record<QuestionKind, (actor: string, subject: string) => string>> = {
   'try-inbox': (actor, event) => `What does tryInbox tell ${actor} about ${event}?`,

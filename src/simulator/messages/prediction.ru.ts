@@ -1,4 +1,4 @@
-import type * as en from './prediction.en.js';
+import type * as en from './prediction.en.ts';
 
 export const prediction = {
   title: 'Квиз: что будет дальше?',

@@ -1,8 +1,8 @@
-import { formatDuration } from '../../common/base/time.js';
-import { intendedAnswer } from '../../common/model/intended-answer.js';
-import { toOneLine } from '../../common/model/text.js';
-import type { ProgramFailed, ProgramProblem } from '../trace/program-event.js';
-import type { programReport } from './program-report.en.js';
+import { formatDuration } from '../../common/base/time.ts';
+import { intendedAnswer } from '../../common/model/intended-answer.ts';
+import { toOneLine } from '../../common/model/text.ts';
+import type { ProgramFailed, ProgramProblem } from '../trace/program-event.ts';
+import type { programReport } from './program-report.en.ts';
 
 type Messages = { readonly programReport: typeof programReport };
 

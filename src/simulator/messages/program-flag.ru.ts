@@ -1,4 +1,4 @@
-import type { programFlag as en } from './program-flag.en.js';
+import type { programFlag as en } from './program-flag.en.ts';
 
 export const programFlag = {
   help: 'запустить ваш обработчик как консьюмер; процесс=команда заменяет один процесс (флаг можно повторять)',

@@ -1,5 +1,5 @@
-import type { Verdict } from '../../common/model/verdict.js';
-import { bugPatterns } from './bug-patterns.en.js';
+import type { Verdict } from '../../common/model/verdict.ts';
+import { bugPatterns } from './bug-patterns.en.ts';
 
 const answerFormatHint = 'Answer each record with one line: applied, already-applied or unknown: TEXT.';
 const noMigrations =

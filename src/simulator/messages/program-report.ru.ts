@@ -1,5 +1,5 @@
-import { bugPatterns } from './bug-patterns.ru.js';
-import type { programReport as en } from './program-report.en.js';
+import { bugPatterns } from './bug-patterns.ru.ts';
+import type { programReport as en } from './program-report.en.ts';
 
 const answerFormatHint = 'На каждую запись нужна одна строка: applied, already-applied или unknown: TEXT.';
 const noMigrations = 'Таблицы уже создал сценарий, поэтому отключите Flyway, Liquibase и другие миграции при старте.';

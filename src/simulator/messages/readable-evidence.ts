@@ -1,8 +1,8 @@
-import { formatLocation } from '../../common/model/place-text.js';
-import type { Language } from '../../common/model/text.js';
-import { quoteBlank, quoteBlankFields } from '../../common/text/visible.js';
-import type { EvidenceArgs } from '../invariants/invariant.js';
-import { type EvidenceSentences, evidenceSentences } from '../invariants/registry.js';
+import { formatLocation } from '../../common/model/place-text.ts';
+import type { Language } from '../../common/model/text.ts';
+import { quoteBlank, quoteBlankFields } from '../../common/text/visible.ts';
+import type { EvidenceArgs } from '../invariants/invariant.ts';
+import { type EvidenceSentences, evidenceSentences } from '../invariants/registry.ts';
 
 /** The arguments that hold one value of the user's, and those that hold fields with their values. */
 const valueArgs = ['event', 'later', 'wrote', 'saw', 'before'];

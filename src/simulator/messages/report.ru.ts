@@ -1,21 +1,21 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import { formatLocation } from '../../common/model/place-text.js';
-import { quoteBlank } from '../../common/text/visible.js';
-import { brokerFacts } from './broker.ru.js';
-import { comparison } from './comparison.ru.js';
-import { end, subjects } from './end.ru.js';
-import { failure } from './failure.ru.js';
-import { kafka } from './kafka.ru.js';
-import { moments } from './moments.ru.js';
-import { nextLesson } from './next-lesson.ru.js';
-import { prediction } from './prediction.ru.js';
-import { programFailureText } from './program-failure.js';
-import { programReport } from './program-report.ru.js';
-import { readableEvidence } from './readable-evidence.js';
-import type { en } from './report.en.js';
-import { runReport } from './run-report.ru.js';
-import { step } from './step.ru.js';
-import { suite } from './suite.ru.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import { formatLocation } from '../../common/model/place-text.ts';
+import { quoteBlank } from '../../common/text/visible.ts';
+import { brokerFacts } from './broker.ru.ts';
+import { comparison } from './comparison.ru.ts';
+import { end, subjects } from './end.ru.ts';
+import { failure } from './failure.ru.ts';
+import { kafka } from './kafka.ru.ts';
+import { moments } from './moments.ru.ts';
+import { nextLesson } from './next-lesson.ru.ts';
+import { prediction } from './prediction.ru.ts';
+import { programFailureText } from './program-failure.ts';
+import { programReport } from './program-report.ru.ts';
+import { readableEvidence } from './readable-evidence.ts';
+import type { en } from './report.en.ts';
+import { runReport } from './run-report.ru.ts';
+import { step } from './step.ru.ts';
+import { suite } from './suite.ru.ts';
 
 export const ru = {
   deliberateBug: 'с намеренным багом',

@@ -1,7 +1,7 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
-import type { Operation } from '../../common/model/names.js';
-import { describeOperation } from '../programs/operations.js';
-import { sides } from './broker.en.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
+import type { Operation } from '../../common/model/names.ts';
+import { describeOperation } from '../programs/operations.ts';
+import { sides } from './broker.en.ts';
 
 /** Messages for the `run` report, which `src/simulator/report/run-report` lays out. */
 export const runReport = {

@@ -1,8 +1,8 @@
-import { afterColon } from '../../common/messages/after-colon.ru.js';
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import { describeOperation } from '../programs/operations.js';
-import { sides } from './broker.ru.js';
-import type * as en from './run-report.en.js';
+import { afterColon } from '../../common/messages/after-colon.ru.ts';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import { describeOperation } from '../programs/operations.ts';
+import { sides } from './broker.ru.ts';
+import type * as en from './run-report.en.ts';
 
 const rows = (count: number) => pluralize(count, 'строка', 'строки', 'строк');
 const records = (count: number) => pluralize(count, 'запись', 'записи', 'записей');

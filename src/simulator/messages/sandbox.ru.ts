@@ -1,4 +1,4 @@
-import type * as en from './sandbox.en.js';
+import type * as en from './sandbox.en.ts';
 
 const kinds = {
   processes: 'процессы',

@@ -1,5 +1,5 @@
-import type { SettingTrigger } from '../../common/model/kafka-setting.js';
-import type { LocalText } from '../../common/model/text.js';
+import type { SettingTrigger } from '../../common/model/kafka-setting.ts';
+import type { LocalText } from '../../common/model/text.ts';
 
 /** Each completes "it matters". */
 export const settingTriggers: Readonly<Record<SettingTrigger, LocalText>> = {

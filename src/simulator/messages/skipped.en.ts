@@ -1,6 +1,6 @@
-import { limits } from '../../common/base/limits.js';
-import { durationText } from '../../common/text/duration.js';
-import type { Activity, RemainingMember, StepSkipped } from '../trace/skip-event.js';
+import { limits } from '../../common/base/limits.ts';
+import { durationText } from '../../common/text/duration.ts';
+import type { Activity, RemainingMember, StepSkipped } from '../trace/skip-event.ts';
 
 /** Why a step was skipped or not checked. */
 export const skipped: Readonly<Record<StepSkipped['why'], (subject: string, skip: StepSkipped) => string>> = {

@@ -1,7 +1,7 @@
-import { limits } from '../../common/base/limits.js';
-import { durationText } from '../../common/text/duration.js';
-import type { Activity, RemainingMember, StepSkipped } from '../trace/skip-event.js';
-import type * as en from './skipped.en.js';
+import { limits } from '../../common/base/limits.ts';
+import { durationText } from '../../common/text/duration.ts';
+import type { Activity, RemainingMember, StepSkipped } from '../trace/skip-event.ts';
+import type * as en from './skipped.en.ts';
 
 /** Why a step was skipped or not checked. */
 export const skipped = {

@@ -1,5 +1,5 @@
-import type { PositionMoved } from '../trace/group-event.js';
-import { skipped } from './skipped.en.js';
+import type { PositionMoved } from '../trace/group-event.ts';
+import { skipped } from './skipped.en.ts';
 
 /** Messages shared by steps. Each step type defines its own heading in `src/simulator/scenario/steps`. */
 export const step = {

@@ -1,6 +1,6 @@
-import { afterColon } from '../../common/messages/after-colon.ru.js';
-import { skipped } from './skipped.ru.js';
-import type * as en from './step.en.js';
+import { afterColon } from '../../common/messages/after-colon.ru.ts';
+import { skipped } from './skipped.ru.ts';
+import type * as en from './step.en.ts';
 
 /** Messages shared by steps. Each step type defines its own heading in `src/simulator/scenario/steps`. */
 export const step = {

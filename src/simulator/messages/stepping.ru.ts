@@ -1,4 +1,4 @@
-import type * as en from './stepping.en.js';
+import type * as en from './stepping.en.ts';
 
 export const stepping = {
   next: (actor, operation) => `Дальше: ${actor} · ${operation}`,

@@ -1,5 +1,5 @@
-import { CASE_STATUSES } from '../suite/case-status.js';
-import type * as en from './suite.en.js';
+import { CASE_STATUSES } from '../suite/case-status.ts';
+import type * as en from './suite.en.ts';
 
 const status = {
   passed: 'прошло',

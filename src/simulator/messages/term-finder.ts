@@ -1,6 +1,6 @@
 // This module contains no glossary, so a page can bundle it and read only the terms that it needs from the trace.
 
-import type { Language } from '../../common/model/text.js';
+import type { Language } from '../../common/model/text.ts';
 
 /** A term in a sentence, at `sentence.slice(start, end)`. */
 export interface TermMention<Term extends string> {

@@ -1,4 +1,4 @@
-import type { LocalText } from '../../common/model/text.js';
+import type { LocalText } from '../../common/model/text.ts';
 
 /** The successor of each function that returns a transaction id as a plain number, or a snapshot of such numbers. */
 const successors: Readonly<Record<string, string>> = {

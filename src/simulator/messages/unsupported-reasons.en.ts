@@ -1,5 +1,5 @@
-import { limits } from '../../common/base/limits.js';
-import type { UnsupportedError } from '../../servers/postgres/database.js';
+import { limits } from '../../common/base/limits.ts';
+import type { UnsupportedError } from '../../servers/postgres/database.ts';
 
 /** Why a database engine rejects a request. `explanation` is empty unless it rejects the SQL. */
 export const unsupportedReasons: Readonly<

@@ -1,5 +1,5 @@
-import { limits } from '../../common/base/limits.js';
-import type * as en from './unsupported-reasons.en.js';
+import { limits } from '../../common/base/limits.ts';
+import type * as en from './unsupported-reasons.en.ts';
 
 export const unsupportedReasons = {
   setting: (session, setting) =>

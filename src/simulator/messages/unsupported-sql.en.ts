@@ -1,4 +1,4 @@
-import type { UnsupportedSqlCode } from '../../common/model/unsupported-sql.js';
+import type { UnsupportedSqlCode } from '../../common/model/unsupported-sql.ts';
 
 const defineInSchema = 'define it in the database\'s "schema"';
 const removeIt = 'remove it';

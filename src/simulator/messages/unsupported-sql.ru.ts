@@ -1,4 +1,4 @@
-import type * as en from './unsupported-sql.en.js';
+import type * as en from './unsupported-sql.en.ts';
 
 const defineInSchema = 'опишите это в "schema" базы';
 const removeIt = 'уберите это';

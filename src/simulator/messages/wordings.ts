@@ -1,6 +1,6 @@
-import type { Language } from '../../common/model/text.js';
-import { en } from './report.en.js';
-import { ru } from './report.ru.js';
+import type { Language } from '../../common/model/text.ts';
+import { en } from './report.en.ts';
+import { ru } from './report.ru.ts';
 
 /** The report messages. The English files define the keys; each Russian file `satisfies` its English original. */
 export type Wording = typeof en;

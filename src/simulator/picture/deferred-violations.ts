@@ -1,4 +1,4 @@
-import type { Picture } from './picture.js';
+import type { Picture } from './picture.ts';
 
 /**
  * Moves each deferred violation back to the moment that caused it. Use this when the reader has no questions left to

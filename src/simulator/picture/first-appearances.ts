@@ -1,6 +1,6 @@
-import { LANGUAGES, type LocalText } from '../../common/model/text.js';
-import { brokerId, databaseId, findReplication } from './nodes.js';
-import type { Moment, Picture, PictureChange, PictureNode } from './picture.js';
+import { LANGUAGES, type LocalText } from '../../common/model/text.ts';
+import { brokerId, databaseId, findReplication } from './nodes.ts';
+import type { Moment, Picture, PictureChange, PictureNode } from './picture.ts';
 
 /**
  * Maps each participant or server that a lesson introduces to the moment at which it first appears. Nodes without an

@@ -3,8 +3,8 @@ import {
   isCommandOperation,
   isKafkaOperation,
   type Operation,
-} from '../../common/model/names.js';
-import type { Message, Moment, Picture, PictureNode } from './picture.js';
+} from '../../common/model/names.ts';
+import type { Message, Moment, Picture, PictureNode } from './picture.ts';
 
 export const brokerId = ':kafka';
 export const externalSystemId = ':outside';

@@ -1,12 +1,12 @@
 // The `picture` key of a branch in the JSON trace: the run moment by moment, with its texts in both languages.
 
-import type { InvariantVerdict, Outcome } from '../../common/model/names.js';
-import type { Row, RowChange, SqlValue, TableRole } from '../../common/model/sql.js';
-import type { Language, LocalText } from '../../common/model/text.js';
-import type { CodePosition } from '../trace/code-position.js';
-import type { ClientView, ServerView } from '../trace/event.js';
-import type { ReplicasChanged } from '../trace/log-event.js';
-import type { TransactionOutcome } from '../trace/transaction-event.js';
+import type { InvariantVerdict, Outcome } from '../../common/model/names.ts';
+import type { Row, RowChange, SqlValue, TableRole } from '../../common/model/sql.ts';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import type { CodePosition } from '../trace/code-position.ts';
+import type { ClientView, ServerView } from '../trace/event.ts';
+import type { ReplicasChanged } from '../trace/log-event.ts';
+import type { TransactionOutcome } from '../trace/transaction-event.ts';
 
 export interface Picture {
   readonly title: LocalText;

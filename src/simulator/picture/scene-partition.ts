@@ -1,5 +1,5 @@
-import { OffsetLog } from '../../common/model/offset-log.js';
-import type { PictureChange, PictureMarker, PictureRecord, PictureReplicas } from './picture.js';
+import { OffsetLog } from '../../common/model/offset-log.ts';
+import type { PictureChange, PictureMarker, PictureRecord, PictureReplicas } from './picture.ts';
 
 export interface OffsetPointer {
   readonly offset: number;

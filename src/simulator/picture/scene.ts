@@ -1,7 +1,7 @@
 // The state of a picture's world at one moment. Every `at` counts moments from 1; 0 is the start.
 
-import type { Row } from '../../common/model/sql.js';
-import { databaseId } from './nodes.js';
+import type { Row } from '../../common/model/sql.ts';
+import { databaseId } from './nodes.ts';
 import type {
   Message,
   Moment,
@@ -10,8 +10,8 @@ import type {
   PictureChange,
   PictureRowChange,
   PictureViolation,
-} from './picture.js';
-import { ScenePartition } from './scene-partition.js';
+} from './picture.ts';
+import { ScenePartition } from './scene-partition.ts';
 
 export interface SceneRow {
   /** A stable row id, assigned in insertion order. Updates do not change it. */

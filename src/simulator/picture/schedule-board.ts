@@ -1,9 +1,9 @@
 // What a student sees in a schedule challenge, in the terminal and in the browser.
 
-import type { Row } from '../../common/model/sql.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { Picture, PictureRowChange } from './picture.js';
-import { type Scene, sceneAt } from './scene.js';
+import type { Row } from '../../common/model/sql.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Picture, PictureRowChange } from './picture.ts';
+import { type Scene, sceneAt } from './scene.ts';
 
 export interface ProcessPosition {
   readonly name: string;

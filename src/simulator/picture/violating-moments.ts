@@ -1,4 +1,4 @@
-import type { Moment } from './picture.js';
+import type { Moment } from './picture.ts';
 
 /** Finds each operation that violates an invariant, and that actor's next outcome. These are drawn as failures. */
 export function findViolatingMoments(moments: readonly Moment[]): Set<Moment> {

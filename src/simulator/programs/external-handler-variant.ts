@@ -1,14 +1,14 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { externalHandlerVariantName } from '../../common/model/external-handler.js';
-import { isApplied } from '../../common/model/names.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { externalHandlerVariantName } from '../../common/model/external-handler.ts';
+import { isApplied } from '../../common/model/names.ts';
 import {
   type ConsumerMemory,
   consume,
   newConsumerMemory,
   type OffsetCommitStrategy,
   type OnUnknown,
-} from './history/consumer.js';
-import { asVariant } from './program.js';
+} from './history/consumer.ts';
+import { asVariant } from './program.ts';
 
 const commitStrategy: OffsetCommitStrategy = {
   commitOffset: 'after',

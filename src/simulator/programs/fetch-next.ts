@@ -1,4 +1,4 @@
-import type { ConsumedRecord, Ports } from './ports.js';
+import type { ConsumedRecord, Ports } from './ports.ts';
 
 /**
  * Returns the next record, or null if there is none. A failed poll usually ends the process; see `endsPollLoop`. The

@@ -1,13 +1,13 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { BUILT_IN_OPERATIONS, IMPLICIT_COMMIT, type Operation } from '../../common/model/names.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { BUILT_IN_OPERATIONS, IMPLICIT_COMMIT, type Operation } from '../../common/model/names.ts';
 import {
   builtInOperations,
   type OperationDescription,
   type StatementKind,
   statementKinds,
-} from '../../common/model/operations.js';
-import type { Program } from './program.js';
-import { programs } from './registry.js';
+} from '../../common/model/operations.ts';
+import type { Program } from './program.ts';
+import { programs } from './registry.ts';
 
 const statements = new Map(programs.flatMap((program) => Object.entries(program.statements)));
 

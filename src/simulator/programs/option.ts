@@ -1,6 +1,6 @@
-import { limits } from '../../common/base/limits.js';
-import { formatDuration } from '../../common/base/time.js';
-import type { LocalText } from '../../common/model/text.js';
+import { limits } from '../../common/base/limits.ts';
+import { formatDuration } from '../../common/base/time.ts';
+import type { LocalText } from '../../common/model/text.ts';
 
 /** The values that an option accepts. */
 type OptionRange =

@@ -1,15 +1,15 @@
 // The interfaces through which programs reach the outside world. The engine implements them and injects the faults.
 
-import type { Instant } from '../../common/base/time.js';
-import type { EventIdPaths } from '../../common/model/event-id.js';
-import type { ProgramAnswer } from '../../common/model/external-handler.js';
-import type { Outcome, StatementName } from '../../common/model/names.js';
-import type { OutboxRow } from '../../common/model/outbox-records.js';
-import type { Headers, NewRecord } from '../../common/model/record.js';
-import type { Response } from '../../common/model/response.js';
-import type { SqlFailure, SqlResult, SqlValue } from '../../common/model/sql.js';
-import type { Describer } from '../../servers/postgres/database.js';
-import type { RequestValue } from './request.js';
+import type { Instant } from '../../common/base/time.ts';
+import type { EventIdPaths } from '../../common/model/event-id.ts';
+import type { ProgramAnswer } from '../../common/model/external-handler.ts';
+import type { Outcome, StatementName } from '../../common/model/names.ts';
+import type { OutboxRow } from '../../common/model/outbox-records.ts';
+import type { Headers, NewRecord } from '../../common/model/record.ts';
+import type { Response } from '../../common/model/response.ts';
+import type { SqlFailure, SqlResult, SqlValue } from '../../common/model/sql.ts';
+import type { Describer } from '../../servers/postgres/database.ts';
+import type { RequestValue } from './request.ts';
 
 export type { OutboxRow };
 

@@ -1,9 +1,9 @@
-import type { InvariantName, Operation, StatementName } from '../../common/model/names.js';
-import type { OperationDescription, StatementKind } from '../../common/model/operations.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { OptionValues, ProgramOption } from './option.js';
-import type { Ports } from './ports.js';
-import type { SchemaAddition, SchemaDefinition } from './schemas.js';
+import type { InvariantName, Operation, StatementName } from '../../common/model/names.ts';
+import type { OperationDescription, StatementKind } from '../../common/model/operations.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { OptionValues, ProgramOption } from './option.ts';
+import type { Ports } from './ports.ts';
+import type { SchemaAddition, SchemaDefinition } from './schemas.ts';
 
 /**
  * The ports that a program can declare. Some add YAML keys to its processes: `database` adds `database`, `consumer`

@@ -1,11 +1,11 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { billing } from './billing/program.js';
-import { history } from './history/program.js';
-import { inlinePrograms } from './inline/programs.js';
-import { inventory } from './inventory/program.js';
-import { orderService } from './orders/program.js';
-import type { Program } from './program.js';
-import { relay } from './relay/program.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { billing } from './billing/program.ts';
+import { history } from './history/program.ts';
+import { inlinePrograms } from './inline/programs.ts';
+import { inventory } from './inventory/program.ts';
+import { orderService } from './orders/program.ts';
+import type { Program } from './program.ts';
+import { relay } from './relay/program.ts';
 
 /** Every program that a scenario can name. */
 export const programs: readonly Program[] = [history, relay, orderService, billing, inventory, ...inlinePrograms];

@@ -1,5 +1,5 @@
-import { type EventIdPaths, extractEventId } from '../../common/model/event-id.js';
-import type { ConsumedRecord } from './ports.js';
+import { type EventIdPaths, extractEventId } from '../../common/model/event-id.ts';
+import type { ConsumedRecord } from './ports.ts';
 
 /** @throws Error if the record has no event id. */
 export function requireEventId(record: ConsumedRecord, paths: EventIdPaths | undefined): string {

@@ -1,7 +1,7 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { OptionValues } from './option.js';
-import type { Program, ProgramVariant } from './program.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { OptionValues } from './option.ts';
+import type { Program, ProgramVariant } from './program.ts';
 
 /** A variant with a value for every option of its program. */
 export interface ResolvedVariant {

@@ -1,4 +1,4 @@
-import type { RoleBinding } from '../../common/model/sql.js';
+import type { RoleBinding } from '../../common/model/sql.ts';
 
 /** The tables of a database and their roles for the invariants. */
 export interface SchemaDefinition {

@@ -1,13 +1,13 @@
-import { limits } from '../../common/base/limits.js';
-import { type PartitionRef, type PhraseForm, partitionText, recordText } from '../../common/model/place-text.js';
-import type { Language } from '../../common/model/text.js';
-import { excerpt } from '../../common/text/excerpt.js';
-import { packItems, wrapHanging, wrapParagraph } from '../../common/text/layout.js';
-import { type ColorLevel, createPalette, type Palette } from '../../common/text/paint.js';
-import { type GridRow, renderTextTable } from '../../common/text/table.js';
-import { escapeControlChars, quoteBlank } from '../../common/text/visible.js';
-import type { RunReportWording } from '../messages/run-report.en.js';
-import { type Wording, wordings } from '../messages/wordings.js';
+import { limits } from '../../common/base/limits.ts';
+import { type PartitionRef, type PhraseForm, partitionText, recordText } from '../../common/model/place-text.ts';
+import type { Language } from '../../common/model/text.ts';
+import { excerpt } from '../../common/text/excerpt.ts';
+import { packItems, wrapHanging, wrapParagraph } from '../../common/text/layout.ts';
+import { type ColorLevel, createPalette, type Palette } from '../../common/text/paint.ts';
+import { type GridRow, renderTextTable } from '../../common/text/table.ts';
+import { escapeControlChars, quoteBlank } from '../../common/text/visible.ts';
+import type { RunReportWording } from '../messages/run-report.en.ts';
+import { type Wording, wordings } from '../messages/wordings.ts';
 
 /** Which tables the report shows after each step. */
 export type TableChoice = 'all' | 'changed' | 'none';

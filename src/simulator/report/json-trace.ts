@@ -1,11 +1,11 @@
-import { toEscapedJson } from '../../common/text/escaped-json.js';
-import type { BranchDocument, TraceDocument } from '../json-trace/document.js';
-import { wordings } from '../messages/wordings.js';
-import { branchDocument } from '../stored/trace-document.js';
-import { storedVerdict } from '../stored/verdict.js';
-import { externalHandlerProcesses, programSummaries } from './findings/external-handler.js';
-import { buildPicture } from './picture/picture.js';
-import type { Report } from './report.js';
+import { toEscapedJson } from '../../common/text/escaped-json.ts';
+import type { BranchDocument, TraceDocument } from '../json-trace/document.ts';
+import { wordings } from '../messages/wordings.ts';
+import { branchDocument } from '../stored/trace-document.ts';
+import { storedVerdict } from '../stored/verdict.ts';
+import { externalHandlerProcesses, programSummaries } from './findings/external-handler.ts';
+import { buildPicture } from './picture/picture.ts';
+import type { Report } from './report.ts';
 
 /** The JSON trace, indented so that its diffs are readable. */
 export function renderJson(report: Report): string {

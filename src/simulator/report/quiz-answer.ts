@@ -1,4 +1,4 @@
-import type { Language, Quiz } from '../../common/model/text.js';
+import type { Language, Quiz } from '../../common/model/text.ts';
 
 /** The correct answer and its explanation. */
 export function answerText({ answers, right, because }: Quiz, language: Language): string {

@@ -1,6 +1,6 @@
-import type { Language } from '../../common/model/text.js';
-import type { Run } from '../engine/run.js';
-import type { Scenario } from '../scenario/scenario.js';
+import type { Language } from '../../common/model/text.ts';
+import type { Run } from '../engine/run.ts';
+import type { Scenario } from '../scenario/scenario.ts';
 
 /** The input of the renderers: a scenario and one run per branch. */
 export interface Report {

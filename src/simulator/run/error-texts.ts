@@ -1,13 +1,13 @@
-import { ModuleStopped, SetupAborted, UsageError } from '../../common/model/errors.js';
-import type { FileLine } from '../../common/model/file-line.js';
-import { ModuleFailed } from '../../common/model/program-module.js';
-import type { Language } from '../../common/model/text.js';
-import { serverErrorText } from '../../servers/messages/server-messages.js';
-import { EngineBroken, LimitExceeded } from '../../servers/postgres/database.js';
-import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
-import { ScenarioFailed, SetupStopped } from '../engine/scenario-failed.js';
-import { StepRefused } from '../engine/step-runner.js';
-import { wordings } from '../messages/wordings.js';
+import { ModuleStopped, SetupAborted, UsageError } from '../../common/model/errors.ts';
+import type { FileLine } from '../../common/model/file-line.ts';
+import { ModuleFailed } from '../../common/model/program-module.ts';
+import type { Language } from '../../common/model/text.ts';
+import { serverErrorText } from '../../servers/messages/server-messages.ts';
+import { EngineBroken, LimitExceeded } from '../../servers/postgres/database.ts';
+import { ServerUnavailable } from '../../servers/postgres/server/unavailable.ts';
+import { ScenarioFailed, SetupStopped } from '../engine/scenario-failed.ts';
+import { StepRefused } from '../engine/step-runner.ts';
+import { wordings } from '../messages/wordings.ts';
 import {
   abortText,
   engineCrashText,
@@ -15,8 +15,8 @@ import {
   scenarioFailedText,
   setupStoppedText,
   unsupportedText,
-} from '../report/errors/failures.js';
-import { BranchesRefused } from '../suite/run-all-branches.js';
+} from '../report/errors/failures.ts';
+import { BranchesRefused } from '../suite/run-all-branches.ts';
 
 /** Converts an error of a run to a {@link UsageError} or {@link SetupAborted}. Returns any other error unchanged. */
 export function explainError(error: unknown, file: string, lang: Language, included?: FileLine): unknown {

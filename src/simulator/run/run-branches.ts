@@ -1,14 +1,14 @@
-import { UsageError } from '../../common/model/errors.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Run } from '../engine/run.js';
-import type { LoadedScenario } from '../load/load.js';
-import { wordings } from '../messages/wordings.js';
-import { hintText, notesText } from '../report/errors/failures.js';
-import { includedEntry, includedStatement } from '../report/errors/included-location.js';
-import { rebalancingNotes } from '../report/findings/rebalancing.js';
-import { describeRunWarning, listRunWarnings } from '../report/findings/run-warnings.js';
-import { BranchesRefused, type BranchRunOptions, runAllBranches } from '../suite/run-all-branches.js';
-import { explainError } from './error-texts.js';
+import { UsageError } from '../../common/model/errors.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { Run } from '../engine/run.ts';
+import type { LoadedScenario } from '../load/load.ts';
+import { wordings } from '../messages/wordings.ts';
+import { hintText, notesText } from '../report/errors/failures.ts';
+import { includedEntry, includedStatement } from '../report/errors/included-location.ts';
+import { rebalancingNotes } from '../report/findings/rebalancing.ts';
+import { describeRunWarning, listRunWarnings } from '../report/findings/run-warnings.ts';
+import { BranchesRefused, type BranchRunOptions, runAllBranches } from '../suite/run-all-branches.ts';
+import { explainError } from './error-texts.ts';
 
 /**
  * Runs every branch.

@@ -1,9 +1,9 @@
-import type { PostgresEngine } from '../../servers/engine.js';
-import type { LoadedScenario } from '../load/load.js';
-import type { Report } from '../report/report.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { declaredCases } from '../suite/cases.js';
-import { type BranchResults, runSupportedBranches } from './run-branches.js';
+import type { PostgresEngine } from '../../servers/engine.ts';
+import type { LoadedScenario } from '../load/load.ts';
+import type { Report } from '../report/report.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { declaredCases } from '../suite/cases.ts';
+import { type BranchResults, runSupportedBranches } from './run-branches.ts';
 
 /** The scenario as written (null), and each other variant that its `violates` names. */
 export function declaredVariants(scenario: Scenario): (string | null)[] {

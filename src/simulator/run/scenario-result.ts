@@ -1,12 +1,12 @@
-import { escapeMultiline } from '../../common/text/visible.js';
-import type { Run } from '../engine/run.js';
-import { overallVerdict } from '../engine/run.js';
-import type { LoadedScenario } from '../load/load.js';
-import { wordings } from '../messages/wordings.js';
-import { causeText, groupByCause, linkedFindings } from '../report/findings/causes.js';
-import { traceDocument } from '../report/json-trace.js';
-import { storedResult } from '../stored/result.js';
-import type { SuiteCase } from '../suite/cases.js';
+import { escapeMultiline } from '../../common/text/visible.ts';
+import type { Run } from '../engine/run.ts';
+import { overallVerdict } from '../engine/run.ts';
+import type { LoadedScenario } from '../load/load.ts';
+import { wordings } from '../messages/wordings.ts';
+import { causeText, groupByCause, linkedFindings } from '../report/findings/causes.ts';
+import { traceDocument } from '../report/json-trace.ts';
+import { storedResult } from '../stored/result.ts';
+import type { SuiteCase } from '../suite/cases.ts';
 
 /** The result of `runScenario`. */
 export function toScenarioResult(suiteCase: SuiteCase, runs: readonly Run[], variant: string | null, notes: string) {

@@ -1,6 +1,6 @@
 import { isMap, isNode, isScalar, type Node, type Pair, visit } from 'yaml';
-import type { Span } from '../../common/model/diagnostic.js';
-import { parseUnexpanded } from '../../common/yaml/syntax.js';
+import type { Span } from '../../common/model/diagnostic.ts';
+import { parseUnexpanded } from '../../common/yaml/syntax.ts';
 
 const expectationKeys: readonly unknown[] = ['expect', 'check', 'end'];
 /** Keys whose child keys are user-defined names. */

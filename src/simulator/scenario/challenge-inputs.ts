@@ -1,6 +1,6 @@
 // What a fix challenge declares about the inputs that the grader generates.
 
-import type { SqlValue } from '../../common/model/sql.js';
+import type { SqlValue } from '../../common/model/sql.ts';
 
 export type InputValue = string | number | boolean | null;
 

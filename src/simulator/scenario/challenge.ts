@@ -1,7 +1,7 @@
-import type { FaultKind } from '../../common/model/fault.js';
-import { type Condition, listConditions, type SurvivesItem } from '../../common/model/survives.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { InputDeclaration } from './challenge-inputs.js';
+import type { FaultKind } from '../../common/model/fault.ts';
+import { type Condition, listConditions, type SurvivesItem } from '../../common/model/survives.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { InputDeclaration } from './challenge-inputs.ts';
 
 /** A schema or piece of code that is shown to the student without the surrounding YAML. */
 export interface ChallengePart {

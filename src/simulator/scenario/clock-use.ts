@@ -1,7 +1,7 @@
 // A conservative analysis of what can depend on the clock. A false positive only costs time.
-import { usesAutoCommit } from './consumer-defaults.js';
-import type { BranchSpec, Scenario } from './scenario.js';
-import type { ActorSpec, ProcessSpec } from './setup.js';
+import { usesAutoCommit } from './consumer-defaults.ts';
+import type { BranchSpec, Scenario } from './scenario.ts';
+import type { ActorSpec, ProcessSpec } from './setup.ts';
 
 /** The ways to read the clock in SQL or in an expression. Built-in consumers write it to `processed_at`. */
 const clockReadPattern =

@@ -1,6 +1,6 @@
 import { isMap, isScalar, visit } from 'yaml';
-import { type Located, spanOf } from '../../common/yaml/reader.js';
-import { parseUnexpanded } from '../../common/yaml/syntax.js';
+import { type Located, spanOf } from '../../common/yaml/reader.ts';
+import { parseUnexpanded } from '../../common/yaml/syntax.ts';
 
 export interface CodeBlock extends Located<string> {
   readonly process: string;

@@ -1,15 +1,15 @@
 // Decides how the consumer of a process behaves where the scenario sets nothing: like the Java client. A report shows its
 // group and its batches only if the scenario could tell the difference.
 
-import { sum } from '../../common/base/sum.js';
-import { brokerSettings } from '../../servers/kafka/config/broker-config.js';
-import { consumerSettings } from '../../servers/kafka/config/client-config.js';
-import { configure } from '../../servers/kafka/config/settings.js';
-import { listProcessInstructions } from '../programs/inline/programs.js';
-import { topicsOf } from '../trace/world-event.js';
-import { findSetting } from './link/config.js';
-import { type BranchSpec, type Scenario, type Step, withBranchCode } from './scenario.js';
-import type { ActorSpec, ConfigValues, ConsumerDefaults, ConsumerSpec, ProcessSpec } from './setup.js';
+import { sum } from '../../common/base/sum.ts';
+import { brokerSettings } from '../../servers/kafka/config/broker-config.ts';
+import { consumerSettings } from '../../servers/kafka/config/client-config.ts';
+import { configure } from '../../servers/kafka/config/settings.ts';
+import { listProcessInstructions } from '../programs/inline/programs.ts';
+import { topicsOf } from '../trace/world-event.ts';
+import { findSetting } from './link/config.ts';
+import { type BranchSpec, type Scenario, type Step, withBranchCode } from './scenario.ts';
+import type { ActorSpec, ConfigValues, ConsumerDefaults, ConsumerSpec, ProcessSpec } from './setup.ts';
 
 const defaultBatchSize = consumerSettings.simulated['max.poll.records'].default;
 

@@ -1,4 +1,4 @@
-import type { Step } from './scenario.js';
+import type { Step } from './scenario.ts';
 
 /**
  * These classes of SQLSTATE mean that the statement itself is wrong, so no retry helps. A cursor or a prepared statement

@@ -1,5 +1,5 @@
-import type { PartitionOffset } from '../../common/model/record.js';
-import type { SqlValue } from '../../common/model/sql.js';
+import type { PartitionOffset } from '../../common/model/record.ts';
+import type { SqlValue } from '../../common/model/sql.ts';
 
 /** An expected value and its line in the scenario. */
 export interface ExpectedValue<T> {

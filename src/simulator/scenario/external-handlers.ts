@@ -1,13 +1,13 @@
-import { Bug } from '../../common/base/assert.js';
-import { type ExternalHandler, externalHandlerVariantName } from '../../common/model/external-handler.js';
-import type { Operation } from '../../common/model/names.js';
-import type { LocalText } from '../../common/model/text.js';
-import { history } from '../programs/history/program.js';
-import { programOf } from '../programs/registry.js';
-import { retainedOptions } from '../programs/resolve-variant.js';
-import { emptyStateExpectation, type StepExpectation } from './expectation.js';
-import type { BranchSpec, Scenario, Step } from './scenario.js';
-import type { ProcessSpec } from './setup.js';
+import { Bug } from '../../common/base/assert.ts';
+import { type ExternalHandler, externalHandlerVariantName } from '../../common/model/external-handler.ts';
+import type { Operation } from '../../common/model/names.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { history } from '../programs/history/program.ts';
+import { programOf } from '../programs/registry.ts';
+import { retainedOptions } from '../programs/resolve-variant.ts';
+import { emptyStateExpectation, type StepExpectation } from './expectation.ts';
+import type { BranchSpec, Scenario, Step } from './scenario.ts';
+import type { ProcessSpec } from './setup.ts';
 
 type ExternalHandlers = ReadonlyMap<string, ExternalHandler>;
 

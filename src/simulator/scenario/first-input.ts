@@ -1,7 +1,7 @@
-import { parseJson } from '../../common/model/json.js';
-import type { Request } from '../programs/ports.js';
-import { constantPayload } from './grammar/values.js';
-import type { Scenario } from './scenario.js';
+import { parseJson } from '../../common/model/json.ts';
+import type { Request } from '../programs/ports.ts';
+import { constantPayload } from './grammar/values.ts';
+import type { Scenario } from './scenario.ts';
 
 /** The input that a challenge's outage, backlog and replay use: a request, or a record whose value is a JSON object. */
 export type FirstInput = { readonly actor: string } & (

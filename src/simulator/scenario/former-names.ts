@@ -1,6 +1,6 @@
 // Stored links and quiz answers identify a renamed actor by the name in its `formerly` key.
 
-import type { Scenario } from './scenario.js';
+import type { Scenario } from './scenario.ts';
 
 type Participants = Pick<Scenario, 'actors'>;
 

@@ -1,10 +1,10 @@
 // Reduces a challenge's files to what can affect a verdict.
 
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { pairsOf, sourceOf, valueNode } from '../../common/yaml/reader.js';
-import { parseYaml } from '../../common/yaml/syntax.js';
-import { isCopyData, tokenize } from '../../servers/postgres/sql/lexer.js';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import { pairsOf, sourceOf, valueNode } from '../../common/yaml/reader.ts';
+import { parseYaml } from '../../common/yaml/syntax.ts';
+import { isCopyData, tokenize } from '../../servers/postgres/sql/lexer.ts';
 
 /** In a path, `*` stands for any key, or for an item of a list. */
 const toPattern = (paths: readonly string[]) => new RegExp(`^/(?:${paths.join('|').replaceAll('*', '[^/]*')})$`);

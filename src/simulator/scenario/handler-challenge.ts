@@ -1,11 +1,11 @@
 // What an external handler can do in a fix challenge, in which it replaces the consumer's starter code.
 
-import { declaredName } from '../../common/model/instance-name.js';
-import { hasTrait } from '../programs/inline/code.js';
-import { listProcessInstructions } from '../programs/inline/programs.js';
-import type { ChallengePart } from './challenge.js';
-import { groupInstances } from './generate/instances.js';
-import type { Scenario } from './scenario.js';
+import { declaredName } from '../../common/model/instance-name.ts';
+import { hasTrait } from '../programs/inline/code.ts';
+import { listProcessInstructions } from '../programs/inline/programs.ts';
+import type { ChallengePart } from './challenge.ts';
+import { groupInstances } from './generate/instances.ts';
+import type { Scenario } from './scenario.ts';
 
 /**
  * Why an external handler alone cannot solve a fix challenge:

@@ -1,17 +1,17 @@
 import { platform } from '#platform';
-import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
-import { correctErrors } from '../../common/yaml/corrections.js';
-import { locateInFile, openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
-import { mergeFollowUps } from '../../common/yaml/follow-ups.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import type { Reader } from '../../common/yaml/reader.js';
-import { readDefinitions } from './expand/definitions.js';
-import { readExpanded } from './expand/scenario.js';
-import type { ReadFile } from './link/databases.js';
-import { Linker } from './link/scenario.js';
-import type { Scenario } from './scenario.js';
-import { suggestForms } from './suggest/forms.js';
-import { addWarnings } from './warnings/scenario-warnings.js';
+import { type Diagnostic, isWarning } from '../../common/model/diagnostic.ts';
+import { correctErrors } from '../../common/yaml/corrections.ts';
+import { locateInFile, openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.ts';
+import { mergeFollowUps } from '../../common/yaml/follow-ups.ts';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import type { Reader } from '../../common/yaml/reader.ts';
+import { readDefinitions } from './expand/definitions.ts';
+import { readExpanded } from './expand/scenario.ts';
+import type { ReadFile } from './link/databases.ts';
+import { Linker } from './link/scenario.ts';
+import type { Scenario } from './scenario.ts';
+import { suggestForms } from './suggest/forms.ts';
+import { addWarnings } from './warnings/scenario-warnings.ts';
 
 export type LoadResult =
   | { readonly kind: 'scenario'; readonly scenario: Scenario; readonly warnings: readonly Diagnostic[] }

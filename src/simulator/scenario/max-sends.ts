@@ -1,7 +1,7 @@
-import type { Operation } from '../../common/model/names.js';
-import { programOf } from '../programs/registry.js';
-import { resolveVariant } from '../programs/resolve-variant.js';
-import type { ProcessSpec } from './setup.js';
+import type { Operation } from '../../common/model/names.ts';
+import { programOf } from '../programs/registry.ts';
+import { resolveVariant } from '../programs/resolve-variant.ts';
+import type { ProcessSpec } from './setup.ts';
 
 /**
  * The maximum number of times that one unit of work can send an operation; null if there is no bound. A subscriber's

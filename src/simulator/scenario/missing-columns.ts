@@ -1,14 +1,14 @@
 // `validate` runs no SQL, so it reads the columns from a schema's text. A run asks PostgreSQL instead.
 
-import type { Diagnostic } from '../../common/model/diagnostic.js';
-import { findSimilarNames } from '../../common/yaml/nearest.js';
-import { truncateNames } from '../../common/yaml/reader.js';
-import { adaptDefinition } from '../../servers/postgres/sql/adapted-sql.js';
-import { findDefinedTables } from '../../servers/postgres/sql/defined-tables.js';
-import { splitStatements } from '../../servers/postgres/sql/split.js';
-import { requiredColumns } from '../invariants/data/spec.js';
-import type { Scenario } from './scenario.js';
-import type { DatabaseSpec } from './setup.js';
+import type { Diagnostic } from '../../common/model/diagnostic.ts';
+import { findSimilarNames } from '../../common/yaml/nearest.ts';
+import { truncateNames } from '../../common/yaml/reader.ts';
+import { adaptDefinition } from '../../servers/postgres/sql/adapted-sql.ts';
+import { findDefinedTables } from '../../servers/postgres/sql/defined-tables.ts';
+import { splitStatements } from '../../servers/postgres/sql/split.ts';
+import { requiredColumns } from '../invariants/data/spec.ts';
+import type { Scenario } from './scenario.ts';
+import type { DatabaseSpec } from './setup.ts';
 
 /** Reports the columns that a role or a data invariant needs, if the table certainly lacks them. */
 export function findMissingColumns(scenario: Scenario, source: string): Diagnostic[] {

@@ -1,8 +1,8 @@
-import { isoInstant } from '../../common/base/time.js';
-import { templateText, type ValueTemplate } from '../../common/yaml/template.js';
-import { isJson, type Payload } from './grammar/values.js';
-import type { RecordTemplate } from './link/record.js';
-import type { EventSpec, InitialRecord } from './setup.js';
+import { isoInstant } from '../../common/base/time.ts';
+import { templateText, type ValueTemplate } from '../../common/yaml/template.ts';
+import { isJson, type Payload } from './grammar/values.ts';
+import type { RecordTemplate } from './link/record.ts';
+import type { EventSpec, InitialRecord } from './setup.ts';
 
 /** Prints a record as the name of its event plus the fields that differ. Without an event, prints its fields. */
 export function recordText(record: RecordTemplate, events: readonly EventSpec[]): string {

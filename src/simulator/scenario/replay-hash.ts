@@ -1,8 +1,8 @@
 import { isMap, isScalar, isSeq } from 'yaml';
 import { platform } from '#platform';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { parseYaml } from '../../common/yaml/syntax.js';
-import type { Scenario } from './scenario.js';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import { parseYaml } from '../../common/yaml/syntax.ts';
+import type { Scenario } from './scenario.ts';
 
 const hashChars = 12;
 

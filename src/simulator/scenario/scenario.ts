@@ -1,15 +1,15 @@
 import type { Node } from 'yaml';
-import type { Fault } from '../../common/model/fault.js';
-import type { FileLine } from '../../common/model/file-line.js';
-import type { InvariantName, Outcome } from '../../common/model/names.js';
-import type { OperationSite } from '../../common/model/operation-site.js';
-import type { SurvivesItem } from '../../common/model/survives.js';
-import type { LocalText, Quiz } from '../../common/model/text.js';
-import type { Template, ValueTemplate } from '../../common/yaml/template.js';
-import type { DataInvariantSpec } from '../invariants/data/spec.js';
-import type { Challenge } from './challenge.js';
-import type { SharedSetup } from './expand/shared-setup.js';
-import type { StateExpectation, StepExpectation } from './expectation.js';
+import type { Fault } from '../../common/model/fault.ts';
+import type { FileLine } from '../../common/model/file-line.ts';
+import type { InvariantName, Outcome } from '../../common/model/names.ts';
+import type { OperationSite } from '../../common/model/operation-site.ts';
+import type { SurvivesItem } from '../../common/model/survives.ts';
+import type { LocalText, Quiz } from '../../common/model/text.ts';
+import type { Template, ValueTemplate } from '../../common/yaml/template.ts';
+import type { DataInvariantSpec } from '../invariants/data/spec.ts';
+import type { Challenge } from './challenge.ts';
+import type { SharedSetup } from './expand/shared-setup.ts';
+import type { StateExpectation, StepExpectation } from './expectation.ts';
 import type {
   ActorSpec,
   ConfigValues,
@@ -19,8 +19,8 @@ import type {
   GroupSpec,
   ProcessSpec,
   TopicSpec,
-} from './setup.js';
-import type { StepAction } from './steps/registry.js';
+} from './setup.ts';
+import type { StepAction } from './steps/registry.ts';
 
 /** A loaded, valid scenario: every name in it is resolved. Line numbers start at 1. */
 export interface Scenario {

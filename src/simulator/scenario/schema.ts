@@ -1,13 +1,13 @@
-import { localText } from '../../common/yaml/collections.js';
-import { type JsonSchema, sqlValue, text } from '../../common/yaml/rules.js';
-import { schemaDocument } from '../../common/yaml/schema-document.js';
-import { config } from './grammar/config.js';
-import { definedStep } from './grammar/definitions.js';
-import { record, row, stateExpectation, stepExpectation, violates } from './grammar/expectation.js';
-import { faultSchema, longForm, operationFaultsSchema } from './grammar/fault.js';
-import { binding, branch, scenario } from './grammar/scenario.js';
-import { step, steps } from './grammar/step.js';
-import { stepType } from './steps/registry.js';
+import { localText } from '../../common/yaml/collections.ts';
+import { type JsonSchema, sqlValue, text } from '../../common/yaml/rules.ts';
+import { schemaDocument } from '../../common/yaml/schema-document.ts';
+import { config } from './grammar/config.ts';
+import { definedStep } from './grammar/definitions.ts';
+import { record, row, stateExpectation, stepExpectation, violates } from './grammar/expectation.ts';
+import { faultSchema, longForm, operationFaultsSchema } from './grammar/fault.ts';
+import { binding, branch, scenario } from './grammar/scenario.ts';
+import { step, steps } from './grammar/step.ts';
+import { stepType } from './steps/registry.ts';
 
 /** The named parts of the JSON Schema. */
 const definitions: Readonly<Record<string, JsonSchema>> = {

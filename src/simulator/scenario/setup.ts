@@ -1,13 +1,13 @@
-import type { Instant } from '../../common/base/time.js';
-import type { EventIdPaths } from '../../common/model/event-id.js';
-import type { ExternalHandler } from '../../common/model/external-handler.js';
-import type { ResetPolicy } from '../../common/model/names.js';
-import type { ProgramModule } from '../../common/model/program-module.js';
-import type { Headers, NewRecord } from '../../common/model/record.js';
-import type { RoleBinding, Row } from '../../common/model/sql.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { CheckTime } from '../invariants/custom-invariant.js';
-import type { OptionValues } from '../programs/option.js';
+import type { Instant } from '../../common/base/time.ts';
+import type { EventIdPaths } from '../../common/model/event-id.ts';
+import type { ExternalHandler } from '../../common/model/external-handler.ts';
+import type { ResetPolicy } from '../../common/model/names.ts';
+import type { ProgramModule } from '../../common/model/program-module.ts';
+import type { Headers, NewRecord } from '../../common/model/record.ts';
+import type { RoleBinding, Row } from '../../common/model/sql.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { CheckTime } from '../invariants/custom-invariant.ts';
+import type { OptionValues } from '../programs/option.ts';
 
 /** Settings under their Kafka names. Durations are in the setting's unit, usually milliseconds. */
 export type ConfigValues = Readonly<Record<string, string | number | boolean>>;

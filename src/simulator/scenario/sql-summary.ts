@@ -1,5 +1,5 @@
-import { type Token, tokenize } from '../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord } from '../../servers/postgres/sql/split.js';
+import { type Token, tokenize } from '../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord } from '../../servers/postgres/sql/split.ts';
 
 /** The kinds of statement that step headings distinguish. */
 export type SqlVerb = 'begin' | 'commit' | 'rollback' | 'select' | 'lock' | 'insert' | 'update' | 'delete' | 'other';

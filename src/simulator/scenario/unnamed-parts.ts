@@ -1,6 +1,6 @@
 import { isScalar, type Node, Pair, Scalar, YAMLMap } from 'yaml';
-import { pairsOf, type Reader, spanOf } from '../../common/yaml/reader.js';
-import type { ChallengePart } from './challenge.js';
+import { pairsOf, type Reader, spanOf } from '../../common/yaml/reader.ts';
+import type { ChallengePart } from './challenge.ts';
 
 const needsName = (key: string, names: string) => ({
   en: `"${key}" has several editable parts in this challenge; put each text under its name: ${names}`,

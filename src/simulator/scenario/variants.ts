@@ -1,6 +1,6 @@
-import type { ProgramVariant } from '../programs/program.js';
-import { expectedViolationsFor } from './expectation.js';
-import type { BranchSpec, Scenario } from './scenario.js';
+import type { ProgramVariant } from '../programs/program.ts';
+import { expectedViolationsFor } from './expectation.ts';
+import type { BranchSpec, Scenario } from './scenario.ts';
 
 /** The name of the scenario as written, if it has `variants`. */
 export const defaultVariantName = 'default';

@@ -4,13 +4,13 @@ import type {
   KafkaChangesDocument,
   KafkaFinalDocument,
   PartitionReplicasDocument,
-} from '../json-trace/kafka-document.js';
-import type { TraceEvent } from '../trace/event.js';
-import type { ReplicasChanged } from '../trace/log-event.js';
-import type { PartitionState } from '../trace/partition-state.js';
-import { eventsOf } from '../trace/steps.js';
-import { topicsOf } from '../trace/world-event.js';
-import type { WorldState } from '../trace/world-state.js';
+} from '../json-trace/kafka-document.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import type { ReplicasChanged } from '../trace/log-event.ts';
+import type { PartitionState } from '../trace/partition-state.ts';
+import { eventsOf } from '../trace/steps.ts';
+import { topicsOf } from '../trace/world-event.ts';
+import type { WorldState } from '../trace/world-state.ts';
 
 export function kafkaChanges(events: readonly TraceEvent[]): KafkaChangesDocument {
   const replicaEvents = eventsOf(events, 'replicas-changed').filter(({ change }) => change !== 'progress');

@@ -1,10 +1,10 @@
-import type { Run } from '../engine/run.js';
-import { storedLimits } from './limits.js';
-import { runFindings } from './problems/run-findings.js';
-import type { ExecutedScenario } from './snapshot/pieces.js';
-import { renderSnapshot } from './snapshot/snapshot.js';
-import { storedVerdict } from './verdict.js';
-import { storedWords } from './words/en.js';
+import type { Run } from '../engine/run.ts';
+import { storedLimits } from './limits.ts';
+import { runFindings } from './problems/run-findings.ts';
+import type { ExecutedScenario } from './snapshot/pieces.ts';
+import { renderSnapshot } from './snapshot/snapshot.ts';
+import { storedVerdict } from './verdict.ts';
+import { storedWords } from './words/en.ts';
 
 /** The result of `runScenario`. Users snapshot its enumerable properties, so every other one goes into `hidden`. */
 export function storedResult<Hidden extends object>(

@@ -1,14 +1,14 @@
 /** Display rows for tables, logs, effects, replicas and groups. A sign marks the rows that the current step changed. */
-import { lsnText } from '../../common/model/lsn.js';
-import type { Row, RowChange } from '../../common/model/sql.js';
-import type { TraceEvent } from '../trace/event.js';
-import type { GroupMember } from '../trace/group-event.js';
-import type { PartitionState } from '../trace/partition-state.js';
-import { eventsOf } from '../trace/steps.js';
-import type { RowsCommitted } from '../trace/store-event.js';
-import type { TableRows } from '../trace/table-rows.js';
-import { topicsOf } from '../trace/world-event.js';
-import type { WorldState } from '../trace/world-state.js';
+import { lsnText } from '../../common/model/lsn.ts';
+import type { Row, RowChange } from '../../common/model/sql.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import type { GroupMember } from '../trace/group-event.ts';
+import type { PartitionState } from '../trace/partition-state.ts';
+import { eventsOf } from '../trace/steps.ts';
+import type { RowsCommitted } from '../trace/store-event.ts';
+import type { TableRows } from '../trace/table-rows.ts';
+import { topicsOf } from '../trace/world-event.ts';
+import type { WorldState } from '../trace/world-state.ts';
 
 export interface StoreRow {
   readonly sign: '+' | '~' | '-' | '';

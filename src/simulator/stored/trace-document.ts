@@ -1,9 +1,9 @@
-import { faultText } from '../../common/model/fault-text.js';
-import { lsnText } from '../../common/model/lsn.js';
-import type { LogRecord } from '../../common/model/record.js';
-import type { Row, TableInfo } from '../../common/model/sql.js';
-import type { Language } from '../../common/model/text.js';
-import type { Run } from '../engine/run.js';
+import { faultText } from '../../common/model/fault-text.ts';
+import { lsnText } from '../../common/model/lsn.ts';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { Row, TableInfo } from '../../common/model/sql.ts';
+import type { Language } from '../../common/model/text.ts';
+import type { Run } from '../engine/run.ts';
 import type {
   BranchDocument,
   ChangesDocument,
@@ -13,19 +13,19 @@ import type {
   ResultDocument,
   RowDocument,
   StepDocument,
-} from '../json-trace/document.js';
-import { deadLetteredRecords } from '../trace/dead-lettered-records.js';
-import type { OperationDone } from '../trace/event.js';
-import { runsExternalHandler } from '../trace/external-handler.js';
-import type { ProgramFailed } from '../trace/program-event.js';
-import { eventsOf, groupBySteps, type StepEvents } from '../trace/steps.js';
-import { topicsOf } from '../trace/world-event.js';
-import type { WorldState } from '../trace/world-state.js';
-import { kafkaChanges, kafkaFinal } from './kafka-document.js';
-import { storedLimits } from './limits.js';
-import { problemsOf } from './problems/problems.js';
-import { type TraceWords, traceEn } from './words/trace-en.js';
-import { traceRu } from './words/trace-ru.js';
+} from '../json-trace/document.ts';
+import { deadLetteredRecords } from '../trace/dead-lettered-records.ts';
+import type { OperationDone } from '../trace/event.ts';
+import { runsExternalHandler } from '../trace/external-handler.ts';
+import type { ProgramFailed } from '../trace/program-event.ts';
+import { eventsOf, groupBySteps, type StepEvents } from '../trace/steps.ts';
+import { topicsOf } from '../trace/world-event.ts';
+import type { WorldState } from '../trace/world-state.ts';
+import { kafkaChanges, kafkaFinal } from './kafka-document.ts';
+import { storedLimits } from './limits.ts';
+import { problemsOf } from './problems/problems.ts';
+import { type TraceWords, traceEn } from './words/trace-en.ts';
+import { traceRu } from './words/trace-ru.ts';
 
 const traceWords: Readonly<Record<Language, TraceWords>> = { en: traceEn, ru: traceRu };
 

@@ -1,6 +1,6 @@
-import type { Verdict } from '../../common/model/verdict.js';
-import { overallVerdict, type Run } from '../engine/run.js';
-import type { DocumentVerdict } from '../json-trace/document.js';
+import type { Verdict } from '../../common/model/verdict.ts';
+import { overallVerdict, type Run } from '../engine/run.ts';
+import type { DocumentVerdict } from '../json-trace/document.ts';
 
 /** Results and JSON traces say "announced" for "expected". */
 const storedVerdicts: Readonly<Record<Verdict, DocumentVerdict>> = {

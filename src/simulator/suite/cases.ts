@@ -1,6 +1,6 @@
-import { programOf, programs } from '../programs/registry.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { scenarioVariants, type VariantInfo } from '../scenario/variants.js';
+import { programOf, programs } from '../programs/registry.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { scenarioVariants, type VariantInfo } from '../scenario/variants.ts';
 
 /** One test of a suite: a scenario, as written or with another variant. */
 export interface SuiteCase {

@@ -1,9 +1,9 @@
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Run } from '../engine/run.js';
-import { acceptingInvalidSql, overallVerdict } from '../engine/run.js';
-import type { SuiteCase } from './cases.js';
-import { runAllBranches } from './run-all-branches.js';
-import { compareSnapshot, type SnapshotFile, type SnapshotPolicy, type SnapshotResult } from './snapshot.js';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { Run } from '../engine/run.ts';
+import { acceptingInvalidSql, overallVerdict } from '../engine/run.ts';
+import type { SuiteCase } from './cases.ts';
+import { runAllBranches } from './run-all-branches.ts';
+import { compareSnapshot, type SnapshotFile, type SnapshotPolicy, type SnapshotResult } from './snapshot.ts';
 
 export interface ExecutedCase {
   readonly runs: readonly Run[];

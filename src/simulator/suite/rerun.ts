@@ -1,8 +1,8 @@
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { type Run, type RunOptions, runBranch } from '../engine/run.js';
-import { ScenarioFailed } from '../engine/scenario-failed.js';
-import { StepRefused } from '../engine/step-runner.js';
-import type { BranchSpec, Scenario } from '../scenario/scenario.js';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { type Run, type RunOptions, runBranch } from '../engine/run.ts';
+import { ScenarioFailed } from '../engine/scenario-failed.ts';
+import { StepRefused } from '../engine/step-runner.ts';
+import type { BranchSpec, Scenario } from '../scenario/scenario.ts';
 
 /** Whether a branch can run again unnoticed. A user's code may print, or call something. */
 export function canRerun({ processes }: Scenario): boolean {

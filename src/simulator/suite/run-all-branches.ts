@@ -1,10 +1,10 @@
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { type Run, type RunOptions, runBranch } from '../engine/run.js';
-import { StepRefused } from '../engine/step-runner.js';
-import type { BranchSpec, Scenario } from '../scenario/scenario.js';
-import { StepEffects } from './step-effects.js';
-import { allowUnavoidableViolations } from './unavoidable-violations.js';
-import { findUnusedSettings } from './unused-settings.js';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { type Run, type RunOptions, runBranch } from '../engine/run.ts';
+import { StepRefused } from '../engine/step-runner.ts';
+import type { BranchSpec, Scenario } from '../scenario/scenario.ts';
+import { StepEffects } from './step-effects.ts';
+import { allowUnavoidableViolations } from './unavoidable-violations.ts';
+import { findUnusedSettings } from './unused-settings.ts';
 
 export interface BranchRunOptions extends RunOptions {
   /** Finds the settings that made no difference in each branch that fails. */

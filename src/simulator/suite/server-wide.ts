@@ -1,5 +1,5 @@
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { SuiteCase } from './cases.js';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { SuiteCase } from './cases.ts';
 
 /**
  * Matches references to server-wide state: transaction ids, snapshots, and server catalogs and functions. Advisory

@@ -1,10 +1,10 @@
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Run } from '../engine/run.js';
-import type { RunWarning } from '../engine/warnings/run-warning.js';
-import type { BranchSpec, Scenario } from '../scenario/scenario.js';
-import { branchInVariant } from '../scenario/variants.js';
-import { declaredCases, findVariantCase } from './cases.js';
-import { canRerun, rerun } from './rerun.js';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { Run } from '../engine/run.ts';
+import type { RunWarning } from '../engine/warnings/run-warning.ts';
+import type { BranchSpec, Scenario } from '../scenario/scenario.ts';
+import { branchInVariant } from '../scenario/variants.ts';
+import { declaredCases, findVariantCase } from './cases.ts';
+import { canRerun, rerun } from './rerun.ts';
 
 interface BranchInVariant {
   readonly branch: BranchSpec;

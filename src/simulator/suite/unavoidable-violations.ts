@@ -1,10 +1,10 @@
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { canBuiltInRun } from '../engine/external-handler/built-in-reference.js';
-import { type Run, runBranch, runVerdict } from '../engine/run.js';
-import { StepRefused } from '../engine/step-runner.js';
-import { listExternalHandlers, withBuiltInHandlers } from '../scenario/external-handlers.js';
-import { isSolvedByHandler } from '../scenario/handler-challenge.js';
-import type { BranchSpec, Scenario } from '../scenario/scenario.js';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import { canBuiltInRun } from '../engine/external-handler/built-in-reference.ts';
+import { type Run, runBranch, runVerdict } from '../engine/run.ts';
+import { StepRefused } from '../engine/step-runner.ts';
+import { listExternalHandlers, withBuiltInHandlers } from '../scenario/external-handlers.ts';
+import { isSolvedByHandler } from '../scenario/handler-challenge.ts';
+import type { BranchSpec, Scenario } from '../scenario/scenario.ts';
 
 interface RunContext {
   readonly scenario: Scenario;

@@ -1,16 +1,16 @@
 // Finds the settings that made no difference in a run, by running its branch again without each of them.
 
-import { limits } from '../../common/base/limits.js';
-import { declaredName } from '../../common/model/instance-name.js';
-import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Run } from '../engine/run.js';
-import type { UnusedSetting } from '../engine/warnings/run-warning.js';
-import { resolveBranch } from '../scenario/consumer-defaults.js';
-import { type ConfigOwner, findSetting } from '../scenario/link/config.js';
-import type { Scenario } from '../scenario/scenario.js';
-import type { ActorSpec, ConfigValues, ProcessSpec } from '../scenario/setup.js';
-import type { TraceEvent } from '../trace/event.js';
-import { canRerun, rerun } from './rerun.js';
+import { limits } from '../../common/base/limits.ts';
+import { declaredName } from '../../common/model/instance-name.ts';
+import type { DatabaseServer } from '../../servers/postgres/database.ts';
+import type { Run } from '../engine/run.ts';
+import type { UnusedSetting } from '../engine/warnings/run-warning.ts';
+import { resolveBranch } from '../scenario/consumer-defaults.ts';
+import { type ConfigOwner, findSetting } from '../scenario/link/config.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { ActorSpec, ConfigValues, ProcessSpec } from '../scenario/setup.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import { canRerun, rerun } from './rerun.ts';
 
 /** The settings of the broker, of a topic, or of one client of a participant and its other instances. */
 interface ConfigPlace {

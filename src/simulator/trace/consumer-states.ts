@@ -1,6 +1,6 @@
-import { type PartitionOffset, partitionKey } from '../../common/model/record.js';
-import type { ProcessChanged } from './event.js';
-import type { AssignmentChanged, PauseChanged, PositionMoved } from './group-event.js';
+import { type PartitionOffset, partitionKey } from '../../common/model/record.ts';
+import type { ProcessChanged } from './event.ts';
+import type { AssignmentChanged, PauseChanged, PositionMoved } from './group-event.ts';
 
 interface ConsumerState {
   /** The partitions that the consumer was assigned or discovered, by topic. */

@@ -1,6 +1,6 @@
-import type { LogRecord } from '../../common/model/record.js';
-import type { StoredRecord } from './partition-state.js';
-import type { WorldState } from './world-state.js';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { StoredRecord } from './partition-state.ts';
+import type { WorldState } from './world-state.ts';
 
 export interface DeadLetteredRecord extends StoredRecord {
   readonly group: string;

@@ -1,8 +1,8 @@
-import type { LogRecord } from '../../common/model/record.js';
-import type { GroupInfo } from './event.js';
-import type { StoredRecord } from './partition-state.js';
-import type { TransactionStates } from './transaction-states.js';
-import { topicsOf } from './world-event.js';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { GroupInfo } from './event.ts';
+import type { StoredRecord } from './partition-state.ts';
+import type { TransactionStates } from './transaction-states.ts';
+import { topicsOf } from './world-event.ts';
 
 type IdentifiedRecord = Pick<StoredRecord, 'record' | 'event'>;
 

@@ -1,6 +1,6 @@
 /** Trace events about the end of a run. */
-import type { FaultKind } from '../../common/model/fault.js';
-import type { Operation } from '../../common/model/names.js';
+import type { FaultKind } from '../../common/model/fault.ts';
+import type { Operation } from '../../common/model/names.ts';
 
 /** A fault that matched no operation of its step. It makes the run inconclusive. */
 export interface FaultUnfired {

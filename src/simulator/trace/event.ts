@@ -1,13 +1,13 @@
-import type { Instant } from '../../common/base/time.js';
-import type { Fault } from '../../common/model/fault.js';
-import type { ItemRead, ItemWrite } from '../../common/model/item.js';
-import type { ActorStep, Operation, Outcome, WorldStep } from '../../common/model/names.js';
-import type { PartitionOffset } from '../../common/model/record.js';
-import type { Response } from '../../common/model/response.js';
-import type { RowChange, SentSql, SqlValue } from '../../common/model/sql.js';
-import type { LocalText, Quiz } from '../../common/model/text.js';
-import type { CodeEvent } from './code-event.js';
-import type { DrainBegan, FaultUnfired, RunEnded, RunStopped } from './end-event.js';
+import type { Instant } from '../../common/base/time.ts';
+import type { Fault } from '../../common/model/fault.ts';
+import type { ItemRead, ItemWrite } from '../../common/model/item.ts';
+import type { ActorStep, Operation, Outcome, WorldStep } from '../../common/model/names.ts';
+import type { PartitionOffset } from '../../common/model/record.ts';
+import type { Response } from '../../common/model/response.ts';
+import type { RowChange, SentSql, SqlValue } from '../../common/model/sql.ts';
+import type { LocalText, Quiz } from '../../common/model/text.ts';
+import type { CodeEvent } from './code-event.ts';
+import type { DrainBegan, FaultUnfired, RunEnded, RunStopped } from './end-event.ts';
 import type {
   AssignmentChanged,
   CommitRefused,
@@ -17,11 +17,11 @@ import type {
   MembershipLost,
   PauseChanged,
   PositionMoved,
-} from './group-event.js';
-import type { LogCompacted, ReplicasChanged } from './log-event.js';
-import type { ModuleWork } from './module-work.js';
-import type { ProgramEvent, ProgramStatement } from './program-event.js';
-import type { StepSkipped } from './skip-event.js';
+} from './group-event.ts';
+import type { LogCompacted, ReplicasChanged } from './log-event.ts';
+import type { ModuleWork } from './module-work.ts';
+import type { ProgramEvent, ProgramStatement } from './program-event.ts';
+import type { StepSkipped } from './skip-event.ts';
 import type {
   BrokerChanged,
   EffectDone,
@@ -34,18 +34,18 @@ import type {
   RecordAppended,
   RecordQueued,
   RowsCommitted,
-} from './store-event.js';
+} from './store-event.ts';
 import type {
   MarkerAppended,
   OffsetPending,
   ProducerState,
   TransactionBegan,
   TransactionChanged,
-} from './transaction-event.js';
-import type { RebalanceTime, WaitEvent } from './wait-event.js';
-import type { WorldBegan } from './world-event.js';
+} from './transaction-event.ts';
+import type { RebalanceTime, WaitEvent } from './wait-event.ts';
+import type { WorldBegan } from './world-event.ts';
 
-export type * from './world-event.js';
+export type * from './world-event.ts';
 
 /** A trace is the ordered list of these events. Invariants and reports see a run only through its trace. */
 export type TraceEvent =

@@ -1,6 +1,6 @@
-import { externalHandlerVariantName } from '../../common/model/external-handler.js';
-import type { TraceEvent } from './event.js';
-import type { WorldState } from './world-state.js';
+import { externalHandlerVariantName } from '../../common/model/external-handler.ts';
+import type { TraceEvent } from './event.ts';
+import type { WorldState } from './world-state.ts';
 
 export function runsExternalHandler(process: string, world: WorldState): boolean {
   return world.processes.get(process)?.variant === externalHandlerVariantName;

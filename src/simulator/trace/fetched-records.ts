@@ -1,4 +1,4 @@
-import type { RecordRef, TraceEvent } from './event.js';
+import type { RecordRef, TraceEvent } from './event.ts';
 
 /** The records that a successful fetch gave to the code; empty for any other event. A program gets one at a time. */
 export function fetchedRecords(event: TraceEvent): readonly RecordRef[] {

@@ -1,5 +1,5 @@
-import type { PartitionOffset } from '../../common/model/record.js';
-import type { PartitionsByTopic } from './world-event.js';
+import type { PartitionOffset } from '../../common/model/record.ts';
+import type { PartitionsByTopic } from './world-event.ts';
 
 /** Trace events about consumers and their groups. */
 

@@ -1,8 +1,8 @@
-import { parseJson } from '../../common/model/json.js';
-import { textOffset } from '../../common/model/sql.js';
-import type { OperationDone, RecordRef, TraceEvent } from './event.js';
-import { fetchedRecords } from './fetched-records.js';
-import type { WorldState } from './world-state.js';
+import { parseJson } from '../../common/model/json.ts';
+import { textOffset } from '../../common/model/sql.ts';
+import type { OperationDone, RecordRef, TraceEvent } from './event.ts';
+import { fetchedRecords } from './fetched-records.ts';
+import type { WorldState } from './world-state.ts';
 
 /** A `:name` in inline code that had no value. It stays in the statement, so PostgreSQL reports a syntax error. */
 export interface MissingValue {

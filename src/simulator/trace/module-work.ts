@@ -1,4 +1,4 @@
-import type { RowsCommitted } from './store-event.js';
+import type { RowsCommitted } from './store-event.ts';
 
 /** A handler module reports no outcomes, so the invariants infer its progress from these facts about each operation. */
 export interface ModuleWork {

@@ -1,8 +1,8 @@
-import { OffsetLog } from '../../common/model/offset-log.js';
-import type { LogRecord } from '../../common/model/record.js';
-import type { LogCompacted, ReplicasChanged } from './log-event.js';
-import type { LogStartMoved } from './store-event.js';
-import type { MarkerAppended, TransactionOutcome } from './transaction-event.js';
+import { OffsetLog } from '../../common/model/offset-log.ts';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { LogCompacted, ReplicasChanged } from './log-event.ts';
+import type { LogStartMoved } from './store-event.ts';
+import type { MarkerAppended, TransactionOutcome } from './transaction-event.ts';
 
 /**
  * A transaction in one partition, shared by all its records there. Its state changes when the transaction marker is

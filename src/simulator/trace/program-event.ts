@@ -1,5 +1,5 @@
 /** Trace events about external handlers. */
-import type { ProgramFailure } from '../../common/model/external-handler.js';
+import type { ProgramFailure } from '../../common/model/external-handler.ts';
 
 export type ProgramProblem =
   | ProgramFailure

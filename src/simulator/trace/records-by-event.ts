@@ -1,5 +1,5 @@
-import type { LogRecord } from '../../common/model/record.js';
-import type { StoredRecord } from './partition-state.js';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { StoredRecord } from './partition-state.ts';
 
 /** The records of each event in append order, including those that retention or compaction removed. */
 export class RecordsByEvent {

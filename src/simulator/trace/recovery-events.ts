@@ -1,6 +1,6 @@
-import { scenarioStart } from '../../common/base/time.js';
-import type { TraceEvent } from './event.js';
-import { eventsOf } from './steps.js';
+import { scenarioStart } from '../../common/base/time.ts';
+import type { TraceEvent } from './event.ts';
+import { eventsOf } from './steps.ts';
 
 /** What processes record even if they achieve nothing. */
 const attemptKinds: readonly TraceEvent['kind'][] = [

@@ -1,6 +1,6 @@
-import { parseIsoDuration } from '../../common/base/time.js';
-import type { GroupInfo } from './event.js';
-import type { WorldState } from './world-state.js';
+import { parseIsoDuration } from '../../common/base/time.ts';
+import type { GroupInfo } from './event.ts';
+import type { WorldState } from './world-state.ts';
 
 /** The first offset that `group` would read after a restart; null if it needs a reset and the policy is `none`. */
 export function restartPosition(

@@ -1,5 +1,5 @@
-import type { RowChange } from '../../common/model/sql.js';
-import type { TraceEvent } from './event.js';
+import type { RowChange } from '../../common/model/sql.ts';
+import type { TraceEvent } from './event.ts';
 
 /** The history repeats a transaction's rows for each statement. Capping them keeps its growth linear. */
 export const maxUncommittedRows = 50;

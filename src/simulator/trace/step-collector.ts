@@ -1,5 +1,5 @@
-import type { StepBegan, TraceEvent } from './event.js';
-import type { StepEvents } from './steps.js';
+import type { StepBegan, TraceEvent } from './event.ts';
+import type { StepEvents } from './steps.ts';
 
 /** Groups a stream of trace events into steps. */
 export class StepCollector {

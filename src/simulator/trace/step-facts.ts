@@ -1,16 +1,16 @@
 /** Facts derived from one step's events. */
 
-import { assertDefined } from '../../common/base/assert.js';
-import { isApplied } from '../../common/model/names.js';
-import type { Response } from '../../common/model/response.js';
-import type { Row } from '../../common/model/sql.js';
-import type { OperationDone, RecordConcluded, TraceEvent } from './event.js';
-import { fetchedRecords } from './fetched-records.js';
-import type { EmptyFetchReason, GroupChanged } from './group-event.js';
-import type { PartitionState } from './partition-state.js';
-import { eventsOf } from './steps.js';
-import type { RowsCommitted } from './store-event.js';
-import type { WorldState } from './world-state.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { isApplied } from '../../common/model/names.ts';
+import type { Response } from '../../common/model/response.ts';
+import type { Row } from '../../common/model/sql.ts';
+import type { OperationDone, RecordConcluded, TraceEvent } from './event.ts';
+import { fetchedRecords } from './fetched-records.ts';
+import type { EmptyFetchReason, GroupChanged } from './group-event.ts';
+import type { PartitionState } from './partition-state.ts';
+import { eventsOf } from './steps.ts';
+import type { RowsCommitted } from './store-event.ts';
+import type { WorldState } from './world-state.ts';
 
 /**
  * Picks the first `limit` units of work, plus up to `limit` later ones with a fault, a failure or an unknown outcome.

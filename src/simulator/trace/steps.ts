@@ -1,6 +1,6 @@
-import { IMPLICIT_COMMIT } from '../../common/model/names.js';
-import type { OperationDone, StepBegan, TraceEvent } from './event.js';
-import { isFromBatch } from './fetched-records.js';
+import { IMPLICIT_COMMIT } from '../../common/model/names.ts';
+import type { OperationDone, StepBegan, TraceEvent } from './event.ts';
+import { isFromBatch } from './fetched-records.ts';
 
 /** A step with everything that happened in it. */
 export interface StepEvents {

@@ -1,5 +1,5 @@
-import type { LogRecord } from '../../common/model/record.js';
-import type { RowChange, SqlValue } from '../../common/model/sql.js';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { RowChange, SqlValue } from '../../common/model/sql.ts';
 
 /** Trace events about tables, logs, offsets and external systems. */
 

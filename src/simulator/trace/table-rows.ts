@@ -1,6 +1,6 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { Row, RowChange, TableInfo } from '../../common/model/sql.js';
-import { canonicalValue, columnType, commonType, isSameValue, type ValueType } from './values/value-type.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { Row, RowChange, TableInfo } from '../../common/model/sql.ts';
+import { canonicalValue, columnType, commonType, isSameValue, type ValueType } from './values/value-type.ts';
 
 export interface StoredRow {
   readonly values: Row;

@@ -1,5 +1,5 @@
-import type { RecordTransaction, StoredRecord } from './partition-state.js';
-import { type OffsetPending, replaces, type TransactionChanged } from './transaction-event.js';
+import type { RecordTransaction, StoredRecord } from './partition-state.ts';
+import { type OffsetPending, replaces, type TransactionChanged } from './transaction-event.ts';
 
 /** Transaction states as the coordinator sees them. */
 export class TransactionStates {

@@ -1,5 +1,5 @@
-import type { LocalText } from '../../common/model/text.js';
-import { durationText } from '../../common/text/duration.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { durationText } from '../../common/text/duration.ts';
 
 export type WaitEvent = StepWaited | GroupWaits;
 

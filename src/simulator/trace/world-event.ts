@@ -1,8 +1,8 @@
-import type { Instant } from '../../common/base/time.js';
-import type { EventIdPaths } from '../../common/model/event-id.js';
-import type { InvariantName, ResetPolicy } from '../../common/model/names.js';
-import type { PublishOptions } from '../../common/model/outbox-records.js';
-import type { TableInfo } from '../../common/model/sql.js';
+import type { Instant } from '../../common/base/time.ts';
+import type { EventIdPaths } from '../../common/model/event-id.ts';
+import type { InvariantName, ResetPolicy } from '../../common/model/names.ts';
+import type { PublishOptions } from '../../common/model/outbox-records.ts';
+import type { TableInfo } from '../../common/model/sql.ts';
 
 /** The first event of a trace, and its parts. */
 

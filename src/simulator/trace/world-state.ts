@@ -1,20 +1,20 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { Instant } from '../../common/base/time.js';
-import { type EventIdPaths, extractEventId } from '../../common/model/event-id.js';
-import { type LogRecord, type NewRecord, type PartitionOffset, partitionKey } from '../../common/model/record.js';
-import type { TableRole } from '../../common/model/sql.js';
-import { ConsumerStates } from './consumer-states.js';
-import { DeadLetters } from './dead-letters.js';
-import type { GroupInfo, ParticipantInfo, ReplicaInfo, RunNote, TraceEvent, WorldBegan } from './event.js';
-import { polledRecords } from './fetched-records.js';
-import { type GroupChanged, memberPartitions } from './group-event.js';
-import { type LogChange, PartitionState, type StoredRecord } from './partition-state.js';
-import { RecordsByEvent } from './records-by-event.js';
-import type { BrokerChanged, EffectDone, LogTruncated, PartitionsAdded, RecordAppended } from './store-event.js';
-import { TableRows } from './table-rows.js';
-import type { OffsetPending } from './transaction-event.js';
-import { TransactionStates } from './transaction-states.js';
-import { WriteTargets } from './write-targets.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { Instant } from '../../common/base/time.ts';
+import { type EventIdPaths, extractEventId } from '../../common/model/event-id.ts';
+import { type LogRecord, type NewRecord, type PartitionOffset, partitionKey } from '../../common/model/record.ts';
+import type { TableRole } from '../../common/model/sql.ts';
+import { ConsumerStates } from './consumer-states.ts';
+import { DeadLetters } from './dead-letters.ts';
+import type { GroupInfo, ParticipantInfo, ReplicaInfo, RunNote, TraceEvent, WorldBegan } from './event.ts';
+import { polledRecords } from './fetched-records.ts';
+import { type GroupChanged, memberPartitions } from './group-event.ts';
+import { type LogChange, PartitionState, type StoredRecord } from './partition-state.ts';
+import { RecordsByEvent } from './records-by-event.ts';
+import type { BrokerChanged, EffectDone, LogTruncated, PartitionsAdded, RecordAppended } from './store-event.ts';
+import { TableRows } from './table-rows.ts';
+import type { OffsetPending } from './transaction-event.ts';
+import { TransactionStates } from './transaction-states.ts';
+import { WriteTargets } from './write-targets.ts';
 
 /** The state of tables, logs, groups and participants, rebuilt from trace events for invariants and reports. */
 export class WorldState {

@@ -1,4 +1,4 @@
-import type { TraceEvent } from './event.js';
+import type { TraceEvent } from './event.ts';
 
 /** A place where work takes effect. */
 export type WriteTarget =

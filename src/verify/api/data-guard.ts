@@ -1,14 +1,14 @@
 import { relative } from 'node:path';
-import { UsageError } from '../../common/model/errors.js';
-import type { Language } from '../../common/model/text.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { type DataRisk, findDataRisks } from '../launch/data-risks.js';
-import { tryIsolation } from '../launch/isolation/namespace.js';
-import { CannotIsolate, type IsolationProblem } from '../launch/isolation/programs.js';
-import { safetyWordings } from '../messages/safety-wordings.js';
-import type { ReportView } from '../report/view.js';
-import { schedulesSharePort } from '../service-file/fixed-ports.js';
-import type { Service } from '../service-file/service.js';
+import { UsageError } from '../../common/model/errors.ts';
+import type { Language } from '../../common/model/text.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { type DataRisk, findDataRisks } from '../launch/data-risks.ts';
+import { tryIsolation } from '../launch/isolation/namespace.ts';
+import { CannotIsolate, type IsolationProblem } from '../launch/isolation/programs.ts';
+import { safetyWordings } from '../messages/safety-wordings.ts';
+import type { ReportView } from '../report/view.ts';
+import { schedulesSharePort } from '../service-file/fixed-ports.ts';
+import type { Service } from '../service-file/service.ts';
 
 const serverNames = { postgres: 'PostgreSQL', kafka: 'Kafka' };
 

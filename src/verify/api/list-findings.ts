@@ -1,14 +1,14 @@
-import { assert, assertDefined } from '../../common/base/assert.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { replayId } from '../model/schedule.js';
-import { buildBugEntry } from '../report/bug-entry.js';
-import { toSuiteSummary } from '../report/cases.js';
-import type { ReportedVerification } from '../report/verdict.js';
-import type { ReportView } from '../report/view.js';
-import { groupIntoBugs } from '../verdict/bugs.js';
-import { outcomeCode } from '../verdict/severity.js';
-import { impactName } from '../verdict/symptoms.js';
-import type { VerificationResult } from './verification-types.js';
+import { assert, assertDefined } from '../../common/base/assert.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { replayId } from '../model/schedule.ts';
+import { buildBugEntry } from '../report/bug-entry.ts';
+import { toSuiteSummary } from '../report/cases.ts';
+import type { ReportedVerification } from '../report/verdict.ts';
+import type { ReportView } from '../report/view.ts';
+import { groupIntoBugs } from '../verdict/bugs.ts';
+import { outcomeCode } from '../verdict/severity.ts';
+import { impactName } from '../verdict/symptoms.ts';
+import type { VerificationResult } from './verification-types.ts';
 
 /** Copies each property by name, so that an internal one never becomes public by accident. */
 export function listFindings(

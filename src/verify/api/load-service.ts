@@ -1,26 +1,26 @@
 import { platform } from '#platform';
-import { limits } from '../../common/base/limits.js';
-import { currentLanguage } from '../../common/messages/language.js';
-import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import { catalog } from '../../simulator/catalog/catalog.js';
-import { composeFileError } from '../../simulator/load/load.js';
-import { createFileReader, readScenario, type ScenarioFile } from '../../simulator/load/scenario-files.js';
+import { limits } from '../../common/base/limits.ts';
+import { currentLanguage } from '../../common/messages/language.ts';
+import { type Diagnostic, isWarning } from '../../common/model/diagnostic.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import { catalog } from '../../simulator/catalog/catalog.ts';
+import { composeFileError } from '../../simulator/load/load.ts';
+import { createFileReader, readScenario, type ScenarioFile } from '../../simulator/load/scenario-files.ts';
 import {
   type DiagnosticLayout,
   diagnosticWordings,
   renderDiagnostics,
-} from '../../simulator/report/errors/diagnostics.js';
-import { detectFileKind } from '../../simulator/scenario/expand/definitions.js';
-import { en } from '../messages/service-file.en.js';
-import { ru } from '../messages/service-file.ru.js';
-import { serviceFromCommand } from '../service-file/from-command.js';
-import { type LoadedService, loadService } from '../service-file/load.js';
-import type { Service } from '../service-file/service.js';
-import type { LoaderHost } from '../service-file/service-files.js';
-import { parseTimeoutValue } from '../service-file/values.js';
+} from '../../simulator/report/errors/diagnostics.ts';
+import { detectFileKind } from '../../simulator/scenario/expand/definitions.ts';
+import { en } from '../messages/service-file.en.ts';
+import { ru } from '../messages/service-file.ru.ts';
+import { serviceFromCommand } from '../service-file/from-command.ts';
+import { type LoadedService, loadService } from '../service-file/load.ts';
+import type { Service } from '../service-file/service.ts';
+import type { LoaderHost } from '../service-file/service-files.ts';
+import { parseTimeoutValue } from '../service-file/values.ts';
 
 const { files } = platform;
 

@@ -1,7 +1,7 @@
-import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.js';
-import { safetyWordings } from '../messages/safety-wordings.js';
-import type { ReportView } from '../report/view.js';
-import { createSecretMask } from './secret-mask.js';
+import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.ts';
+import { safetyWordings } from '../messages/safety-wordings.ts';
+import type { ReportView } from '../report/view.ts';
+import { createSecretMask } from './secret-mask.ts';
 
 /** The lists are truncated because they can be long. For example, a dump sets the owner of every table. */
 const maxShownPerKind = { usual: 3, skipped: 20 };

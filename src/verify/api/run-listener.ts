@@ -1,15 +1,15 @@
-import { assertDefined } from '../../common/base/assert.js';
+import { assertDefined } from '../../common/base/assert.ts';
 import {
   type ComparisonSummary,
   emptyComparisonSummary,
   type PipelineOptions,
   type Progress,
   type ScheduleResult,
-} from '../model/result.js';
-import type { Schedule } from '../model/schedule.js';
-import type { TextReport } from '../report/text-report.js';
-import type { ReportedVerification } from '../report/verdict.js';
-import { outOfTimeResult } from '../run/schedule-runner.js';
+} from '../model/result.ts';
+import type { Schedule } from '../model/schedule.ts';
+import type { TextReport } from '../report/text-report.ts';
+import type { ReportedVerification } from '../report/verdict.ts';
+import { outOfTimeResult } from '../run/schedule-runner.ts';
 
 /** The options whose names have the form `onEvent`. */
 type PipelineCallbacks = Pick<PipelineOptions, keyof PipelineOptions & `on${Capitalize<string>}`>;

@@ -1,16 +1,16 @@
-import { awaitWithin, TimeLimit } from '../../common/api/time-limit.js';
-import { localServer } from '../../servers/local-postgres/option.js';
-import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.js';
-import type { Databases } from '../database/databases.js';
-import { openServiceDatabases } from '../database/service-databases.js';
-import type { PipelineOptions } from '../model/result.js';
-import type { Schedule } from '../model/schedule.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { ReportedVerification } from '../report/verdict.js';
-import type { ReportSubject } from '../report/view.js';
-import { verify } from '../verify.js';
-import { RunListener, type VerificationObserver } from './run-listener.js';
-import type { VerifySettings } from './settings.js';
+import { awaitWithin, TimeLimit } from '../../common/api/time-limit.ts';
+import { localServer } from '../../servers/local-postgres/option.ts';
+import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.ts';
+import type { Databases } from '../database/databases.ts';
+import { openServiceDatabases } from '../database/service-databases.ts';
+import type { PipelineOptions } from '../model/result.ts';
+import type { Schedule } from '../model/schedule.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { ReportedVerification } from '../report/verdict.ts';
+import type { ReportSubject } from '../report/view.ts';
+import { verify } from '../verify.ts';
+import { RunListener, type VerificationObserver } from './run-listener.ts';
+import type { VerifySettings } from './settings.ts';
 
 /**
  * How long a process that is about to exit waits for the schedules to stop. A hung server could block them forever, and

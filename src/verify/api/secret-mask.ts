@@ -1,11 +1,11 @@
 // Secrets are masked in the report data rather than in the output, where wrapping, truncation and escaping would hide
 // them from a search.
 
-import { groupBy } from '../../common/base/groups.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { TextReport } from '../report/text-report.js';
-import { listSavedTokens } from '../service-file/saved-tokens.js';
-import type { Service } from '../service-file/service.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { TextReport } from '../report/text-report.ts';
+import { listSavedTokens } from '../service-file/saved-tokens.ts';
+import type { Service } from '../service-file/service.ts';
 
 /** Replaces each secret in plain data with its template. Objects without secrets keep their identity. */
 export type SecretMask = <Data>(data: Data) => Data;

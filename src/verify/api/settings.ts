@@ -1,6 +1,6 @@
 // Keep the imports light: `--help` loads this file.
 
-import type { Address } from '../../servers/wire/kafka/cluster.js';
+import type { Address } from '../../servers/wire/kafka/cluster.ts';
 
 /** The options of a verification, named like the flags of `verify`. */
 export interface VerifySettings {

@@ -1,8 +1,8 @@
-import { addressText } from '../../servers/wire/kafka/forward/broker-socket.js';
-import { flagArguments, pathArgument, suggestCommand } from '../../simulator/api/suggest-command.js';
-import type { Invocation, ReportSubject } from '../report/view.js';
-import type { Service } from '../service-file/service.js';
-import type { VerifySettings } from './settings.js';
+import { addressText } from '../../servers/wire/kafka/forward/broker-socket.ts';
+import { flagArguments, pathArgument, suggestCommand } from '../../simulator/api/suggest-command.ts';
+import type { Invocation, ReportSubject } from '../report/view.ts';
+import type { Service } from '../service-file/service.ts';
+import type { VerifySettings } from './settings.ts';
 
 export function toInvocation(target: string, { send = [], schema = [], setup = [] }: VerifySettings): Invocation {
   return { target, send, setup, ...(schema.length > 0 && { schema }) };

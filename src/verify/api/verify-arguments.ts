@@ -10,12 +10,12 @@ import {
   type OptionChecks,
   shapeCheck,
   stringCheck,
-} from '../../common/api/arguments.js';
-import { formatDuration } from '../../common/base/time.js';
-import { parseHostAndPort } from '../../servers/wire/address.js';
-import { serviceLimits } from '../service-file/limits.js';
-import { defaultBudget, type VerifySettings, verifyLimits } from './settings.js';
-import type { VerifyOptions } from './verification-types.js';
+} from '../../common/api/arguments.ts';
+import { formatDuration } from '../../common/base/time.ts';
+import { parseHostAndPort } from '../../servers/wire/address.ts';
+import { serviceLimits } from '../service-file/limits.ts';
+import { defaultBudget, type VerifySettings, verifyLimits } from './settings.ts';
+import type { VerifyOptions } from './verification-types.ts';
 
 const yamlExtension = /\.ya?ml$/i;
 const singleWord = /^[^\s,]+$/;

@@ -1,14 +1,14 @@
-import { UsageError } from '../../common/model/errors.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { serveWordings } from '../../serve/report/port-narrator.js';
-import { serverErrorText } from '../../servers/messages/server-messages.js';
-import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
-import { ClusterUnavailable } from '../../servers/wire/kafka/forward/cluster-unavailable.js';
-import { KafkaWriteFailed } from '../../servers/wire/kafka/internal-client.js';
-import { UnknownSchedule } from '../model/result.js';
-import { scheduleLines } from '../report/opening.js';
-import type { ReportView } from '../report/view.js';
-import { createSecretMask } from './secret-mask.js';
+import { UsageError } from '../../common/model/errors.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import { serveWordings } from '../../serve/report/port-narrator.ts';
+import { serverErrorText } from '../../servers/messages/server-messages.ts';
+import { ServerUnavailable } from '../../servers/postgres/server/unavailable.ts';
+import { ClusterUnavailable } from '../../servers/wire/kafka/forward/cluster-unavailable.ts';
+import { KafkaWriteFailed } from '../../servers/wire/kafka/internal-client.ts';
+import { UnknownSchedule } from '../model/result.ts';
+import { scheduleLines } from '../report/opening.ts';
+import type { ReportView } from '../report/view.ts';
+import { createSecretMask } from './secret-mask.ts';
 
 /** Turns an error that the user can fix into a `UsageError`, and returns any other unchanged. */
 export function explainVerifyError(error: unknown, view: ReportView): unknown {

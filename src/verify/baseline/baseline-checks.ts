@@ -1,18 +1,18 @@
 // Sanity checks for the baseline itself, before any fault is injected.
 
-import { groupBy } from '../../common/base/groups.js';
-import type { Difference } from '../compare/difference.js';
-import { duplicatesEntry } from '../compare/roles/comparison-rules.js';
-import type { StateChecker } from '../compare/state-checker.js';
-import type { Lag } from '../harness/kafka-view.js';
-import type { BaselineRun, Checkpoint } from '../model/checkpoint.js';
-import { carriesInput, inputValues } from '../model/inputs.js';
-import type { BaselineWarning } from '../model/result.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { State } from '../model/state.js';
-import type { Service } from '../service-file/service.js';
-import { countEffects, findInputChanges } from './input-changes.js';
-import { isTableRead } from './statement-summary.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { Difference } from '../compare/difference.ts';
+import { duplicatesEntry } from '../compare/roles/comparison-rules.ts';
+import type { StateChecker } from '../compare/state-checker.ts';
+import type { Lag } from '../harness/kafka-view.ts';
+import type { BaselineRun, Checkpoint } from '../model/checkpoint.ts';
+import { carriesInput, inputValues } from '../model/inputs.ts';
+import type { BaselineWarning } from '../model/result.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { State } from '../model/state.ts';
+import type { Service } from '../service-file/service.ts';
+import { countEffects, findInputChanges } from './input-changes.ts';
+import { isTableRead } from './statement-summary.ts';
 
 const commitErrorPattern = /^(?=.*commit).*(?:error|exception|fail|cancel|deadline)/i;
 

@@ -1,26 +1,26 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { StateChecker } from '../compare/state-checker.js';
-import { Harness } from '../harness/harness.js';
-import type { SharedResources } from '../harness/servers.js';
-import { awaitRelay, mayLackRelay, requireLazyLogin, startService } from '../harness/start-service.js';
-import type { Subscriptions } from '../harness/subscriptions.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { StateChecker } from '../compare/state-checker.ts';
+import { Harness } from '../harness/harness.ts';
+import type { SharedResources } from '../harness/servers.ts';
+import { awaitRelay, mayLackRelay, requireLazyLogin, startService } from '../harness/start-service.ts';
+import type { Subscriptions } from '../harness/subscriptions.ts';
 import {
   type BaselineRun,
   beforeFirstInput,
   type Checkpoint,
   extractCommits,
   isSameSubscription,
-} from '../model/checkpoint.js';
-import { stepsSince } from '../model/input-steps.js';
-import { CannotVerify } from '../model/setup-error.js';
-import { toSideEffect } from '../model/side-effect.js';
-import type { Column, Shift, State } from '../model/state.js';
-import { retryLoopErrors, timing } from '../model/timing.js';
-import { findUnhandledRecord } from './baseline-checks.js';
-import { checkExpectations } from './expectations.js';
-import { guessTopics, MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
-import { requireRepublishingToEnd } from './republishing.js';
-import { tablesWritten, waitForCheckpoint, watchTail } from './wait-until-idle.js';
+} from '../model/checkpoint.ts';
+import { stepsSince } from '../model/input-steps.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import { toSideEffect } from '../model/side-effect.ts';
+import type { Column, Shift, State } from '../model/state.ts';
+import { retryLoopErrors, timing } from '../model/timing.ts';
+import { findUnhandledRecord } from './baseline-checks.ts';
+import { checkExpectations } from './expectations.ts';
+import { guessTopics, MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.ts';
+import { requireRepublishingToEnd } from './republishing.ts';
+import { tablesWritten, waitForCheckpoint, watchTail } from './wait-until-idle.ts';
 
 export interface BaselineRunOptions {
   readonly checker: StateChecker;

@@ -1,24 +1,24 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { learnPeriodicRules, mayHavePeriodicJobs } from '../compare/roles/periodic-jobs.js';
-import { StateChecker, type StateCheckerOptions } from '../compare/state-checker.js';
-import type { SharedResources } from '../harness/servers.js';
-import type { Subscriptions } from '../harness/subscriptions.js';
-import { type BaselineRun, countProducesBeforeCommits, extractCommits, findPausedTopics } from '../model/checkpoint.js';
-import { multiDatabaseNames } from '../model/database-names.js';
-import type { Progress } from '../model/result.js';
-import { CannotVerify } from '../model/setup-error.js';
-import { timing, watchTimes } from '../model/timing.js';
-import type { Service } from '../service-file/service.js';
-import { baselineMismatchError, requireExpectations } from './baseline-checks.js';
-import { type BaselineRunOptions, jitterFactor, quietTimeFor, runBaseline } from './baseline-run.js';
-import { requireProcessedInput } from './failed-inputs.js';
-import { findFailingWork } from './failing-work.js';
-import { findHeartbeatTables } from './heartbeats.js';
-import { type IdleRun, runIdle, withoutStrayStatements } from './idle-run.js';
-import { findInputCommitKeys } from './input-commits.js';
-import { MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
-import { runBoth } from './run-both.js';
-import { BackgroundWritesError } from './wait-until-idle.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { learnPeriodicRules, mayHavePeriodicJobs } from '../compare/roles/periodic-jobs.ts';
+import { StateChecker, type StateCheckerOptions } from '../compare/state-checker.ts';
+import type { SharedResources } from '../harness/servers.ts';
+import type { Subscriptions } from '../harness/subscriptions.ts';
+import { type BaselineRun, countProducesBeforeCommits, extractCommits, findPausedTopics } from '../model/checkpoint.ts';
+import { multiDatabaseNames } from '../model/database-names.ts';
+import type { Progress } from '../model/result.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import { timing, watchTimes } from '../model/timing.ts';
+import type { Service } from '../service-file/service.ts';
+import { baselineMismatchError, requireExpectations } from './baseline-checks.ts';
+import { type BaselineRunOptions, jitterFactor, quietTimeFor, runBaseline } from './baseline-run.ts';
+import { requireProcessedInput } from './failed-inputs.ts';
+import { findFailingWork } from './failing-work.ts';
+import { findHeartbeatTables } from './heartbeats.ts';
+import { type IdleRun, runIdle, withoutStrayStatements } from './idle-run.ts';
+import { findInputCommitKeys } from './input-commits.ts';
+import { MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.ts';
+import { runBoth } from './run-both.ts';
+import { BackgroundWritesError } from './wait-until-idle.ts';
 
 /** The expected behavior that schedules are compared with, taken from two fault-free runs that agree. */
 export interface Baseline {

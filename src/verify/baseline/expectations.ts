@@ -1,11 +1,11 @@
 // Checks the `expect` items of a service file.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { DatabaseGroup } from '../database/database-group.js';
-import { routeFor } from '../harness/stub-routes.js';
-import type { QueryResult, UnmetExpectation } from '../model/expectations.js';
-import type { State } from '../model/state.js';
-import type { ExpectedRow, QueryExpectation, Service } from '../service-file/service.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { DatabaseGroup } from '../database/database-group.ts';
+import { routeFor } from '../harness/stub-routes.ts';
+import type { QueryResult, UnmetExpectation } from '../model/expectations.ts';
+import type { State } from '../model/state.ts';
+import type { ExpectedRow, QueryExpectation, Service } from '../service-file/service.ts';
 
 export async function checkExpectations(
   { expect = [] }: Service,

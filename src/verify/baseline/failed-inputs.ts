@@ -1,16 +1,16 @@
 // Finds the inputs that the service does not process even without faults. No schedule would test their work.
 
-import type { Sink } from '../compare/difference.js';
-import { type Entry, isWholeColumn, recordEntry, rowEntry, sinkKey } from '../compare/entries.js';
-import { isReadMethod } from '../compare/roles/call-roles.js';
-import { isInputData } from '../compare/roles/input-data.js';
-import { wholeMessageLeaves } from '../compare/roles/rejected-inputs.js';
-import type { Roles } from '../compare/roles/roles.js';
-import type { BaselineRun, Checkpoint } from '../model/checkpoint.js';
-import { type DeadLetteredInput, errorKey, type Failure } from '../model/failure.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { Call } from '../model/state.js';
-import { findInputChanges, type InputChanges } from './input-changes.js';
+import type { Sink } from '../compare/difference.ts';
+import { type Entry, isWholeColumn, recordEntry, rowEntry, sinkKey } from '../compare/entries.ts';
+import { isReadMethod } from '../compare/roles/call-roles.ts';
+import { isInputData } from '../compare/roles/input-data.ts';
+import { wholeMessageLeaves } from '../compare/roles/rejected-inputs.ts';
+import type { Roles } from '../compare/roles/roles.ts';
+import type { BaselineRun, Checkpoint } from '../model/checkpoint.ts';
+import { type DeadLetteredInput, errorKey, type Failure } from '../model/failure.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { Call } from '../model/state.ts';
+import { findInputChanges, type InputChanges } from './input-changes.ts';
 
 interface InputOutcome {
   /** Where the input was dead-lettered, if it was. */

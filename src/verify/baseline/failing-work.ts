@@ -1,17 +1,17 @@
 // Finds a request that keeps failing in the baseline while the work that it belongs to waits.
 
-import { type Entry, rowEntry } from '../compare/entries.js';
-import { isTrivialValue } from '../compare/known-values.js';
-import type { Roles } from '../compare/roles/roles.js';
-import type { Lag } from '../harness/kafka-view.js';
-import type { BaselineRun } from '../model/checkpoint.js';
-import type { RecordedFailure, WaitingWork } from '../model/failure.js';
-import { inputValues } from '../model/inputs.js';
-import type { UnworkableBaseline } from '../model/setup-error.js';
-import type { State } from '../model/state.js';
-import { containsValue, referencedTables } from '../model/statement.js';
-import type { Service } from '../service-file/service.js';
-import { findInputChanges } from './input-changes.js';
+import { type Entry, rowEntry } from '../compare/entries.ts';
+import { isTrivialValue } from '../compare/known-values.ts';
+import type { Roles } from '../compare/roles/roles.ts';
+import type { Lag } from '../harness/kafka-view.ts';
+import type { BaselineRun } from '../model/checkpoint.ts';
+import type { RecordedFailure, WaitingWork } from '../model/failure.ts';
+import { inputValues } from '../model/inputs.ts';
+import type { UnworkableBaseline } from '../model/setup-error.ts';
+import type { State } from '../model/state.ts';
+import { containsValue, referencedTables } from '../model/statement.ts';
+import type { Service } from '../service-file/service.ts';
+import { findInputChanges } from './input-changes.ts';
 
 /** What a baseline run shows at the end of a period in which it got no input. */
 export interface IdlePeriod extends Pick<BaselineRun, 'tail' | 'lags' | 'polled' | 'end'> {

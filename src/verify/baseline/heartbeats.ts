@@ -1,6 +1,6 @@
-import type { RowChange } from '../../common/model/sql.js';
-import { type BaselineRun, extractCommits } from '../model/checkpoint.js';
-import type { Table } from '../model/state.js';
+import type { RowChange } from '../../common/model/sql.ts';
+import { type BaselineRun, extractCommits } from '../model/checkpoint.ts';
+import type { Table } from '../model/state.ts';
 
 type ObservedRun = Pick<BaselineRun, 'checkpoints' | 'idleCommits'>;
 

@@ -1,12 +1,12 @@
-import type { StateChecker } from '../compare/state-checker.js';
-import { Harness } from '../harness/harness.js';
-import type { SharedResources } from '../harness/servers.js';
-import { startService } from '../harness/start-service.js';
-import type { Subscriptions } from '../harness/subscriptions.js';
-import { type BaselineRun, extractCommits } from '../model/checkpoint.js';
-import { watchTimes } from '../model/timing.js';
-import type { Commit } from './input-commits.js';
-import { tablesWritten } from './wait-until-idle.js';
+import type { StateChecker } from '../compare/state-checker.ts';
+import { Harness } from '../harness/harness.ts';
+import type { SharedResources } from '../harness/servers.ts';
+import { startService } from '../harness/start-service.ts';
+import type { Subscriptions } from '../harness/subscriptions.ts';
+import { type BaselineRun, extractCommits } from '../model/checkpoint.ts';
+import { watchTimes } from '../model/timing.ts';
+import type { Commit } from './input-commits.ts';
+import { tablesWritten } from './wait-until-idle.ts';
 
 /** What the service does without any input. */
 export interface IdleRun {

@@ -1,11 +1,11 @@
 // What each input of the baseline did, taken from the states before and after it.
 
-import { groupBy } from '../../common/base/groups.js';
-import type { LogRecord } from '../../common/model/record.js';
-import type { Row } from '../../common/model/sql.js';
-import type { Roles } from '../compare/roles/roles.js';
-import type { InputEffects } from '../model/input-effects.js';
-import type { Call, State, Table } from '../model/state.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { Row } from '../../common/model/sql.ts';
+import type { Roles } from '../compare/roles/roles.ts';
+import type { InputEffects } from '../model/input-effects.ts';
+import type { Call, State, Table } from '../model/state.ts';
 
 export interface NetRowChange {
   readonly table: Table;

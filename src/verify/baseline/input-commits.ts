@@ -1,14 +1,14 @@
-import type { RowChange } from '../../common/model/sql.js';
-import { type Leaf, rowEntry } from '../compare/entries.js';
-import { isTrivialValue, type KnownValues } from '../compare/known-values.js';
-import { changedColumns } from '../compare/roles/background.js';
-import type { BaselineAnalysis } from '../compare/roles/baseline-analysis.js';
-import { isInputData } from '../compare/roles/input-data.js';
-import { type BaselineRun, extractCommits } from '../model/checkpoint.js';
-import { rowVersions } from '../model/periodic-rows.js';
-import { sideEffectKey, toCommitEffect } from '../model/side-effect.js';
-import type { Table } from '../model/state.js';
-import { primaryKeyText } from './input-changes.js';
+import type { RowChange } from '../../common/model/sql.ts';
+import { type Leaf, rowEntry } from '../compare/entries.ts';
+import { isTrivialValue, type KnownValues } from '../compare/known-values.ts';
+import { changedColumns } from '../compare/roles/background.ts';
+import type { BaselineAnalysis } from '../compare/roles/baseline-analysis.ts';
+import { isInputData } from '../compare/roles/input-data.ts';
+import { type BaselineRun, extractCommits } from '../model/checkpoint.ts';
+import { rowVersions } from '../model/periodic-rows.ts';
+import { sideEffectKey, toCommitEffect } from '../model/side-effect.ts';
+import type { Table } from '../model/state.ts';
+import { primaryKeyText } from './input-changes.ts';
 
 export type Commit = readonly RowChange[];
 

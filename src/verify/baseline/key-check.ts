@@ -1,14 +1,14 @@
 // Finds events of one entity that can land in different partitions. No schedule would show their reordering, because
 // a consumer under test keeps up with all partitions.
 
-import { groupBy } from '../../common/base/groups.js';
-import type { LogRecord } from '../../common/model/record.js';
-import { type Entry, type Leaf, recordEntry, rowEntry } from '../compare/entries.js';
-import { findRowReference } from '../compare/roles/entities.js';
-import { isIgnoredRole } from '../compare/roles/role.js';
-import type { Roles } from '../compare/roles/roles.js';
-import type { KeyWarning } from '../model/result.js';
-import { type InputChanges, type NetRowChange, primaryKeyText } from './input-changes.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { LogRecord } from '../../common/model/record.ts';
+import { type Entry, type Leaf, recordEntry, rowEntry } from '../compare/entries.ts';
+import { findRowReference } from '../compare/roles/entities.ts';
+import { isIgnoredRole } from '../compare/roles/role.ts';
+import type { Roles } from '../compare/roles/roles.ts';
+import type { KeyWarning } from '../model/result.ts';
+import { type InputChanges, type NetRowChange, primaryKeyText } from './input-changes.ts';
 
 /** One input's change to a row, and its events that contain the row's identifier. */
 interface PublishedChange {

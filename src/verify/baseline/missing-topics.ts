@@ -1,5 +1,5 @@
-import type { State } from '../model/state.js';
-import type { Service } from '../service-file/service.js';
+import type { State } from '../model/state.ts';
+import type { Service } from '../service-file/service.ts';
 
 /** Thrown when the service needs these topics to exist before it starts. */
 export class MissingTopics extends Error {

@@ -1,9 +1,9 @@
-import type { SharedResources } from '../harness/servers.js';
-import { NoLoginYet } from '../harness/start-service.js';
-import { beforeFirstInput } from '../model/checkpoint.js';
-import type { Progress } from '../model/result.js';
-import { CannotVerify } from '../model/setup-error.js';
-import { type Baseline, BaselineRecorder } from './baseline.js';
+import type { SharedResources } from '../harness/servers.ts';
+import { NoLoginYet } from '../harness/start-service.ts';
+import { beforeFirstInput } from '../model/checkpoint.ts';
+import type { Progress } from '../model/result.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import { type Baseline, BaselineRecorder } from './baseline.ts';
 
 const maxAttempts = 8;
 

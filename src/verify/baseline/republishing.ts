@@ -1,20 +1,20 @@
 // Detects a relay that sends its events forever although it stores its progress. The comparison allows duplicate events,
 // so it would pass. Without such a cursor or mark, the copies may be a periodic snapshot, and get only a warning.
 
-import type { LogRecord } from '../../common/model/record.js';
-import type { Row, RowChange } from '../../common/model/sql.js';
-import { toLogRecord } from '../../servers/kafka/protocol/record-text.js';
-import { flattenValue, type Leaf, rowEntry } from '../compare/entries.js';
-import { isTrivialValue } from '../compare/known-values.js';
-import type { Harness } from '../harness/harness.js';
-import { type Checkpoint, extractCommits } from '../model/checkpoint.js';
-import { CannotVerify } from '../model/setup-error.js';
-import { isInput } from '../model/side-effect.js';
-import type { State, Table } from '../model/state.js';
-import type { TimelineEvent } from '../model/timeline.js';
-import { timing, watchTimes } from '../model/timing.js';
-import { parseTimes, rowKey } from '../run/aging/stored-times.js';
-import { mayRepeatEvents } from './baseline-checks.js';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { Row, RowChange } from '../../common/model/sql.ts';
+import { toLogRecord } from '../../servers/kafka/protocol/record-text.ts';
+import { flattenValue, type Leaf, rowEntry } from '../compare/entries.ts';
+import { isTrivialValue } from '../compare/known-values.ts';
+import type { Harness } from '../harness/harness.ts';
+import { type Checkpoint, extractCommits } from '../model/checkpoint.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import { isInput } from '../model/side-effect.ts';
+import type { State, Table } from '../model/state.ts';
+import type { TimelineEvent } from '../model/timeline.ts';
+import { timing, watchTimes } from '../model/timing.ts';
+import { parseTimes, rowKey } from '../run/aging/stored-times.ts';
+import { mayRepeatEvents } from './baseline-checks.ts';
 
 /** Two instances or threads of a correct relay may both send an event and mark it. */
 const minRounds = 3;

@@ -1,11 +1,11 @@
 // Describes the statements of the baseline for the report.
 
-import { groupBy } from '../../common/base/groups.js';
-import type { JournalStatement } from '../harness/journal.js';
-import type { BaselineRun, Checkpoint } from '../model/checkpoint.js';
-import type { BaselineStatement } from '../model/result.js';
-import { isCommit, isSameSideEffect } from '../model/side-effect.js';
-import { commonLiterals, formatStatement, listLiterals, referencedTables, writesTable } from '../model/statement.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { JournalStatement } from '../harness/journal.ts';
+import type { BaselineRun, Checkpoint } from '../model/checkpoint.ts';
+import type { BaselineStatement } from '../model/result.ts';
+import { isCommit, isSameSideEffect } from '../model/side-effect.ts';
+import { commonLiterals, formatStatement, listLiterals, referencedTables, writesTable } from '../model/statement.ts';
 
 /** A longer literal is data, and would push the rest of the statement out of the report. */
 const maxLiteralLength = 40;

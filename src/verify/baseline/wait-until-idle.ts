@@ -1,15 +1,15 @@
 // Detects when the service has finished its work during a baseline run.
 
-import type { RowChange } from '../../common/model/sql.js';
-import type { Harness } from '../harness/harness.js';
-import type { Lag } from '../harness/kafka-view.js';
-import { beforeFirstInput, type Checkpoint, extractCommits, isBaselineLag } from '../model/checkpoint.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { State } from '../model/state.js';
-import { referencedTables } from '../model/statement.js';
-import { timing } from '../model/timing.js';
-import { neverIdleError } from './baseline-checks.js';
-import { findFailingWork } from './failing-work.js';
+import type { RowChange } from '../../common/model/sql.ts';
+import type { Harness } from '../harness/harness.ts';
+import type { Lag } from '../harness/kafka-view.ts';
+import { beforeFirstInput, type Checkpoint, extractCommits, isBaselineLag } from '../model/checkpoint.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { State } from '../model/state.ts';
+import { referencedTables } from '../model/statement.ts';
+import { timing } from '../model/timing.ts';
+import { neverIdleError } from './baseline-checks.ts';
+import { findFailingWork } from './failing-work.ts';
 
 /** Thrown when the service keeps changing these tables without any input. */
 export class BackgroundWritesError extends Error {

@@ -1,14 +1,14 @@
 // What the facts are read from: one schedule's timeline, and the operation in which its difference starts.
 
-import type { Failure } from '../model/failure.js';
-import type { BaselineSummary, Finding, ScheduleResult } from '../model/result.js';
-import { faultedInput, isOverlapWorkload, type SideEffect } from '../model/schedule.js';
-import { isInput, isSameSideEffect, toSideEffect } from '../model/side-effect.js';
-import { isFaultEvent, type TimelineEvent } from '../model/timeline.js';
-import { type BugOrigin, findBugOrigin } from '../origin/bug-origin.js';
-import { areDifferent } from '../origin/operations.js';
-import type { Service } from '../service-file/service.js';
-import { scheduleFinding } from '../verdict/symptoms.js';
+import type { Failure } from '../model/failure.ts';
+import type { BaselineSummary, Finding, ScheduleResult } from '../model/result.ts';
+import { faultedInput, isOverlapWorkload, type SideEffect } from '../model/schedule.ts';
+import { isInput, isSameSideEffect, toSideEffect } from '../model/side-effect.ts';
+import { isFaultEvent, type TimelineEvent } from '../model/timeline.ts';
+import { type BugOrigin, findBugOrigin } from '../origin/bug-origin.ts';
+import { areDifferent } from '../origin/operations.ts';
+import type { Service } from '../service-file/service.ts';
+import { scheduleFinding } from '../verdict/symptoms.ts';
 
 /** The values that a fact's sentence mentions. */
 export interface Details {

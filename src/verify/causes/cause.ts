@@ -1,5 +1,5 @@
-import type { FactName } from './facts/facts.js';
-import type { LessonId } from './lessons.js';
+import type { FactName } from './facts/facts.ts';
+import type { LessonId } from './lessons.ts';
 
 /**
  * Schedules whose causes have the same bug are one entry of the report, if they also agree in its scope:

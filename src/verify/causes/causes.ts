@@ -2,15 +2,15 @@
 // Both are in `src/simulator/messages/*/verify-causes.ts`. No cause is a default: a schedule that fits none, or two, gets none.
 // The rows are in `table`, each with a comment that describes the bug in the user's service.
 
-import { duplicatedWorkCauses } from './table/duplicated-work.js';
-import { earlyAcknowledgmentCauses } from './table/early-acknowledgment.js';
-import { overlappingInputCauses } from './table/overlapping-inputs.js';
-import { partialWorkCauses } from './table/partial-work.js';
-import { poisonRecordCauses } from './table/poison-records.js';
-import { relayAndWorkerCauses } from './table/relays-and-workers.js';
-import { stalledServiceCauses } from './table/stalled-service.js';
-import { unretriedErrorCauses } from './table/unretried-errors.js';
-import { wholeServiceCauses } from './table/whole-service.js';
+import { duplicatedWorkCauses } from './table/duplicated-work.ts';
+import { earlyAcknowledgmentCauses } from './table/early-acknowledgment.ts';
+import { overlappingInputCauses } from './table/overlapping-inputs.ts';
+import { partialWorkCauses } from './table/partial-work.ts';
+import { poisonRecordCauses } from './table/poison-records.ts';
+import { relayAndWorkerCauses } from './table/relays-and-workers.ts';
+import { stalledServiceCauses } from './table/stalled-service.ts';
+import { unretriedErrorCauses } from './table/unretried-errors.ts';
+import { wholeServiceCauses } from './table/whole-service.ts';
 
 export const causes = {
   ...wholeServiceCauses,

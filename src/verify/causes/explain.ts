@@ -1,11 +1,11 @@
-import type { BaselineSummary, ScheduleResult } from '../model/result.js';
-import type { Service } from '../service-file/service.js';
-import { scheduleSeverity } from '../verdict/severity.js';
-import { type BugName, bugScopes, type Cause } from './cause.js';
-import { CauseContext, type Details, type Fact } from './cause-context.js';
-import { type CauseName, causes } from './causes.js';
-import { type FactName, facts } from './facts/facts.js';
-import type { LessonId } from './lessons.js';
+import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
+import type { Service } from '../service-file/service.ts';
+import { scheduleSeverity } from '../verdict/severity.ts';
+import { type BugName, bugScopes, type Cause } from './cause.ts';
+import { CauseContext, type Details, type Fact } from './cause-context.ts';
+import { type CauseName, causes } from './causes.ts';
+import { type FactName, facts } from './facts/facts.ts';
+import type { LessonId } from './lessons.ts';
 
 export interface ShownFact extends Details {
   readonly fact: FactName;

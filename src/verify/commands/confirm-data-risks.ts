@@ -1,10 +1,10 @@
-import { writeStderr } from '../../cli/stderr.js';
-import { PromptCancelled } from '../../cli/terminal/prompt-cancelled.js';
-import { UsageError } from '../../common/model/errors.js';
-import { couldIsolate, describeDataRisks } from '../api/data-guard.js';
-import type { DataRisk } from '../launch/data-risks.js';
-import { safetyWordings } from '../messages/safety-wordings.js';
-import type { ReportView } from '../report/view.js';
+import { writeStderr } from '../../cli/stderr.ts';
+import { PromptCancelled } from '../../cli/terminal/prompt-cancelled.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import { couldIsolate, describeDataRisks } from '../api/data-guard.ts';
+import type { DataRisk } from '../launch/data-risks.ts';
+import { safetyWordings } from '../messages/safety-wordings.ts';
+import type { ReportView } from '../report/view.ts';
 
 /**
  * Asks the user to confirm the risks, and throws unless the answer is yes.
@@ -15,7 +15,7 @@ export async function confirmDataRisks(risks: readonly DataRisk[], view: ReportV
   const lines = [...describeDataRisks(risks, view), ...(couldIsolate(view) ? view.prose(words.orIsolate, 0) : [])];
   writeStderr(`${lines.join('\n')}\n`);
   if (!process.stdin.isTTY || !process.stdout.isTTY) throw new UsageError(words.needsYes);
-  const { createPrompter } = await import('../../cli/terminal/prompter.js');
+  const { createPrompter } = await import('../../cli/terminal/prompter.ts');
   const answer = await createPrompter(false)
     .input(words.question)
     .catch((error: unknown) => {

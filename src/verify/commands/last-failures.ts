@@ -4,13 +4,13 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { statePath, writeState } from '../../cli/files/state-folder.js';
-import type { Schedule } from '../model/schedule.js';
-import { parentScheduleId } from '../plan/recoveries.js';
-import type { ReportedVerification } from '../report/verdict.js';
-import type { ReportSubject } from '../report/view.js';
-import { effectiveSeverity, groupIntoBugs } from '../verdict/bugs.js';
-import { outcomeName } from '../verdict/severity.js';
+import { statePath, writeState } from '../../cli/files/state-folder.ts';
+import type { Schedule } from '../model/schedule.ts';
+import { parentScheduleId } from '../plan/recoveries.ts';
+import type { ReportedVerification } from '../report/verdict.ts';
+import type { ReportSubject } from '../report/view.ts';
+import { effectiveSeverity, groupIntoBugs } from '../verdict/bugs.ts';
+import { outcomeName } from '../verdict/severity.ts';
 
 /** Only hashes are stored, because a schedule may contain input values. */
 interface StoredFailures {

@@ -1,17 +1,17 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { parseInteger } from '../../cli/flag-parsers.js';
-import { exitCodesHelp } from '../../cli/help.js';
-import { cliMessages } from '../../cli/messages/cli-messages.js';
-import { forceOption, languageOption } from '../../cli/shared-options.js';
-import { launchCommand } from '../../common/api/launcher.js';
-import { formatDuration, parseDuration } from '../../common/base/time.js';
-import { parseAddress } from '../../serve/commands/serve-flags.js';
-import { serveMessages } from '../../serve/messages/serve-messages.js';
-import { parseReporter, type TestFlags } from '../../simulator/commands/test/test-flags.js';
-import { simulatorMessages } from '../../simulator/messages/simulator-messages.js';
-import { SUITE_REPORTERS } from '../../simulator/report/reporters/reporter.js';
-import { defaultBudget, type VerifySettings, verifyLimits } from '../api/settings.js';
-import { verifyMessages } from '../messages/verify-messages.js';
+import { parseInteger } from '../../cli/flag-parsers.ts';
+import { exitCodesHelp } from '../../cli/help.ts';
+import { cliMessages } from '../../cli/messages/cli-messages.ts';
+import { forceOption, languageOption } from '../../cli/shared-options.ts';
+import { launchCommand } from '../../common/api/launcher.ts';
+import { formatDuration, parseDuration } from '../../common/base/time.ts';
+import { parseAddress } from '../../serve/commands/serve-flags.ts';
+import { serveMessages } from '../../serve/messages/serve-messages.ts';
+import { parseReporter, type TestFlags } from '../../simulator/commands/test/test-flags.ts';
+import { simulatorMessages } from '../../simulator/messages/simulator-messages.ts';
+import { SUITE_REPORTERS } from '../../simulator/report/reporters/reporter.ts';
+import { defaultBudget, type VerifySettings, verifyLimits } from '../api/settings.ts';
+import { verifyMessages } from '../messages/verify-messages.ts';
 
 export interface VerifyFlags extends VerifySettings, Pick<TestFlags, 'reporter' | 'force'> {
   readonly yes?: boolean;

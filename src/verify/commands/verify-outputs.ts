@@ -1,19 +1,19 @@
 import { resolve } from 'node:path';
-import { openNamedOutput } from '../../cli/files/named-output.js';
-import { cliMessages } from '../../cli/messages/cli-messages.js';
-import { type Output, standardOutput } from '../../cli/output.js';
-import { detectDisplay } from '../../cli/terminal/terminal.js';
-import { UsageError } from '../../common/model/errors.js';
-import type { Language } from '../../common/model/text.js';
-import { escapeCiCommands } from '../../common/text/visible.js';
-import { openSuiteOutputs } from '../../simulator/commands/test/suite-outputs.js';
-import { createSecretMask, withSecretsMasked } from '../api/secret-mask.js';
-import { findCommandPaths } from '../launch/command-paths.js';
-import { toSuiteSummary } from '../report/cases.js';
-import { TextReport } from '../report/text-report.js';
-import type { ReportedVerification } from '../report/verdict.js';
-import { type ReportSubject, ReportView } from '../report/view.js';
-import type { VerifyFlags } from './verify-flags.js';
+import { openNamedOutput } from '../../cli/files/named-output.ts';
+import { cliMessages } from '../../cli/messages/cli-messages.ts';
+import { type Output, standardOutput } from '../../cli/output.ts';
+import { detectDisplay } from '../../cli/terminal/terminal.ts';
+import { UsageError } from '../../common/model/errors.ts';
+import type { Language } from '../../common/model/text.ts';
+import { escapeCiCommands } from '../../common/text/visible.ts';
+import { openSuiteOutputs } from '../../simulator/commands/test/suite-outputs.ts';
+import { createSecretMask, withSecretsMasked } from '../api/secret-mask.ts';
+import { findCommandPaths } from '../launch/command-paths.ts';
+import { toSuiteSummary } from '../report/cases.ts';
+import { TextReport } from '../report/text-report.ts';
+import type { ReportedVerification } from '../report/verdict.ts';
+import { type ReportSubject, ReportView } from '../report/view.ts';
+import type { VerifyFlags } from './verify-flags.ts';
 
 export interface VerifyOutputs {
   /** Writes the next section of each text report. */
@@ -76,7 +76,7 @@ export function openVerifyOutputs(reportSubject: ReportSubject, flags: VerifyFla
   const page: Output | null = isPage ? openPage() : null;
   const finishPage = async (verification: ReportedVerification) => {
     if (!page) return;
-    const { renderVerificationHtml } = await import('../report/page/document.js');
+    const { renderVerificationHtml } = await import('../report/page/document.ts');
     page.write(renderVerificationHtml(verification, reportSubject, lang));
     await page.finish();
     const { out } = flags;

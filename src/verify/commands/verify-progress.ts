@@ -1,9 +1,9 @@
-import { writeStderr } from '../../cli/stderr.js';
-import { StatusLine } from '../../cli/terminal/status-line.js';
-import { durationText } from '../../common/text/duration.js';
-import type { Progress } from '../model/result.js';
-import { scheduleText } from '../report/phrases.js';
-import type { ReportView } from '../report/view.js';
+import { writeStderr } from '../../cli/stderr.ts';
+import { StatusLine } from '../../cli/terminal/status-line.ts';
+import { durationText } from '../../common/text/duration.ts';
+import type { Progress } from '../model/result.ts';
+import { scheduleText } from '../report/phrases.ts';
+import type { ReportView } from '../report/view.ts';
 
 /** Waits longer than this are explained to the user. */
 const longWaitMilliseconds = 15_000;

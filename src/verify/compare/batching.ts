@@ -1,9 +1,9 @@
-import { groupBy } from '../../common/base/groups.js';
-import { sum } from '../../common/base/sum.js';
-import type { Difference, Item, Question } from './difference.js';
-import { sinkKey } from './entries.js';
-import { ignoreEntriesFor } from './roles/comparison-rules.js';
-import { scanTokens } from './scan.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { sum } from '../../common/base/sum.ts';
+import type { Difference, Item, Question } from './difference.ts';
+import { sinkKey } from './entries.ts';
+import { ignoreEntriesFor } from './roles/comparison-rules.ts';
+import { scanTokens } from './scan.ts';
 
 export interface BatchingContext {
   /** The values in the bodies of the backlog's inputs. */

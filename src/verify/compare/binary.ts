@@ -1,7 +1,7 @@
 // Decodes binary values as far as is possible without a schema.
 
-import { groupBy } from '../../common/base/groups.js';
-import { type ProtobufField, protobufFields } from './protobuf.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { type ProtobufField, protobufFields } from './protobuf.ts';
 
 interface DecodedField {
   readonly name: string;

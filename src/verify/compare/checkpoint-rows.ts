@@ -1,8 +1,8 @@
 // Looks up the row of a mismatch in the baseline's checkpoints.
 
-import type { State } from '../model/state.js';
-import { type Entry, rowEntry } from './entries.js';
-import type { Mismatch } from './mismatches.js';
+import type { State } from '../model/state.ts';
+import { type Entry, rowEntry } from './entries.ts';
+import type { Mismatch } from './mismatches.ts';
 
 /**
  * Finds the same row in another checkpoint of the same run. If the table has no primary key, the first column is used.

@@ -1,18 +1,18 @@
-import { addTo } from '../../common/base/groups.js';
-import type { State, Table } from '../model/state.js';
-import { deletedRowFilter, findDeletedRows } from './deleted-rows.js';
-import type { IgnoredItem, Sink } from './difference.js';
-import { type MergedFacts, mergeDuplicates } from './duplicates.js';
-import { type Entry, fieldKey, type Leaf, type Pair } from './entries.js';
-import { type Cell, type Fact, idPart, normalizeFact, wildcardPart } from './facts.js';
-import { sortMaps } from './map-order.js';
-import { type Matching, matchFacts } from './matching.js';
-import { findMismatches, type Mismatch } from './mismatches.js';
-import { findUndoneCalls, type UndoneCalls } from './resources.js';
-import { type IgnoredKind, isHeuristic, isIgnoredRole, type Role, type RoleFilter } from './roles/role.js';
-import type { Roles } from './roles/roles.js';
-import type { Seed } from './seed.js';
-import { matchTimes } from './times.js';
+import { addTo } from '../../common/base/groups.ts';
+import type { State, Table } from '../model/state.ts';
+import { deletedRowFilter, findDeletedRows } from './deleted-rows.ts';
+import type { IgnoredItem, Sink } from './difference.ts';
+import { type MergedFacts, mergeDuplicates } from './duplicates.ts';
+import { type Entry, fieldKey, type Leaf, type Pair } from './entries.ts';
+import { type Cell, type Fact, idPart, normalizeFact, wildcardPart } from './facts.ts';
+import { sortMaps } from './map-order.ts';
+import { type Matching, matchFacts } from './matching.ts';
+import { findMismatches, type Mismatch } from './mismatches.ts';
+import { findUndoneCalls, type UndoneCalls } from './resources.ts';
+import { type IgnoredKind, isHeuristic, isIgnoredRole, type Role, type RoleFilter } from './roles/role.ts';
+import type { Roles } from './roles/roles.ts';
+import type { Seed } from './seed.ts';
+import { matchTimes } from './times.ts';
 
 export interface Comparison {
   readonly expected: readonly Fact[];

@@ -1,10 +1,10 @@
 // A dead letter excuses only its own work. This file finds missing work that belongs to another record.
 
-import { groupBy } from '../../common/base/groups.js';
-import type { DiagnosisInput } from './diagnosis-input.js';
-import { type Entry, fieldKey, type Leaf, sinkKey, splitName } from './entries.js';
-import { isTrivialValue } from './known-values.js';
-import { mapIdsToFound, textInFound } from './mismatches.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { DiagnosisInput } from './diagnosis-input.ts';
+import { type Entry, fieldKey, type Leaf, sinkKey, splitName } from './entries.ts';
+import { isTrivialValue } from './known-values.ts';
+import { mapIdsToFound, textInFound } from './mismatches.ts';
 
 /** One id field of the records in a topic, with the records that have each id. */
 type RecordsById = ReadonlyMap<string, readonly (readonly Leaf[])[]>;

@@ -1,7 +1,7 @@
-import { groupBy } from '../../common/base/groups.js';
-import type { State, Table } from '../model/state.js';
-import type { Entry, Row } from './entries.js';
-import type { Mismatch } from './mismatches.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { State, Table } from '../model/state.ts';
+import type { Entry, Row } from './entries.ts';
+import type { Mismatch } from './mismatches.ts';
 
 /**
  * Returns the last version of each row that is gone from the table. A row that was deleted and inserted again with the

@@ -1,14 +1,14 @@
-import { groupBy } from '../../common/base/groups.js';
-import { findRow, isUnchangedRow } from './checkpoint-rows.js';
-import { hasLostOtherRecord } from './dead-letter-scope.js';
-import type { DiagnosisInput } from './diagnosis-input.js';
-import type { Diagnosis, Sink } from './difference.js';
-import { type Entry, type Leaf, sinkKey } from './entries.js';
-import { type Cell, cellIds, type Fact } from './facts.js';
-import { findFailedJobs } from './failed-jobs.js';
-import type { ChangedField, Mismatch } from './mismatches.js';
-import { isInputData } from './roles/input-data.js';
-import { scanTokens } from './scan.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { findRow, isUnchangedRow } from './checkpoint-rows.ts';
+import { hasLostOtherRecord } from './dead-letter-scope.ts';
+import type { DiagnosisInput } from './diagnosis-input.ts';
+import type { Diagnosis, Sink } from './difference.ts';
+import { type Entry, type Leaf, sinkKey } from './entries.ts';
+import { type Cell, cellIds, type Fact } from './facts.ts';
+import { findFailedJobs } from './failed-jobs.ts';
+import type { ChangedField, Mismatch } from './mismatches.ts';
+import { isInputData } from './roles/input-data.ts';
+import { scanTokens } from './scan.ts';
 
 /** The limit on changed rows, because a diagnosis looks up each of them in two states. */
 const MAX_CHANGED_ROWS = 200;

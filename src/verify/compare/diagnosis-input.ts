@@ -1,11 +1,11 @@
-import type { State } from '../model/state.js';
-import type { Input } from '../service-file/service.js';
-import type { Sink } from './difference.js';
-import type { Entry } from './entries.js';
-import type { Fact } from './facts.js';
-import type { Matching } from './matching.js';
-import type { Mismatch } from './mismatches.js';
-import type { Roles } from './roles/roles.js';
+import type { State } from '../model/state.ts';
+import type { Input } from '../service-file/service.ts';
+import type { Sink } from './difference.ts';
+import type { Entry } from './entries.ts';
+import type { Fact } from './facts.ts';
+import type { Matching } from './matching.ts';
+import type { Mismatch } from './mismatches.ts';
+import type { Roles } from './roles/roles.ts';
 
 export interface DiagnosisInput {
   readonly mismatches: readonly Mismatch[];

@@ -1,9 +1,9 @@
-import { groupBy } from '../../common/base/groups.js';
-import { sinkKey } from './entries.js';
-import { type Cell, cellIds, type Fact, normalizeCell, normalizeFact, wildcardPart } from './facts.js';
-import { resourceKey } from './resources.js';
-import type { DuplicatesRole, RoleFilter } from './roles/role.js';
-import type { Roles } from './roles/roles.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { sinkKey } from './entries.ts';
+import { type Cell, cellIds, type Fact, normalizeCell, normalizeFact, wildcardPart } from './facts.ts';
+import { resourceKey } from './resources.ts';
+import type { DuplicatesRole, RoleFilter } from './roles/role.ts';
+import type { Roles } from './roles/roles.ts';
 
 const maskIds = (cell: Cell): Cell => ({
   ...cell,

@@ -1,12 +1,12 @@
-import { compareStrings } from '../../common/base/compare.js';
-import type { LogRecord } from '../../common/model/record.js';
-import { type FieldEncoding, numbersMember, readEncodings, typeMember } from '../../common/model/schema-marks.js';
-import { findOperation } from '../model/call-operation.js';
-import type { Call, Column, Table } from '../model/state.js';
-import { decodeBytes, isBinary } from './binary.js';
-import { withSnapshotAsInsert } from './change-event.js';
-import type { Item, Sink } from './difference.js';
-import { NUMBER_MARKER, parseTimeArray, parseTimeObject } from './json-times.js';
+import { compareStrings } from '../../common/base/compare.ts';
+import type { LogRecord } from '../../common/model/record.ts';
+import { type FieldEncoding, numbersMember, readEncodings, typeMember } from '../../common/model/schema-marks.ts';
+import { findOperation } from '../model/call-operation.ts';
+import type { Call, Column, Table } from '../model/state.ts';
+import { decodeBytes, isBinary } from './binary.ts';
+import { withSnapshotAsInsert } from './change-event.ts';
+import type { Item, Sink } from './difference.ts';
+import { NUMBER_MARKER, parseTimeArray, parseTimeObject } from './json-times.ts';
 
 /** One scalar value of an entry: a column, or a value nested in its JSON. */
 export interface Leaf {

@@ -1,4 +1,4 @@
-import { type Entry, type Leaf, sinkKey } from './entries.js';
+import { type Entry, type Leaf, sinkKey } from './entries.ts';
 
 /**
  * A segment of a value. `shape` is its text, or a placeholder if it is generated. Two parts match if their shapes are

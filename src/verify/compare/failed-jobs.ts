@@ -1,11 +1,11 @@
 // Recognizes a job that a worker marked as failed, in a business table that is also its queue.
 
-import { groupBy } from '../../common/base/groups.js';
-import { isUnchangedRow } from './checkpoint-rows.js';
-import type { DiagnosisInput } from './diagnosis-input.js';
-import { type Entry, sinkKey } from './entries.js';
-import type { Mismatch } from './mismatches.js';
-import { isFailureStatus } from './roles/dead-letters.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { isUnchangedRow } from './checkpoint-rows.ts';
+import type { DiagnosisInput } from './diagnosis-input.ts';
+import { type Entry, sinkKey } from './entries.ts';
+import type { Mismatch } from './mismatches.ts';
+import { isFailureStatus } from './roles/dead-letters.ts';
 
 /**
  * Returns the failed jobs, unless another row of their table differs too. A job with a visible effect is left out as

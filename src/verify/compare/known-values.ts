@@ -1,8 +1,8 @@
-import { counterUuid, repeatCount } from '../service-file/counter.js';
-import type { Input } from '../service-file/service.js';
-import { flattenText, flattenValue, isData, type Leaf, splitName } from './entries.js';
-import { parseEpoch, scanTokens } from './scan.js';
-import type { Seed } from './seed.js';
+import { counterUuid, repeatCount } from '../service-file/counter.ts';
+import type { Input } from '../service-file/service.ts';
+import { flattenText, flattenValue, isData, type Leaf, splitName } from './entries.ts';
+import { parseEpoch, scanTokens } from './scan.ts';
+import type { Seed } from './seed.ts';
 
 export const DAY = 86_400_000;
 const MINUTE = 60_000;

@@ -1,9 +1,9 @@
 // Without a schema, a Protobuf map, whose order is undefined, looks the same as an ordered list of pairs.
 
-import { compareStrings } from '../../common/base/compare.js';
-import { groupBy } from '../../common/base/groups.js';
-import type { Pair } from './entries.js';
-import { type Cell, normalizeCell } from './facts.js';
+import { compareStrings } from '../../common/base/compare.ts';
+import { groupBy } from '../../common/base/groups.ts';
+import type { Pair } from './entries.ts';
+import { type Cell, normalizeCell } from './facts.ts';
 
 const withoutIndexes = (cell: Cell): Cell => ({
   ...cell,

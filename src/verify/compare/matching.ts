@@ -1,5 +1,5 @@
-import { addTo, groupBy, isSameMultiset } from '../../common/base/groups.js';
-import { cellIds, type Fact, normalizeFact } from './facts.js';
+import { addTo, groupBy, isSameMultiset } from '../../common/base/groups.ts';
+import { cellIds, type Fact, normalizeFact } from './facts.ts';
 
 interface Node {
   readonly fact: Fact;

@@ -1,8 +1,8 @@
-import { groupBy } from '../../common/base/groups.js';
-import type { Difference, Item } from './difference.js';
-import { isData, sinkKey } from './entries.js';
-import { type Cell, cellIds, type Fact, normalizeCell, normalizeFact } from './facts.js';
-import type { Matching } from './matching.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { Difference, Item } from './difference.ts';
+import { isData, sinkKey } from './entries.ts';
+import { type Cell, cellIds, type Fact, normalizeCell, normalizeFact } from './facts.ts';
+import type { Matching } from './matching.ts';
 
 export interface ChangedField {
   readonly path: string;

@@ -1,7 +1,7 @@
-import { groupBy } from '../../common/base/groups.js';
-import type { Difference } from './difference.js';
-import { type Fact, normalizeFact } from './facts.js';
-import type { Matching } from './matching.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { Difference } from './difference.ts';
+import { type Fact, normalizeFact } from './facts.ts';
+import type { Matching } from './matching.ts';
 
 /**
  * Finds the keys whose events arrived in a different order. Kafka guarantees no order across keys or for records

@@ -1,9 +1,9 @@
 // A PUT or a DELETE sets the state of a remote resource, so only the last one for each URL matters.
 
-import { groupBy } from '../../common/base/groups.js';
-import { type Entry, sinkKey } from './entries.js';
-import { cellIds, type Fact, normalizeCell } from './facts.js';
-import { isDelete, isReadMethod } from './roles/call-roles.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { type Entry, sinkKey } from './entries.ts';
+import { cellIds, type Fact, normalizeCell } from './facts.ts';
+import { isDelete, isReadMethod } from './roles/call-roles.ts';
 
 export const resourceKey = ({ sink, call }: Entry): string => `${sinkKey(sink)} ${call?.path}`;
 

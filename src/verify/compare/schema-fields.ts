@@ -1,6 +1,6 @@
 // Relates the fields of a Protobuf message that was decoded with its schema to their numbers.
 
-import type { Leaf } from './entries.js';
+import type { Leaf } from './entries.ts';
 
 const pathInMessage = (field: string): string => `${field.replace(/^[^.]*/, '')}.`;
 

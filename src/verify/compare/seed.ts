@@ -1,6 +1,6 @@
-import type { State, Table } from '../model/state.js';
-import { callEntry, type Entry, type Row, recordEntry, rowEntry } from './entries.js';
-import { mayBeIdempotencyKey } from './roles/libraries.js';
+import type { State, Table } from '../model/state.ts';
+import { callEntry, type Entry, type Row, recordEntry, rowEntry } from './entries.ts';
+import { mayBeIdempotencyKey } from './roles/libraries.ts';
 
 /** How many rows `diffRows` looks ahead for a match before it treats a row as moved or new. */
 const LOOKAHEAD = 8;

@@ -1,9 +1,9 @@
 // Two timestamps match if they are equal, either in absolute terms or relative to their own runs. So "now + 2 hours"
 // matches "now + 2 hours" in a later run, but not "now + 4 hours".
 
-import { addTo } from '../../common/base/groups.js';
-import type { Period } from '../model/state.js';
-import type { ValuePart } from './facts.js';
+import { addTo } from '../../common/base/groups.ts';
+import type { Period } from '../model/state.ts';
+import type { ValuePart } from './facts.ts';
 
 /** The value parts of a field, or of a single word in that field, from one state. */
 export interface TimedParts {

@@ -1,9 +1,9 @@
 // Drops what an unfinished run left on the user's server. This code runs inside the process reaper.
 
 import { existsSync } from 'node:fs';
-import { awaitWithin } from '../../common/api/time-limit.js';
-import { type ReaperJob, secretVariable } from '../../common/processes/process-reaper.js';
-import { dropRun } from './databases.js';
+import { awaitWithin } from '../../common/api/time-limit.ts';
+import { type ReaperJob, secretVariable } from '../../common/processes/process-reaper.ts';
+import { dropRun } from './databases.ts';
 
 export interface CleanupPlan {
   /** The name from `createRunName()`, which identifies the run's databases and roles. */

@@ -1,17 +1,17 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
-import type { TimeMove } from '../model/aging.js';
-import { multiDatabaseNames, qualifyTable, splitStatement, splitTable } from '../model/database-names.js';
-import type { QueryResult } from '../model/expectations.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { Shift, Table } from '../model/state.js';
-import type { Service, SetupStep } from '../service-file/service.js';
-import type { Database } from './database.js';
-import type { Databases } from './databases.js';
-import type { MoveResult } from './move-times.js';
-import { runReadOnlyQuery } from './read-only-query.js';
-import type { RowSnapshot } from './row-snapshot.js';
-import { shiftSequences } from './shift-sequences.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.ts';
+import type { TimeMove } from '../model/aging.ts';
+import { multiDatabaseNames, qualifyTable, splitStatement, splitTable } from '../model/database-names.ts';
+import type { QueryResult } from '../model/expectations.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { Shift, Table } from '../model/state.ts';
+import type { Service, SetupStep } from '../service-file/service.ts';
+import type { Database } from './database.ts';
+import type { Databases } from './databases.ts';
+import type { MoveResult } from './move-times.ts';
+import { runReadOnlyQuery } from './read-only-query.ts';
+import type { RowSnapshot } from './row-snapshot.ts';
+import { shiftSequences } from './shift-sequences.ts';
 
 /** One database of a group. `name` is its name in the service file, or null if the service has only one database. */
 interface NamedDatabase {

@@ -1,17 +1,17 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { assertDefined } from '../../common/base/assert.js';
-import { readAddress, type ServerAddress } from '../../servers/postgres/server/address.js';
-import type { ServerConnection } from '../../servers/postgres/server/connection.js';
-import { oldestVersion, ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
-import type { TypedResult } from '../../servers/postgres/server-ids.js';
-import { literal } from '../../servers/postgres/sql/quote.js';
-import { Rewrites } from '../../servers/wire/postgres-proxy/rewrites.js';
-import type { RunRole } from '../../servers/wire/postgres-proxy/upstream.js';
-import { Database } from './database.js';
-import { InternalSession } from './internal-session.js';
-import { rollBackPrepared } from './roll-back-prepared.js';
-import { createRunRole, dropAbandonedRoles, dropRunRoleSql } from './run-role.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { readAddress, type ServerAddress } from '../../servers/postgres/server/address.ts';
+import type { ServerConnection } from '../../servers/postgres/server/connection.ts';
+import { oldestVersion, ServerUnavailable } from '../../servers/postgres/server/unavailable.ts';
+import type { TypedResult } from '../../servers/postgres/server-ids.ts';
+import { literal } from '../../servers/postgres/sql/quote.ts';
+import { Rewrites } from '../../servers/wire/postgres-proxy/rewrites.ts';
+import type { RunRole } from '../../servers/wire/postgres-proxy/upstream.ts';
+import { Database } from './database.ts';
+import { InternalSession } from './internal-session.ts';
+import { rollBackPrepared } from './roll-back-prepared.ts';
+import { createRunRole, dropAbandonedRoles, dropRunRoleSql } from './run-role.ts';
 
 /** The databases of one run on a real server. Every method may throw `ServerUnavailable`. */
 export interface Databases {

@@ -2,8 +2,8 @@
 // the proxy's commit gate is installed only after the service creates its first table, and is then hidden from these
 // tools if the user has the privileges.
 
-import { gateSchema, gateTable } from '../../servers/wire/postgres-proxy/gate-sql.js';
-import { isUserTableSql } from './user-tables.js';
+import { gateSchema, gateTable } from '../../servers/wire/postgres-proxy/gate-sql.ts';
+import { isUserTableSql } from './user-tables.ts';
 
 export const hasUserTableSql = `EXISTS (SELECT FROM pg_class c WHERE ${isUserTableSql})`;
 

@@ -1,6 +1,6 @@
-import type { ServerAddress } from '../../servers/postgres/server/address.js';
-import { ServerConnection, type Settings } from '../../servers/postgres/server/connection.js';
-import { commonSettings } from '../../servers/postgres/server/settings.js';
+import type { ServerAddress } from '../../servers/postgres/server/address.ts';
+import { ServerConnection, type Settings } from '../../servers/postgres/server/connection.ts';
+import { commonSettings } from '../../servers/postgres/server/settings.ts';
 
 /**
  * A PostgreSQL session for inbox-sim's internal queries. It connects and reconnects on demand, and runs one job at a

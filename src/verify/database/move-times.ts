@@ -1,10 +1,10 @@
 // Updates stored timestamps without the service's triggers or CDC noticing.
 
-import type { ServerConnection } from '../../servers/postgres/server/connection.js';
-import { identifier, literal } from '../../servers/postgres/sql/quote.js';
-import { gateSchema, tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
-import type { TimeMove } from '../model/aging.js';
-import { isTransient, isUserTableSql } from './user-tables.js';
+import type { ServerConnection } from '../../servers/postgres/server/connection.ts';
+import { identifier, literal } from '../../servers/postgres/sql/quote.ts';
+import { gateSchema, tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.ts';
+import type { TimeMove } from '../model/aging.ts';
+import { isTransient, isUserTableSql } from './user-tables.ts';
 
 /** `locked` is worth a retry. After `refused`, the table is unchanged and a retry would not help. */
 export type MoveResult = 'moved' | 'locked' | 'refused';

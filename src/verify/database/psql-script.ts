@@ -1,5 +1,5 @@
-import { splitStatements } from '../../servers/postgres/sql/split.js';
-import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.js';
+import { splitStatements } from '../../servers/postgres/sql/split.ts';
+import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.ts';
 
 /** One statement of a file that was written for psql. */
 export interface ScriptStatement {

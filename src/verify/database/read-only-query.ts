@@ -1,8 +1,8 @@
-import { ServerConnection } from '../../servers/postgres/server/connection.js';
-import { commonSettings } from '../../servers/postgres/server/settings.js';
-import { asRole, type Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
-import type { QueryResult } from '../model/expectations.js';
-import { serviceLimits } from '../service-file/limits.js';
+import { ServerConnection } from '../../servers/postgres/server/connection.ts';
+import { commonSettings } from '../../servers/postgres/server/settings.ts';
+import { asRole, type Upstream } from '../../servers/wire/postgres-proxy/upstream.ts';
+import type { QueryResult } from '../model/expectations.ts';
+import { serviceLimits } from '../service-file/limits.ts';
 
 const queryCanceled = '57014';
 /** More than a service file can list as expected rows. */

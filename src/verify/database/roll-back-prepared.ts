@@ -1,7 +1,7 @@
-import { inDatabase, type ServerAddress } from '../../servers/postgres/server/address.js';
-import type { TypedResult } from '../../servers/postgres/server-ids.js';
-import { literal } from '../../servers/postgres/sql/quote.js';
-import { InternalSession } from './internal-session.js';
+import { inDatabase, type ServerAddress } from '../../servers/postgres/server/address.ts';
+import type { TypedResult } from '../../servers/postgres/server-ids.ts';
+import { literal } from '../../servers/postgres/sql/quote.ts';
+import { InternalSession } from './internal-session.ts';
 
 /**
  * Rolls back the database's prepared transactions, which outlive their sessions and prevent dropping or cloning it. The

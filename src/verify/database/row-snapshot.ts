@@ -1,7 +1,7 @@
 // Saves and restores the rows of all tables while the service is running. Sequences are not reset.
 
-import type { ServerConnection } from '../../servers/postgres/server/connection.js';
-import { isUserTableSql } from './user-tables.js';
+import type { ServerConnection } from '../../servers/postgres/server/connection.ts';
+import { isUserTableSql } from './user-tables.ts';
 
 /** For each ordinary table or partition: its name, its writable columns, and its rows as an array literal. */
 export type RowSnapshot = readonly { readonly table: string; readonly columns: string; readonly rows: string }[];

@@ -1,16 +1,16 @@
-import { headerBytes, messageType } from '../../servers/postgres/framing.js';
-import { needsBegin } from '../../servers/postgres/migrations/transactions.js';
-import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
-import { MessageBody } from '../../servers/wire/postgres/message-body.js';
-import { encodeMessage } from '../../servers/wire/postgres-framing/messages.js';
-import { confineSql, formatStatement } from '../../servers/wire/postgres-proxy/confine.js';
-import { parseErrorFields, send } from '../../servers/wire/postgres-proxy/messages.js';
-import { ConnectionRejected } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import { proxyLimits } from '../../servers/wire/postgres-proxy/proxy-limits.js';
-import { logIn, type ServerSide, type Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { SetupFile } from '../service-file/service.js';
-import { parsePsqlScript, type ScriptStatement } from './psql-script.js';
+import { headerBytes, messageType } from '../../servers/postgres/framing.ts';
+import { needsBegin } from '../../servers/postgres/migrations/transactions.ts';
+import { ServerUnavailable } from '../../servers/postgres/server/unavailable.ts';
+import { MessageBody } from '../../servers/wire/postgres/message-body.ts';
+import { encodeMessage } from '../../servers/wire/postgres-framing/messages.ts';
+import { confineSql, formatStatement } from '../../servers/wire/postgres-proxy/confine.ts';
+import { parseErrorFields, send } from '../../servers/wire/postgres-proxy/messages.ts';
+import { ConnectionRejected } from '../../servers/wire/postgres-proxy/proxy-event.ts';
+import { proxyLimits } from '../../servers/wire/postgres-proxy/proxy-limits.ts';
+import { logIn, type ServerSide, type Upstream } from '../../servers/wire/postgres-proxy/upstream.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { SetupFile } from '../service-file/service.ts';
+import { parsePsqlScript, type ScriptStatement } from './psql-script.ts';
 
 interface Reply {
   /**

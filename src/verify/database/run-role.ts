@@ -2,9 +2,9 @@
 // setup and the service run as a role that owns only this run's databases, and PostgreSQL denies everything else.
 
 import { randomBytes } from 'node:crypto';
-import type { ServerConnection } from '../../servers/postgres/server/connection.js';
-import { literal } from '../../servers/postgres/sql/quote.js';
-import type { RunRole } from '../../servers/wire/postgres-proxy/upstream.js';
+import type { ServerConnection } from '../../servers/postgres/server/connection.ts';
+import { literal } from '../../servers/postgres/sql/quote.ts';
+import type { RunRole } from '../../servers/wire/postgres-proxy/upstream.ts';
 
 /** The capture group is the run name. */
 const namePattern = '^(inbox_sim_[0-9a-f]{24})_(?:service|superuser)$';

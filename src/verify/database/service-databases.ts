@@ -1,8 +1,8 @@
-import type { StartOptions } from '../../servers/local-postgres/local-server.js';
-import { localServer } from '../../servers/local-postgres/option.js';
-import { startOnThisMachine } from '../../servers/local-postgres/this-machine.js';
-import { type Databases, openDatabases } from './databases.js';
-import { openOnUserServer } from './user-server.js';
+import type { StartOptions } from '../../servers/local-postgres/local-server.ts';
+import { localServer } from '../../servers/local-postgres/option.ts';
+import { startOnThisMachine } from '../../servers/local-postgres/this-machine.ts';
+import { type Databases, openDatabases } from './databases.ts';
+import { openOnUserServer } from './user-server.ts';
 
 /** Many service instances run concurrently, each with its own connection pool. */
 const maxConnections = 500;

@@ -1,7 +1,7 @@
-import type { ServerAddress } from '../../servers/postgres/server/address.js';
-import { tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
-import type { Shift } from '../model/state.js';
-import { InternalSession } from './internal-session.js';
+import type { ServerAddress } from '../../servers/postgres/server/address.ts';
+import { tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.ts';
+import type { Shift } from '../model/state.ts';
+import { InternalSession } from './internal-session.ts';
 
 /** Each sequence advances by a different multiple of this. It is a prime, so that the last digits change too. */
 const shiftUnit = 1009;

@@ -1,11 +1,11 @@
-import type { Row } from '../../common/model/sql.js';
-import type { ServerAddress } from '../../servers/postgres/server/address.js';
-import type { ServerConnection } from '../../servers/postgres/server/connection.js';
-import { identifier } from '../../servers/postgres/sql/quote.js';
-import { tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { Column, Table } from '../model/state.js';
-import { isUserTableSql, throwUnlessTransient } from './user-tables.js';
+import type { Row } from '../../common/model/sql.ts';
+import type { ServerAddress } from '../../servers/postgres/server/address.ts';
+import type { ServerConnection } from '../../servers/postgres/server/connection.ts';
+import { identifier } from '../../servers/postgres/sql/quote.ts';
+import { tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { Column, Table } from '../model/state.ts';
+import { isUserTableSql, throwUnlessTransient } from './user-tables.ts';
 
 /** The row limit per table. It exists because all tables are read several times a second. */
 export const maxRows = 50_000;

@@ -1,4 +1,4 @@
-import { tokenize } from '../../servers/postgres/sql/lexer.js';
+import { tokenize } from '../../servers/postgres/sql/lexer.ts';
 
 /**
  * Which triggers a statement reads from the catalog: `all`, or the `visible` ones, which are not internal. Null if it

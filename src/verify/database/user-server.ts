@@ -1,9 +1,9 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { ProcessReaper } from '../../common/processes/process-reaper.js';
-import type { CleanupPlan } from './cleanup-job.js';
-import { createRunName, type Databases, openDatabases } from './databases.js';
+import { ProcessReaper } from '../../common/processes/process-reaper.ts';
+import type { CleanupPlan } from './cleanup-job.ts';
+import { createRunName, type Databases, openDatabases } from './databases.ts';
 
 /**
  * Opens the databases on the user's server. If this process ends without closing them, the process reaper drops them

@@ -1,7 +1,7 @@
-import type { SqlFailure } from '../../common/model/sql.js';
-import { type ServerAddress, withoutSecrets } from '../../servers/postgres/server/address.js';
-import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
-import { gateSchema } from '../../servers/wire/postgres-proxy/gate-sql.js';
+import type { SqlFailure } from '../../common/model/sql.ts';
+import { type ServerAddress, withoutSecrets } from '../../servers/postgres/server/address.ts';
+import { ServerUnavailable } from '../../servers/postgres/server/unavailable.ts';
+import { gateSchema } from '../../servers/wire/postgres-proxy/gate-sql.ts';
 
 /**
  * An SQL condition that is true if the `pg_class` row `c` is one of the service's tables or partitions. Objects created

@@ -1,8 +1,8 @@
-import type { ServerAddress } from '../../servers/postgres/server/address.js';
-import type { ServerConnection } from '../../servers/postgres/server/connection.js';
-import { gateSchema, gateSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
-import { hasUserTableSql, hideGateSql } from './hide-gate.js';
-import { isUserTableSql, throwUnlessTransient } from './user-tables.js';
+import type { ServerAddress } from '../../servers/postgres/server/address.ts';
+import type { ServerConnection } from '../../servers/postgres/server/connection.ts';
+import { gateSchema, gateSql } from '../../servers/wire/postgres-proxy/gate-sql.ts';
+import { hasUserTableSql, hideGateSql } from './hide-gate.ts';
+import { isUserTableSql, throwUnlessTransient } from './user-tables.ts';
 
 const reportRowFunction = `${gateSchema}.report_row()`;
 

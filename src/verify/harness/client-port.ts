@@ -2,9 +2,9 @@
 // attributed to verify, not to the service: their records count as input, their groups are not tracked, and faults and
 // kills do not affect them.
 
-import type { Address, AnyReply, Cluster, PortHost } from '../../servers/wire/kafka/cluster.js';
-import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
-import { type KafkaPort, openKafkaPort, type PortOptions } from '../../servers/wire/kafka/port.js';
+import type { Address, AnyReply, Cluster, PortHost } from '../../servers/wire/kafka/cluster.ts';
+import { internalClientId } from '../../servers/wire/kafka/internal-client.ts';
+import { type KafkaPort, openKafkaPort, type PortOptions } from '../../servers/wire/kafka/port.ts';
 
 const apisWithBrokerAddresses: readonly string[] = ['Metadata', 'FindCoordinator', 'DescribeCluster'];
 

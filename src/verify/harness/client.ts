@@ -1,17 +1,17 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { groupBy } from '../../common/base/groups.js';
-import { createBatch } from '../../servers/kafka/protocol/record-text.js';
-import type { SchemaFiles } from '../../servers/wire/registry/schema-files.js';
-import type { ServiceInstance } from '../launch/service-instance.js';
-import { choosePartition } from '../model/inputs.js';
-import { contentToBytes } from '../service-file/bytes.js';
-import { extractSavedValue, fillSavedValues, type SavedValue } from '../service-file/saved.js';
-import { recordSavedValue } from '../service-file/saved-tokens.js';
-import type { Input, SavedPart, SendInput } from '../service-file/service.js';
-import { runCommand } from './command-input.js';
-import { sendRequest } from './http-input.js';
-import { hasSuccessStatus, type Reply } from './reply.js';
-import type { Servers } from './servers.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { groupBy } from '../../common/base/groups.ts';
+import { createBatch } from '../../servers/kafka/protocol/record-text.ts';
+import type { SchemaFiles } from '../../servers/wire/registry/schema-files.ts';
+import type { ServiceInstance } from '../launch/service-instance.ts';
+import { choosePartition } from '../model/inputs.ts';
+import { contentToBytes } from '../service-file/bytes.ts';
+import { extractSavedValue, fillSavedValues, type SavedValue } from '../service-file/saved.ts';
+import { recordSavedValue } from '../service-file/saved-tokens.ts';
+import type { Input, SavedPart, SendInput } from '../service-file/service.ts';
+import { runCommand } from './command-input.ts';
+import { sendRequest } from './http-input.ts';
+import { hasSuccessStatus, type Reply } from './reply.ts';
+import type { Servers } from './servers.ts';
 
 /** Cuts each token-like word of 40 or more characters down to its first eight. */
 const shortenTokens = (text: string): string => text.replace(/([\w.~+/=-]{8})[\w.~+/=-]{32,}/g, '$1…');

@@ -1,9 +1,9 @@
-import { readOutput } from '../launch/output-file.js';
-import type { ServiceInstance } from '../launch/service-instance.js';
-import { timing } from '../model/timing.js';
-import type { SavedValues } from '../service-file/saved.js';
-import type { RunInput, Service } from '../service-file/service.js';
-import { type FullReply, maxExcerptChars, maxReplyBytes } from './reply.js';
+import { readOutput } from '../launch/output-file.ts';
+import type { ServiceInstance } from '../launch/service-instance.ts';
+import { timing } from '../model/timing.ts';
+import type { SavedValues } from '../service-file/saved.ts';
+import type { RunInput, Service } from '../service-file/service.ts';
+import { type FullReply, maxExcerptChars, maxReplyBytes } from './reply.ts';
 
 /** Runs an input command once, in the environment of this service instance. */
 export async function runCommand(

@@ -1,5 +1,5 @@
-import type { RejectedRequest, ServerName, SetupError } from '../model/setup-error.js';
-import type { Service } from '../service-file/service.js';
+import type { RejectedRequest, ServerName, SetupError } from '../model/setup-error.ts';
+import type { Service } from '../service-file/service.ts';
 
 export type FailedHandshake = Extract<RejectedRequest, { readonly server: ServerName }>;
 

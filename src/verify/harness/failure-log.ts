@@ -1,6 +1,6 @@
-import type { SentStatement } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import type { Clock } from '../model/clock.js';
-import type { Failure, RecordedFailure } from '../model/failure.js';
+import type { SentStatement } from '../../servers/wire/postgres-proxy/proxy-event.ts';
+import type { Clock } from '../model/clock.ts';
+import type { Failure, RecordedFailure } from '../model/failure.ts';
 
 /** These limits bound memory use if a request fails in a tight loop. The newest failures are kept. */
 const limits = { failures: 500, textLength: 10_000 };

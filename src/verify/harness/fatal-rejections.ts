@@ -1,5 +1,5 @@
-import type { PortRejection } from '../../servers/wire/kafka/port-event.js';
-import type { ProxyRejection } from '../../servers/wire/postgres-proxy/proxy-event.js';
+import type { PortRejection } from '../../servers/wire/kafka/port-event.ts';
+import type { ProxyRejection } from '../../servers/wire/postgres-proxy/proxy-event.ts';
 
 /** The service cannot work after any of these rejections, so there is no point in waiting. */
 export const fatalKafkaRejections: readonly PortRejection['reason'][] = [

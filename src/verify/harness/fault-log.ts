@@ -1,7 +1,7 @@
 // Finds the log lines that the service prints because of a fault.
 
-import type { ServiceInstance } from '../launch/service-instance.js';
-import { selectProcessLines } from '../model/process-log.js';
+import type { ServiceInstance } from '../launch/service-instance.ts';
+import { selectProcessLines } from '../model/process-log.ts';
 
 const maxLines = 3;
 const errorPattern = /err|exception|fail|warn|panic|fatal|ошиб/i;

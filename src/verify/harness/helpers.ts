@@ -3,13 +3,13 @@
 
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
-import type { Addresses } from '../launch/addresses.js';
-import { bridge } from '../launch/isolation/bridge.js';
-import { readOutput } from '../launch/output-file.js';
-import type { ServiceInstance } from '../launch/service-instance.js';
-import { CannotVerify } from '../model/setup-error.js';
-import { acceptsConnections } from './http-input.js';
-import type { Servers } from './servers.js';
+import type { Addresses } from '../launch/addresses.ts';
+import { bridge } from '../launch/isolation/bridge.ts';
+import { readOutput } from '../launch/output-file.ts';
+import type { ServiceInstance } from '../launch/service-instance.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import { acceptsConnections } from './http-input.ts';
+import type { Servers } from './servers.ts';
 
 const logLimits = { lines: 12, bytes: 4096 };
 

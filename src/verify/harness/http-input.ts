@@ -1,9 +1,9 @@
 import { request } from 'node:http';
-import type { ServiceInstance } from '../launch/service-instance.js';
-import { timing } from '../model/timing.js';
-import { contentToBytes } from '../service-file/bytes.js';
-import type { HttpInput } from '../service-file/service.js';
-import { type FullReply, maxExcerptChars, maxReplyBytes, type Reply, reportsError } from './reply.js';
+import type { ServiceInstance } from '../launch/service-instance.ts';
+import { timing } from '../model/timing.ts';
+import { contentToBytes } from '../service-file/bytes.ts';
+import type { HttpInput } from '../service-file/service.ts';
+import { type FullReply, maxExcerptChars, maxReplyBytes, type Reply, reportsError } from './reply.ts';
 
 export async function acceptsConnections(instance: ServiceInstance, process: string): Promise<boolean> {
   const socket = await instance.connect(process);

@@ -1,10 +1,10 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { timing } from '../model/timing.js';
-import { shareHelpers } from './helpers.js';
-import { acceptsConnections } from './http-input.js';
-import type { Journal } from './journal.js';
-import type { Servers, SharedResources } from './servers.js';
-import { Supervisor } from './supervisor.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { timing } from '../model/timing.ts';
+import { shareHelpers } from './helpers.ts';
+import { acceptsConnections } from './http-input.ts';
+import type { Journal } from './journal.ts';
+import type { Servers, SharedResources } from './servers.ts';
+import { Supervisor } from './supervisor.ts';
 
 interface InstanceHost {
   readonly resources: SharedResources;

@@ -1,30 +1,30 @@
-import type { RowChange } from '../../common/model/sql.js';
-import type { SlotEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import type { Statement } from '../../servers/wire/postgres-proxy/statements.js';
-import type { Clock } from '../model/clock.js';
-import { localName, splitStatement } from '../model/database-names.js';
-import type { Observations } from '../model/observations.js';
-import { PeriodicRows } from '../model/periodic-rows.js';
-import type { SideEffect } from '../model/schedule.js';
-import type { RejectedRequest } from '../model/setup-error.js';
-import type { Call, State } from '../model/state.js';
+import type { RowChange } from '../../common/model/sql.ts';
+import type { SlotEvent } from '../../servers/wire/postgres-proxy/proxy-event.ts';
+import type { Statement } from '../../servers/wire/postgres-proxy/statements.ts';
+import type { Clock } from '../model/clock.ts';
+import { localName, splitStatement } from '../model/database-names.ts';
+import type { Observations } from '../model/observations.ts';
+import { PeriodicRows } from '../model/periodic-rows.ts';
+import type { SideEffect } from '../model/schedule.ts';
+import type { RejectedRequest } from '../model/setup-error.ts';
+import type { Call, State } from '../model/state.ts';
 import {
   commonLiterals,
   type Literals,
   listLiterals,
   normalizeStatement,
   referencedTables,
-} from '../model/statement.js';
-import { isFaultEvent, type TimelineEvent, type UntimedEvent } from '../model/timeline.js';
-import { timing } from '../model/timing.js';
-import { ConnectionLog } from './connection-log.js';
-import { FailureLog } from './failure-log.js';
-import { FaultLog } from './fault-log.js';
-import { KafkaView, type Lag } from './kafka-view.js';
-import { NewRequests } from './new-requests.js';
-import { RewriteLog } from './rewrite-log.js';
-import { SlotView } from './slot-view.js';
-import type { Exit } from './supervisor.js';
+} from '../model/statement.ts';
+import { isFaultEvent, type TimelineEvent, type UntimedEvent } from '../model/timeline.ts';
+import { timing } from '../model/timing.ts';
+import { ConnectionLog } from './connection-log.ts';
+import { FailureLog } from './failure-log.ts';
+import { FaultLog } from './fault-log.ts';
+import { KafkaView, type Lag } from './kafka-view.ts';
+import { NewRequests } from './new-requests.ts';
+import { RewriteLog } from './rewrite-log.ts';
+import { SlotView } from './slot-view.ts';
+import type { Exit } from './supervisor.ts';
 
 /** These limits bound memory use if a service never becomes idle. */
 const journalLimits = { timeline: 10_000, statements: 1000, statementLength: 20_000, parameterBytes: 10_000 };

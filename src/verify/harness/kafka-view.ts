@@ -1,11 +1,11 @@
-import type { LogRecord } from '../../common/model/record.js';
-import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
-import { consumerProtocolType, decodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.js';
-import { lastOffsetOf } from '../../servers/kafka/protocol/record-batch.js';
-import { toLogRecord } from '../../servers/kafka/protocol/record-text.js';
-import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
-import { ReadPositions } from './read-positions.js';
-import { TopicRequests } from './topic-requests.js';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.ts';
+import { consumerProtocolType, decodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.ts';
+import { lastOffsetOf } from '../../servers/kafka/protocol/record-batch.ts';
+import { toLogRecord } from '../../servers/kafka/protocol/record-text.ts';
+import { internalClientId } from '../../servers/wire/kafka/internal-client.ts';
+import { ReadPositions } from './read-positions.ts';
+import { TopicRequests } from './topic-requests.ts';
 
 /** A consumer group and a topic that it reads. */
 export interface GroupSubscription {

@@ -1,10 +1,10 @@
 // A fetch names no group, and only its client id links it to one. So a record counts as jumped over only if no client
 // with that id could still process it.
 
-import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
-import { consumerProtocolType, decodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.js';
-import type { OffsetJump } from '../model/resumption.js';
-import { isInput } from '../model/side-effect.js';
+import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.ts';
+import { consumerProtocolType, decodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.ts';
+import type { OffsetJump } from '../model/resumption.ts';
+import { isInput } from '../model/side-effect.ts';
 
 interface PartitionPosition {
   readonly topic: string;

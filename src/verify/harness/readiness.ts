@@ -1,8 +1,8 @@
-import { requestTargets } from '../model/inputs.js';
-import type { Service } from '../service-file/service.js';
-import type { Journal } from './journal.js';
-import { awaitedDatabase } from './set-up.js';
-import { missingSubscription, type Subscriptions } from './subscriptions.js';
+import { requestTargets } from '../model/inputs.ts';
+import type { Service } from '../service-file/service.ts';
+import type { Journal } from './journal.ts';
+import { awaitedDatabase } from './set-up.ts';
+import { missingSubscription, type Subscriptions } from './subscriptions.ts';
 
 export interface ReadinessProblem {
   readonly what: 'process' | 'login' | 'listener' | 'topic' | 'group' | 'slot';

@@ -1,21 +1,21 @@
 // One schedule's schema registry. This module loads avsc, so import it only for a service that needs it.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { RowChange } from '../../common/model/sql.js';
-import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
-import { textToBytes } from '../../servers/kafka/protocol/record-text.js';
-import { Mismatch } from '../../servers/wire/registry/avro/from-json.js';
-import { ProtobufSchema } from '../../servers/wire/registry/protobuf/schema.js';
-import { RecordCodec } from '../../servers/wire/registry/record-codec.js';
-import type { SchemaFiles } from '../../servers/wire/registry/schema-files.js';
-import { type LinkedFile, linkFiles, listRecordNames } from '../../servers/wire/registry/schema-names.js';
-import { openRegistry, type RegistryOptions } from '../../servers/wire/registry/server.js';
-import { SchemaStore, type StoredSchema, type SubjectVersion } from '../../servers/wire/registry/store.js';
-import type { UndecodedRecords } from '../model/result.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { Table } from '../model/state.js';
-import { contentToBytes } from '../service-file/bytes.js';
-import type { RecordSchemas, Service } from '../service-file/service.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { RowChange } from '../../common/model/sql.ts';
+import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.ts';
+import { textToBytes } from '../../servers/kafka/protocol/record-text.ts';
+import { Mismatch } from '../../servers/wire/registry/avro/from-json.ts';
+import { ProtobufSchema } from '../../servers/wire/registry/protobuf/schema.ts';
+import { RecordCodec } from '../../servers/wire/registry/record-codec.ts';
+import type { SchemaFiles } from '../../servers/wire/registry/schema-files.ts';
+import { type LinkedFile, linkFiles, listRecordNames } from '../../servers/wire/registry/schema-names.ts';
+import { openRegistry, type RegistryOptions } from '../../servers/wire/registry/server.ts';
+import { SchemaStore, type StoredSchema, type SubjectVersion } from '../../servers/wire/registry/store.ts';
+import type { UndecodedRecords } from '../model/result.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { Table } from '../model/state.ts';
+import { contentToBytes } from '../service-file/bytes.ts';
+import type { RecordSchemas, Service } from '../service-file/service.ts';
 
 const longBytes = 8;
 

@@ -1,5 +1,5 @@
-import type { Row, RowChange } from '../../common/model/sql.js';
-import type { Clock } from '../model/clock.js';
+import type { Row, RowChange } from '../../common/model/sql.ts';
+import type { Clock } from '../model/clock.ts';
 
 /** The consecutive updates of one row. Times are on the `Clock`. */
 export interface Rewrites {

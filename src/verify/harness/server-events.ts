@@ -1,20 +1,20 @@
-import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
-import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
-import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
-import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import { isTlsRejection } from '../../servers/wire/tls/tls-rejection.js';
-import { CannotVerify, type RejectedRequest } from '../model/setup-error.js';
-import { toCommitEffect } from '../model/side-effect.js';
-import type { Call } from '../model/state.js';
-import type { FailedHandshake } from './connection-log.js';
+import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.ts';
+import { internalClientId } from '../../servers/wire/kafka/internal-client.ts';
+import type { PortEvent } from '../../servers/wire/kafka/port-event.ts';
+import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.ts';
+import { isTlsRejection } from '../../servers/wire/tls/tls-rejection.ts';
+import { CannotVerify, type RejectedRequest } from '../model/setup-error.ts';
+import { toCommitEffect } from '../model/side-effect.ts';
+import type { Call } from '../model/state.ts';
+import type { FailedHandshake } from './connection-log.ts';
 import {
   fatalKafkaRejections,
   fatalPostgresRejections,
   maxFailedHandshakes,
   preventsReading,
-} from './fatal-rejections.js';
-import type { Journal } from './journal.js';
-import type { Registry } from './registry.js';
+} from './fatal-rejections.ts';
+import type { Journal } from './journal.ts';
+import type { Registry } from './registry.ts';
 
 export const isFromService = ({ clientId }: { readonly clientId: string }): boolean => clientId !== internalClientId;
 

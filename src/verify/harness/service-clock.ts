@@ -1,4 +1,4 @@
-import type { Clock } from '../model/clock.js';
+import type { Clock } from '../model/clock.ts';
 
 /** A process may stay stopped forever, so the clock resumes after this long. */
 const maxSuspension = 60_000;

@@ -1,4 +1,4 @@
-import type { Cluster } from '../../servers/wire/kafka/cluster.js';
+import type { Cluster } from '../../servers/wire/kafka/cluster.ts';
 
 /**
  * Keeps a delayed consumer in its group. Kafka would otherwise reject its offset commit and redeliver the record, which

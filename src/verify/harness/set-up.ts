@@ -1,9 +1,9 @@
-import { perRunSetupSteps } from '../database/database-group.js';
-import { multiDatabaseNames } from '../model/database-names.js';
-import type { Service } from '../service-file/service.js';
-import type { Journal } from './journal.js';
-import type { Servers } from './servers.js';
-import type { Supervisor } from './supervisor.js';
+import { perRunSetupSteps } from '../database/database-group.ts';
+import { multiDatabaseNames } from '../model/database-names.ts';
+import type { Service } from '../service-file/service.ts';
+import type { Journal } from './journal.ts';
+import type { Servers } from './servers.ts';
+import type { Supervisor } from './supervisor.ts';
 
 /** Runs the setup steps that are not already applied to the template databases. */
 export async function setUp({ instance }: Supervisor, servers: Servers): Promise<void> {

@@ -1,6 +1,6 @@
-import type { SlotEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import type { SlotState } from '../../servers/wire/postgres-proxy/replication/slot.js';
-import type { Lag } from './kafka-view.js';
+import type { SlotEvent } from '../../servers/wire/postgres-proxy/proxy-event.ts';
+import type { SlotState } from '../../servers/wire/postgres-proxy/replication/slot.ts';
+import type { Lag } from './kafka-view.ts';
 
 interface TrackedSlot {
   state: SlotState;

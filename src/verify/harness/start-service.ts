@@ -1,9 +1,9 @@
-import { mayAssumeLazyLogin } from '../launch/data-risks.js';
-import { CannotVerify, type SetupError } from '../model/setup-error.js';
-import { crashLoopExits } from '../model/timing.js';
-import type { Harness } from './harness.js';
-import type { KafkaView } from './kafka-view.js';
-import { findMissingReceiver, type ReadinessProblem } from './readiness.js';
+import { mayAssumeLazyLogin } from '../launch/data-risks.ts';
+import { CannotVerify, type SetupError } from '../model/setup-error.ts';
+import { crashLoopExits } from '../model/timing.ts';
+import type { Harness } from './harness.ts';
+import type { KafkaView } from './kafka-view.ts';
+import { findMissingReceiver, type ReadinessProblem } from './readiness.ts';
 
 /** A process is assumed to have finished its migrations if it logs in and then sends no new statement for this long. */
 const settledMilliseconds = 500;

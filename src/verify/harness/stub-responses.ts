@@ -1,14 +1,14 @@
 // Builds a stub's response to a call.
 
 import { randomUUID } from 'node:crypto';
-import { assertDefined } from '../../common/base/assert.js';
-import { callEntry } from '../compare/entries.js';
-import { mayBeIdempotencyKey } from '../compare/roles/libraries.js';
-import type { Call } from '../model/state.js';
-import { contentToBytes } from '../service-file/bytes.js';
-import { encodeText, extractSavedValue, fillValues, type SavedValue } from '../service-file/saved.js';
-import type { Route } from '../service-file/service.js';
-import { dependsOnCall, type Lookup, templateNames } from '../service-file/template.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { callEntry } from '../compare/entries.ts';
+import { mayBeIdempotencyKey } from '../compare/roles/libraries.ts';
+import type { Call } from '../model/state.ts';
+import { contentToBytes } from '../service-file/bytes.ts';
+import { encodeText, extractSavedValue, fillValues, type SavedValue } from '../service-file/saved.ts';
+import type { Route } from '../service-file/service.ts';
+import { dependsOnCall, type Lookup, templateNames } from '../service-file/template.ts';
 
 export interface StubResponse {
   readonly status: number;

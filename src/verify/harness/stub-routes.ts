@@ -1,5 +1,5 @@
-import type { Call } from '../model/state.js';
-import type { RoutePattern } from '../service-file/service.js';
+import type { Call } from '../model/state.ts';
+import type { RoutePattern } from '../service-file/service.ts';
 
 /** Finds the first route that matches a call. The query string is ignored, and HEAD matches GET routes. */
 export function routeFor<Route extends RoutePattern>(

@@ -1,16 +1,16 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse, STATUS_CODES } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { bytesToText } from '../../servers/kafka/protocol/record-text.js';
-import type { ArmedFaults, WireFault, WireRule } from '../../servers/wire/armed-faults.js';
-import type { Address } from '../../servers/wire/kafka/cluster.js';
-import { pathPattern } from '../compare/roles/call-roles.js';
-import type { StubProblem } from '../model/setup-error.js';
-import type { Call } from '../model/state.js';
-import type { Stub } from '../service-file/service.js';
-import type { Lookup } from '../service-file/template.js';
-import { type StubResponse, StubResponses } from './stub-responses.js';
-import { routeFor } from './stub-routes.js';
+import { bytesToText } from '../../servers/kafka/protocol/record-text.ts';
+import type { ArmedFaults, WireFault, WireRule } from '../../servers/wire/armed-faults.ts';
+import type { Address } from '../../servers/wire/kafka/cluster.ts';
+import { pathPattern } from '../compare/roles/call-roles.ts';
+import type { StubProblem } from '../model/setup-error.ts';
+import type { Call } from '../model/state.ts';
+import type { Stub } from '../service-file/service.ts';
+import type { Lookup } from '../service-file/template.ts';
+import { type StubResponse, StubResponses } from './stub-responses.ts';
+import { routeFor } from './stub-routes.ts';
 
 /** Longer request bodies are truncated to this size before comparison. */
 const maxBodyBytes = 1024 * 1024;

@@ -1,5 +1,5 @@
-import type { Journal } from './journal.js';
-import type { GroupSubscription } from './kafka-view.js';
+import type { Journal } from './journal.ts';
+import type { GroupSubscription } from './kafka-view.ts';
 
 /** The topics and slots that a ready service consumes, as observed in the baseline. */
 export interface Subscriptions {

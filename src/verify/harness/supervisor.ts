@@ -1,8 +1,8 @@
-import type { Addresses } from '../launch/addresses.js';
-import type { Launcher } from '../launch/launcher.js';
-import type { ServiceInstance } from '../launch/service-instance.js';
-import { crashLoopExits, timing } from '../model/timing.js';
-import type { Service } from '../service-file/service.js';
+import type { Addresses } from '../launch/addresses.ts';
+import type { Launcher } from '../launch/launcher.ts';
+import type { ServiceInstance } from '../launch/service-instance.ts';
+import { crashLoopExits, timing } from '../model/timing.ts';
+import type { Service } from '../service-file/service.ts';
 
 const initialBackoff = 100;
 

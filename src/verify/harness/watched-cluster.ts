@@ -1,15 +1,15 @@
-import { consumerProtocolType, decodeSubscribedTopics } from '../../servers/kafka/protocol/consumer-protocol.js';
-import type { AnyReply, Cluster, ClusterConnection } from '../../servers/wire/kafka/cluster.js';
-import type { WireRequest } from '../../servers/wire/kafka/codec/frames.js';
-import type { Draft, ReplyBody } from '../../servers/wire/kafka/codec/messages.js';
-import { findFirstError } from '../../servers/wire/kafka/faults/broker-side.js';
-import type { RequestSummary } from '../../servers/wire/kafka/faults/fault-rule.js';
-import { summarizeFetch, summarizeRequest } from '../../servers/wire/kafka/faults/request-summary.js';
-import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
-import type { SideEffect } from '../model/schedule.js';
-import type { FetchedRange } from '../model/timeline.js';
-import { timing } from '../model/timing.js';
-import type { KafkaView } from './kafka-view.js';
+import { consumerProtocolType, decodeSubscribedTopics } from '../../servers/kafka/protocol/consumer-protocol.ts';
+import type { AnyReply, Cluster, ClusterConnection } from '../../servers/wire/kafka/cluster.ts';
+import type { WireRequest } from '../../servers/wire/kafka/codec/frames.ts';
+import type { Draft, ReplyBody } from '../../servers/wire/kafka/codec/messages.ts';
+import { findFirstError } from '../../servers/wire/kafka/faults/broker-side.ts';
+import type { RequestSummary } from '../../servers/wire/kafka/faults/fault-rule.ts';
+import { summarizeFetch, summarizeRequest } from '../../servers/wire/kafka/faults/request-summary.ts';
+import { internalClientId } from '../../servers/wire/kafka/internal-client.ts';
+import type { SideEffect } from '../model/schedule.ts';
+import type { FetchedRange } from '../model/timeline.ts';
+import { timing } from '../model/timing.ts';
+import type { KafkaView } from './kafka-view.ts';
 
 const readUncommitted = 0;
 

@@ -1,12 +1,12 @@
-import type { Baseline } from '../baseline/baseline.js';
-import type { Harness } from '../harness/harness.js';
-import type { Evidence, UntestedOutcome } from '../model/evidence.js';
-import type { RunRecord } from '../model/observations.js';
-import type { Fault, FaultPoint, Schedule } from '../model/schedule.js';
-import type { PlanningContext } from '../plan/planning.js';
-import type { Injection, InjectionContext } from '../run/faults/injection.js';
-import type { DriverContext, DriverOptions, ScheduleDriver } from '../run/schedule-driver.js';
-import type { Service } from '../service-file/service.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { Harness } from '../harness/harness.ts';
+import type { Evidence, UntestedOutcome } from '../model/evidence.ts';
+import type { RunRecord } from '../model/observations.ts';
+import type { Fault, FaultPoint, Schedule } from '../model/schedule.ts';
+import type { PlanningContext } from '../plan/planning.ts';
+import type { Injection, InjectionContext } from '../run/faults/injection.ts';
+import type { DriverContext, DriverOptions, ScheduleDriver } from '../run/schedule-driver.ts';
+import type { Service } from '../service-file/service.ts';
 
 /** Everything that distinguishes one kind of schedule from the others. */
 export interface KindDefinition<Injected extends Fault = Fault> extends DriverOptions {

@@ -1,10 +1,10 @@
-import { tested } from '../model/evidence.js';
-import type { SideEffectFault } from '../model/schedule.js';
-import { planBacklogs } from '../plan/backlogs.js';
-import { assignIds, selectWorkFaultPoints, serialDraft } from '../plan/planning.js';
-import { holdDuringShutdown } from '../run/faults/while-held.js';
-import type { KindDefinition } from './definition.js';
-import { requireFaults, requireWorkload } from './requirements.js';
+import { tested } from '../model/evidence.ts';
+import type { SideEffectFault } from '../model/schedule.ts';
+import { planBacklogs } from '../plan/backlogs.ts';
+import { assignIds, selectWorkFaultPoints, serialDraft } from '../plan/planning.ts';
+import { holdDuringShutdown } from '../run/faults/while-held.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireFaults, requireWorkload } from './requirements.ts';
 
 /** Sends SIGTERM while a side effect is in flight, and then starts the service again. */
 export const deployKind: KindDefinition<SideEffectFault> = {

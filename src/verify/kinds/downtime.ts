@@ -1,15 +1,15 @@
-import type { Baseline } from '../baseline/baseline.js';
-import type { TimeColumn } from '../model/aging.js';
-import { tested } from '../model/evidence.js';
-import type { SideEffectFault } from '../model/schedule.js';
-import { isDeferred } from '../plan/deferred-work.js';
-import { distinctFaultPoints } from '../plan/fault-points.js';
-import { assignIds, optionalDraft, type PlanningContext, type ScheduleDraft, serialDraft } from '../plan/planning.js';
-import { findClockTimes } from '../run/aging/stored-times.js';
-import { ageHeartbeats, DowntimeDriver } from '../run/downtime.js';
-import { SideEffectInjection } from '../run/faults/at-side-effect.js';
-import type { KindDefinition } from './definition.js';
-import { cannotApply, requireFaults } from './requirements.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { TimeColumn } from '../model/aging.ts';
+import { tested } from '../model/evidence.ts';
+import type { SideEffectFault } from '../model/schedule.ts';
+import { isDeferred } from '../plan/deferred-work.ts';
+import { distinctFaultPoints } from '../plan/fault-points.ts';
+import { assignIds, optionalDraft, type PlanningContext, type ScheduleDraft, serialDraft } from '../plan/planning.ts';
+import { findClockTimes } from '../run/aging/stored-times.ts';
+import { ageHeartbeats, DowntimeDriver } from '../run/downtime.ts';
+import { SideEffectInjection } from '../run/faults/at-side-effect.ts';
+import type { KindDefinition } from './definition.ts';
+import { cannotApply, requireFaults } from './requirements.ts';
 
 const maxSchedules = 4;
 

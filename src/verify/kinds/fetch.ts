@@ -1,13 +1,13 @@
-import type { FaultRule } from '../../servers/wire/kafka/faults/fault-rule.js';
-import { pausedAfter } from '../model/checkpoint.js';
-import type { FetchFault } from '../model/consumer-fault.js';
-import { tested } from '../model/evidence.js';
-import { eventsAfterConsumerFault } from '../model/resumption.js';
-import { assignIds, type PlanningContext, serialDraft } from '../plan/planning.js';
-import { ConsumerFaultDriver } from '../run/consumer-fault-driver.js';
-import { Injection, type InjectionContext } from '../run/faults/injection.js';
-import type { KindDefinition } from './definition.js';
-import { requireDelivery, requireFaults } from './requirements.js';
+import type { FaultRule } from '../../servers/wire/kafka/faults/fault-rule.ts';
+import { pausedAfter } from '../model/checkpoint.ts';
+import type { FetchFault } from '../model/consumer-fault.ts';
+import { tested } from '../model/evidence.ts';
+import { eventsAfterConsumerFault } from '../model/resumption.ts';
+import { assignIds, type PlanningContext, serialDraft } from '../plan/planning.ts';
+import { ConsumerFaultDriver } from '../run/consumer-fault-driver.ts';
+import { Injection, type InjectionContext } from '../run/faults/injection.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireDelivery, requireFaults } from './requirements.ts';
 
 const maxTopics = 2;
 

@@ -1,21 +1,21 @@
-import { notTested, tested } from '../model/evidence.js';
-import { carriesInput, sharePartition } from '../model/inputs.js';
-import { type FaultPoint, isOverlapWorkload, type SideEffectFault } from '../model/schedule.js';
-import { isSend, rowTexts } from '../model/side-effect.js';
-import { timing, watchTimes } from '../model/timing.js';
-import { planAtFurtherPaths, targetsOnePath } from '../plan/call-targets.js';
-import { findHeldWork, holdingDraft } from '../plan/held-work.js';
+import { notTested, tested } from '../model/evidence.ts';
+import { carriesInput, sharePartition } from '../model/inputs.ts';
+import { type FaultPoint, isOverlapWorkload, type SideEffectFault } from '../model/schedule.ts';
+import { isSend, rowTexts } from '../model/side-effect.ts';
+import { timing, watchTimes } from '../model/timing.ts';
+import { planAtFurtherPaths, targetsOnePath } from '../plan/call-targets.ts';
+import { findHeldWork, holdingDraft } from '../plan/held-work.ts';
 import {
   assignIds,
   mayHandleRecord,
   type PlanningContext,
   planAtSideEffects,
   type ScheduleDraft,
-} from '../plan/planning.js';
-import type { InjectionContext } from '../run/faults/injection.js';
-import { holdSideEffect, trackSideEffects } from '../run/faults/while-held.js';
-import type { KindDefinition } from './definition.js';
-import { requireFaults, requireWorkload } from './requirements.js';
+} from '../plan/planning.ts';
+import type { InjectionContext } from '../run/faults/injection.ts';
+import { holdSideEffect, trackSideEffects } from '../run/faults/while-held.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireFaults, requireWorkload } from './requirements.ts';
 
 /** Holds a side effect until the service acknowledges its input, and then kills the service. */
 export const holdKind: KindDefinition<SideEffectFault> = {

@@ -1,9 +1,9 @@
-import { tested } from '../model/evidence.js';
-import type { SideEffectFault } from '../model/schedule.js';
-import { planAtEveryFaultPoint } from '../plan/planning.js';
-import { SideEffectInjection } from '../run/faults/at-side-effect.js';
-import type { KindDefinition } from './definition.js';
-import { requireFaults } from './requirements.js';
+import { tested } from '../model/evidence.ts';
+import type { SideEffectFault } from '../model/schedule.ts';
+import { planAtEveryFaultPoint } from '../plan/planning.ts';
+import { SideEffectInjection } from '../run/faults/at-side-effect.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireFaults } from './requirements.ts';
 
 /** Kills the service after a side effect is applied, but before the reply. */
 export const killKind: KindDefinition<SideEffectFault> = {

@@ -1,12 +1,12 @@
-import { pausedAfter } from '../model/checkpoint.js';
-import { tested } from '../model/evidence.js';
-import { isRequest, mayRepeat } from '../model/inputs.js';
-import type { PlanningContext, ScheduleDraft } from '../plan/planning.js';
-import { assignIds, optionalDraft } from '../plan/planning.js';
-import { findUnmarkedRequests } from '../plan/unmarked-requests.js';
-import { tolerateLateCopy } from '../run/late-copy.js';
-import type { KindDefinition } from './definition.js';
-import { requireDelivery } from './requirements.js';
+import { pausedAfter } from '../model/checkpoint.ts';
+import { tested } from '../model/evidence.ts';
+import { isRequest, mayRepeat } from '../model/inputs.ts';
+import type { PlanningContext, ScheduleDraft } from '../plan/planning.ts';
+import { assignIds, optionalDraft } from '../plan/planning.ts';
+import { findUnmarkedRequests } from '../plan/unmarked-requests.ts';
+import { tolerateLateCopy } from '../run/late-copy.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireDelivery } from './requirements.ts';
 
 /** Sends the first record, the first idempotent request, or a request with its own id again after all the other inputs. */
 export const lateCopyKind: KindDefinition<never> = {

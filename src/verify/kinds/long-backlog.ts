@@ -1,9 +1,9 @@
-import { Bug } from '../../common/base/assert.js';
-import { notTested, tested } from '../model/evidence.js';
-import { LongBacklogDriver } from '../run/long-backlog/driver.js';
-import { repeatCount } from '../service-file/counter.js';
-import type { KindDefinition } from './definition.js';
-import { cannotApply } from './requirements.js';
+import { Bug } from '../../common/base/assert.ts';
+import { notTested, tested } from '../model/evidence.ts';
+import { LongBacklogDriver } from '../run/long-backlog/driver.ts';
+import { repeatCount } from '../service-file/counter.ts';
+import type { KindDefinition } from './definition.ts';
+import { cannotApply } from './requirements.ts';
 
 /** The milliseconds that one copy adds to the control run and the schedule together. */
 const millisecondsPerCopy = 100;

@@ -1,17 +1,17 @@
-import { matchesCall } from '../model/call-paths.js';
-import { notTested, tested } from '../model/evidence.js';
-import type { RunRecord } from '../model/observations.js';
-import { firstFaultPoint, type SideEffect, type SideEffectFault } from '../model/schedule.js';
-import { isSameSideEffect, toSideEffect } from '../model/side-effect.js';
-import type { TimelineEvent } from '../model/timeline.js';
-import { outageAttempts, timing, watchTimes } from '../model/timing.js';
-import { planAtFurtherPaths, targetsOnePath } from '../plan/call-targets.js';
-import { isBackground } from '../plan/fault-points.js';
-import { assignIds, planAtSideEffects } from '../plan/planning.js';
-import { SideEffectInjection } from '../run/faults/at-side-effect.js';
-import type { InjectionContext } from '../run/faults/injection.js';
-import type { KindDefinition } from './definition.js';
-import { requireFaults } from './requirements.js';
+import { matchesCall } from '../model/call-paths.ts';
+import { notTested, tested } from '../model/evidence.ts';
+import type { RunRecord } from '../model/observations.ts';
+import { firstFaultPoint, type SideEffect, type SideEffectFault } from '../model/schedule.ts';
+import { isSameSideEffect, toSideEffect } from '../model/side-effect.ts';
+import type { TimelineEvent } from '../model/timeline.ts';
+import { outageAttempts, timing, watchTimes } from '../model/timing.ts';
+import { planAtFurtherPaths, targetsOnePath } from '../plan/call-targets.ts';
+import { isBackground } from '../plan/fault-points.ts';
+import { assignIds, planAtSideEffects } from '../plan/planning.ts';
+import { SideEffectInjection } from '../run/faults/at-side-effect.ts';
+import type { InjectionContext } from '../run/faults/injection.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireFaults } from './requirements.ts';
 
 const acknowledgements: readonly SideEffect['kind'][] = ['offset-commit', 'send-offsets', 'confirm'];
 

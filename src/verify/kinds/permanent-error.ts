@@ -1,10 +1,10 @@
-import { tested } from '../model/evidence.js';
-import type { PermanentErrorFault } from '../model/schedule.js';
-import { planPermanentErrors } from '../plan/permanent-errors.js';
-import { assignIds, optionalDraft } from '../plan/planning.js';
-import { PermanentErrorInjection } from '../run/faults/permanent-error.js';
-import type { KindDefinition } from './definition.js';
-import { requireAvoidableFaults } from './requirements.js';
+import { tested } from '../model/evidence.ts';
+import type { PermanentErrorFault } from '../model/schedule.ts';
+import { planPermanentErrors } from '../plan/permanent-errors.ts';
+import { assignIds, optionalDraft } from '../plan/planning.ts';
+import { PermanentErrorInjection } from '../run/faults/permanent-error.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireAvoidableFaults } from './requirements.ts';
 
 /** Rejects one input's call or event every time. */
 export const permanentErrorKind: KindDefinition<PermanentErrorFault> = {

@@ -1,11 +1,11 @@
-import { tested } from '../model/evidence.js';
-import { hasBadInput, type PoisonFault } from '../model/schedule.js';
-import { assignIds, optionalDraft } from '../plan/planning.js';
-import { planOddRecords, planPoisonRecords } from '../plan/poison-records.js';
-import { MalformedRecordInjection } from '../run/faults/malformed-record.js';
-import { PermanentErrorInjection } from '../run/faults/permanent-error.js';
-import type { KindDefinition } from './definition.js';
-import { requireAvoidableFaults, requireDelivery, requireWorkload } from './requirements.js';
+import { tested } from '../model/evidence.ts';
+import { hasBadInput, type PoisonFault } from '../model/schedule.ts';
+import { assignIds, optionalDraft } from '../plan/planning.ts';
+import { planOddRecords, planPoisonRecords } from '../plan/poison-records.ts';
+import { MalformedRecordInjection } from '../run/faults/malformed-record.ts';
+import { PermanentErrorInjection } from '../run/faults/permanent-error.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireAvoidableFaults, requireDelivery, requireWorkload } from './requirements.ts';
 
 /** Puts a record that the service can never process into a backlog. */
 export const poisonKind: KindDefinition<PoisonFault> = {

@@ -1,11 +1,11 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { tested } from '../model/evidence.js';
-import type { FaultPoint, SideEffect, SideEffectFault } from '../model/schedule.js';
-import { assignIds, selectWorkFaultPoints, serialDraft } from '../plan/planning.js';
-import { SideEffectInjection } from '../run/faults/at-side-effect.js';
-import type { InjectionContext } from '../run/faults/injection.js';
-import type { KindDefinition } from './definition.js';
-import { requireFaults } from './requirements.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { tested } from '../model/evidence.ts';
+import type { FaultPoint, SideEffect, SideEffectFault } from '../model/schedule.ts';
+import { assignIds, selectWorkFaultPoints, serialDraft } from '../plan/planning.ts';
+import { SideEffectInjection } from '../run/faults/at-side-effect.ts';
+import type { InjectionContext } from '../run/faults/injection.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireFaults } from './requirements.ts';
 
 /** Kills one process right after a side effect, while the others keep running. */
 export const processKind: KindDefinition<SideEffectFault> = {

@@ -1,15 +1,15 @@
-import { notTested, tested } from '../model/evidence.js';
-import type { SideEffectFault } from '../model/schedule.js';
-import { timing } from '../model/timing.js';
-import { planBacklogs } from '../plan/backlogs.js';
-import { isBusinessEffect } from '../plan/fault-points.js';
-import { assignIds, optionalDraft } from '../plan/planning.js';
-import { planRaces, planStaleWrites } from '../plan/races.js';
-import { HeldWriteInjection } from '../run/faults/at-statement.js';
-import type { InjectionContext } from '../run/faults/injection.js';
-import { allowTwoPolls, holdSideEffect, isBlocked, trackSideEffects } from '../run/faults/while-held.js';
-import type { KindDefinition } from './definition.js';
-import { cannotApply, requireAvoidableFaults, requireWorkload } from './requirements.js';
+import { notTested, tested } from '../model/evidence.ts';
+import type { SideEffectFault } from '../model/schedule.ts';
+import { timing } from '../model/timing.ts';
+import { planBacklogs } from '../plan/backlogs.ts';
+import { isBusinessEffect } from '../plan/fault-points.ts';
+import { assignIds, optionalDraft } from '../plan/planning.ts';
+import { planRaces, planStaleWrites } from '../plan/races.ts';
+import { HeldWriteInjection } from '../run/faults/at-statement.ts';
+import type { InjectionContext } from '../run/faults/injection.ts';
+import { allowTwoPolls, holdSideEffect, isBlocked, trackSideEffects } from '../run/faults/while-held.ts';
+import type { KindDefinition } from './definition.ts';
+import { cannotApply, requireAvoidableFaults, requireWorkload } from './requirements.ts';
 
 /** Holds one input's side effect while the service works on another input. */
 export const raceKind: KindDefinition<SideEffectFault> = {

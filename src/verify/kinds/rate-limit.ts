@@ -1,11 +1,11 @@
-import { tested } from '../model/evidence.js';
-import type { SideEffectFault } from '../model/schedule.js';
-import { findCallTargets, planAtCalls } from '../plan/call-targets.js';
-import { assignIds, optionalDraft } from '../plan/planning.js';
-import { tolerateAbandonedCall } from '../run/abandoned-calls.js';
-import { SideEffectInjection } from '../run/faults/at-side-effect.js';
-import type { KindDefinition } from './definition.js';
-import { requireAvoidableFaults } from './requirements.js';
+import { tested } from '../model/evidence.ts';
+import type { SideEffectFault } from '../model/schedule.ts';
+import { findCallTargets, planAtCalls } from '../plan/call-targets.ts';
+import { assignIds, optionalDraft } from '../plan/planning.ts';
+import { tolerateAbandonedCall } from '../run/abandoned-calls.ts';
+import { SideEffectInjection } from '../run/faults/at-side-effect.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireAvoidableFaults } from './requirements.ts';
 
 /** Answers a call with HTTP 429 once. */
 export const rateLimitKind: KindDefinition<SideEffectFault> = {

@@ -1,11 +1,11 @@
-import { tested } from '../model/evidence.js';
-import type { SideEffectFault } from '../model/schedule.js';
-import { planBacklogs } from '../plan/backlogs.js';
-import { assignIds } from '../plan/planning.js';
-import { holdDuringShutdown, holdSideEffect } from '../run/faults/while-held.js';
-import { addSecondInstance } from '../run/second-instance.js';
-import type { KindDefinition } from './definition.js';
-import { requireFaults, requireSecondInstance, requireWorkload } from './requirements.js';
+import { tested } from '../model/evidence.ts';
+import type { SideEffectFault } from '../model/schedule.ts';
+import { planBacklogs } from '../plan/backlogs.ts';
+import { assignIds } from '../plan/planning.ts';
+import { holdDuringShutdown, holdSideEffect } from '../run/faults/while-held.ts';
+import { addSecondInstance } from '../run/second-instance.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireFaults, requireSecondInstance, requireWorkload } from './requirements.ts';
 
 /** Makes a second instance join or leave the consumer group while a side effect is in flight. */
 export const rebalanceKind: KindDefinition<SideEffectFault> = {

@@ -1,13 +1,13 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { notTested, tested } from '../model/evidence.js';
-import type { Fault } from '../model/schedule.js';
-import type { KindDefinition } from './definition.js';
-import { errorKind } from './error.js';
-import { killKind } from './kill.js';
-import { outageKind } from './outage.js';
-import { poisonKind } from './poison.js';
-import { cannotApply, requireWorkload } from './requirements.js';
-import { statementKind } from './statement.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { notTested, tested } from '../model/evidence.ts';
+import type { Fault } from '../model/schedule.ts';
+import type { KindDefinition } from './definition.ts';
+import { errorKind } from './error.ts';
+import { killKind } from './kill.ts';
+import { outageKind } from './outage.ts';
+import { poisonKind } from './poison.ts';
+import { cannotApply, requireWorkload } from './requirements.ts';
+import { statementKind } from './statement.ts';
 
 /** The kinds that inject the two faults of a recovery schedule. */
 const kindByFault = new Map<Fault['kind'], KindDefinition>([

@@ -1,10 +1,10 @@
 // The evidence that several kinds need. Each function returns null if the run has it, and otherwise the run's outcome.
 
-import { type CannotApplyReason, type NotTestedReason, notTested, type UntestedOutcome } from '../model/evidence.js';
-import type { RunRecord } from '../model/observations.js';
-import type { Outcome } from '../model/result.js';
-import { isOverlapWorkload, type Schedule, type SideEffect, type Write } from '../model/schedule.js';
-import { sideEffectKey, toSideEffect } from '../model/side-effect.js';
+import { type CannotApplyReason, type NotTestedReason, notTested, type UntestedOutcome } from '../model/evidence.ts';
+import type { RunRecord } from '../model/observations.ts';
+import type { Outcome } from '../model/result.ts';
+import { isOverlapWorkload, type Schedule, type SideEffect, type Write } from '../model/schedule.ts';
+import { sideEffectKey, toSideEffect } from '../model/side-effect.ts';
 
 /** `no-occasion` is the stored name for a schedule whose fault cannot be triggered in this service. */
 export const cannotApply = (reason: CannotApplyReason): UntestedOutcome => ({ kind: 'no-occasion', reason });

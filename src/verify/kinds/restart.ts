@@ -1,15 +1,15 @@
-import { serverErrors } from '../../servers/wire/postgres-proxy/real-errors.js';
-import { notTested, tested } from '../model/evidence.js';
-import { isRequest } from '../model/inputs.js';
-import type { RunRecord } from '../model/observations.js';
-import type { Schedule, ServerRestart } from '../model/schedule.js';
-import { toSideEffect } from '../model/side-effect.js';
-import type { TimelineEvent } from '../model/timeline.js';
-import { timing } from '../model/timing.js';
-import { type PlanningContext, serialDraft } from '../plan/planning.js';
-import { Injection, type InjectionContext } from '../run/faults/injection.js';
-import type { KindDefinition } from './definition.js';
-import { cannotApply, requireFaults } from './requirements.js';
+import { serverErrors } from '../../servers/wire/postgres-proxy/real-errors.ts';
+import { notTested, tested } from '../model/evidence.ts';
+import { isRequest } from '../model/inputs.ts';
+import type { RunRecord } from '../model/observations.ts';
+import type { Schedule, ServerRestart } from '../model/schedule.ts';
+import { toSideEffect } from '../model/side-effect.ts';
+import type { TimelineEvent } from '../model/timeline.ts';
+import { timing } from '../model/timing.ts';
+import { type PlanningContext, serialDraft } from '../plan/planning.ts';
+import { Injection, type InjectionContext } from '../run/faults/injection.ts';
+import type { KindDefinition } from './definition.ts';
+import { cannotApply, requireFaults } from './requirements.ts';
 
 /** Restarts PostgreSQL or Kafka. */
 export const restartKind: KindDefinition<ServerRestart> = {

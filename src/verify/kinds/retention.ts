@@ -1,15 +1,15 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { createBatch } from '../../servers/kafka/protocol/record-text.js';
-import { KafkaWriteFailed } from '../../servers/wire/kafka/internal-client.js';
-import type { RetentionFault } from '../model/consumer-fault.js';
-import { tested } from '../model/evidence.js';
-import { sharePartition } from '../model/inputs.js';
-import { timing } from '../model/timing.js';
-import { assignIds, type PlanningContext, serialDraft } from '../plan/planning.js';
-import { ConsumerFaultDriver } from '../run/consumer-fault-driver.js';
-import { Injection, type InjectionContext } from '../run/faults/injection.js';
-import type { KindDefinition } from './definition.js';
-import { cannotApply, requireDelivery, requireFaults } from './requirements.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { createBatch } from '../../servers/kafka/protocol/record-text.ts';
+import { KafkaWriteFailed } from '../../servers/wire/kafka/internal-client.ts';
+import type { RetentionFault } from '../model/consumer-fault.ts';
+import { tested } from '../model/evidence.ts';
+import { sharePartition } from '../model/inputs.ts';
+import { timing } from '../model/timing.ts';
+import { assignIds, type PlanningContext, serialDraft } from '../plan/planning.ts';
+import { ConsumerFaultDriver } from '../run/consumer-fault-driver.ts';
+import { Injection, type InjectionContext } from '../run/faults/injection.ts';
+import type { KindDefinition } from './definition.ts';
+import { cannotApply, requireDelivery, requireFaults } from './requirements.ts';
 
 const maxTopics = 2;
 

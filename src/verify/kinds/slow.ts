@@ -1,15 +1,15 @@
-import type { Baseline } from '../baseline/baseline.js';
-import { notTested } from '../model/evidence.js';
-import { isOverlapWorkload, type SideEffect, type SideEffectFault } from '../model/schedule.js';
-import { isSend, sideEffectKey } from '../model/side-effect.js';
-import { timing, watchTimes } from '../model/timing.js';
-import { transactionFootprints } from '../plan/footprint.js';
-import { findHeldWork, holdingDraft } from '../plan/held-work.js';
-import { assignIds } from '../plan/planning.js';
-import type { InjectionContext } from '../run/faults/injection.js';
-import { holdSideEffect, trackSideEffects } from '../run/faults/while-held.js';
-import type { KindDefinition } from './definition.js';
-import { requireFaults, requireWorkload } from './requirements.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { notTested } from '../model/evidence.ts';
+import { isOverlapWorkload, type SideEffect, type SideEffectFault } from '../model/schedule.ts';
+import { isSend, sideEffectKey } from '../model/side-effect.ts';
+import { timing, watchTimes } from '../model/timing.ts';
+import { transactionFootprints } from '../plan/footprint.ts';
+import { findHeldWork, holdingDraft } from '../plan/held-work.ts';
+import { assignIds } from '../plan/planning.ts';
+import type { InjectionContext } from '../run/faults/injection.ts';
+import { holdSideEffect, trackSideEffects } from '../run/faults/while-held.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireFaults, requireWorkload } from './requirements.ts';
 
 /** Stalls one write or call while the remaining inputs arrive one by one, and then lets it succeed. */
 export const slowKind: KindDefinition<SideEffectFault> = {

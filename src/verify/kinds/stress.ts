@@ -1,6 +1,6 @@
-import { Bug } from '../../common/base/assert.js';
-import type { KindDefinition } from './definition.js';
-import { cannotApply } from './requirements.js';
+import { Bug } from '../../common/base/assert.ts';
+import type { KindDefinition } from './definition.ts';
+import { cannotApply } from './requirements.ts';
 
 /** The usual length of a stress run and its control run, in milliseconds. */
 const typicalDuration = 40_000;

@@ -1,7 +1,7 @@
-import { tested } from '../model/evidence.js';
-import { mayRepeat } from '../model/inputs.js';
-import type { KindDefinition } from './definition.js';
-import { requireDelivery } from './requirements.js';
+import { tested } from '../model/evidence.ts';
+import { mayRepeat } from '../model/inputs.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireDelivery } from './requirements.ts';
 
 /** Sends each repeatable input a second time, and injects no fault. */
 export const twiceKind: KindDefinition<never> = {

@@ -1,8 +1,8 @@
-import { notTested, tested } from '../model/evidence.js';
-import type { SideEffectFault } from '../model/schedule.js';
-import { sideEffectKey } from '../model/side-effect.js';
-import { isDeferred } from '../plan/deferred-work.js';
-import type { ObservedFaultPoint } from '../plan/fault-points.js';
+import { notTested, tested } from '../model/evidence.ts';
+import type { SideEffectFault } from '../model/schedule.ts';
+import { sideEffectKey } from '../model/side-effect.ts';
+import { isDeferred } from '../plan/deferred-work.ts';
+import type { ObservedFaultPoint } from '../plan/fault-points.ts';
 import {
   assignIds,
   mayHandleRecord,
@@ -10,13 +10,13 @@ import {
   type PlanningContext,
   planAtSideEffects,
   type ScheduleDraft,
-} from '../plan/planning.js';
-import type { InjectionContext } from '../run/faults/injection.js';
-import { allowTwoPolls, holdSideEffect, isBlocked, trackSideEffects } from '../run/faults/while-held.js';
-import { awaitSecondInstance } from '../run/second-instance.js';
-import { instancesSharePort } from '../service-file/fixed-ports.js';
-import type { KindDefinition } from './definition.js';
-import { requireFaults, requireSecondInstance } from './requirements.js';
+} from '../plan/planning.ts';
+import type { InjectionContext } from '../run/faults/injection.ts';
+import { allowTwoPolls, holdSideEffect, isBlocked, trackSideEffects } from '../run/faults/while-held.ts';
+import { awaitSecondInstance } from '../run/second-instance.ts';
+import { instancesSharePort } from '../service-file/fixed-ports.ts';
+import type { KindDefinition } from './definition.ts';
+import { requireFaults, requireSecondInstance } from './requirements.ts';
 
 /** Freezes the service at a commit until a second instance takes over the work. The first then commits late. */
 export const twoCopiesKind: KindDefinition<SideEffectFault> = {

@@ -1,13 +1,13 @@
-import type { Address } from '../../servers/wire/kafka/cluster.js';
-import { type Credentials, defaultCredentials } from '../../servers/wire/kafka/sasl/credentials.js';
-import type { Service } from '../service-file/service.js';
+import type { Address } from '../../servers/wire/kafka/cluster.ts';
+import { type Credentials, defaultCredentials } from '../../servers/wire/kafka/sasl/credentials.ts';
+import type { Service } from '../service-file/service.ts';
 import {
   DATABASE_PARTS,
   type KAFKA_PARTS,
   type POSTGRES_PARTS,
   type PROCESS_PARTS,
   type STUB_PARTS,
-} from '../service-file/template.js';
+} from '../service-file/template.ts';
 
 /** The server addresses for one service instance. */
 export interface Addresses {

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Service } from '../service-file/service.js';
-import { fillTemplate } from '../service-file/template.js';
+import type { Service } from '../service-file/service.ts';
+import { fillTemplate } from '../service-file/template.ts';
 
 /** A placeholder for values that are known only while a schedule runs. No path can contain it. */
 const unknownValue = '\0';

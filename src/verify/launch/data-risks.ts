@@ -1,10 +1,10 @@
 import { type Dirent, existsSync, readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { databaseCount } from '../model/database-names.js';
-import type { Service } from '../service-file/service.js';
-import { findCommandPaths } from './command-paths.js';
-import { hasListener } from './ports.js';
+import { databaseCount } from '../model/database-names.ts';
+import type { Service } from '../service-file/service.ts';
+import { findCommandPaths } from './command-paths.ts';
+import { hasListener } from './ports.ts';
 
 /** Something that could make the service connect to the user's real data. */
 export type DataRisk =

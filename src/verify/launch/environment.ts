@@ -1,4 +1,4 @@
-import type { Lookup } from '../service-file/template.js';
+import type { Lookup } from '../service-file/template.ts';
 
 /**
  * The environment variables that a process inherits from the user. None contains a secret or the address of a server

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
-import { Bug } from '../../common/base/assert.js';
-import type { Service } from '../service-file/service.js';
-import type { Addresses } from './addresses.js';
-import { nonEphemeralRange, PortPool, type PortRange } from './ports.js';
-import { openRunFolder } from './run-folder.js';
-import { type InstanceListener, ServiceInstance } from './service-instance.js';
+import { Bug } from '../../common/base/assert.ts';
+import type { Service } from '../service-file/service.ts';
+import type { Addresses } from './addresses.ts';
+import { nonEphemeralRange, PortPool, type PortRange } from './ports.ts';
+import { openRunFolder } from './run-folder.ts';
+import { type InstanceListener, ServiceInstance } from './service-instance.ts';
 
 /** Creates service instances. No process or file is left behind after {@link close}, or if this process dies. */
 export interface Launcher {

@@ -1,5 +1,5 @@
 import { connect, type Socket } from 'node:net';
-import { timing } from '../model/timing.js';
+import { timing } from '../model/timing.ts';
 
 /** A server that listens on `localhost` may be bound to either address. */
 const loopbacks = ['127.0.0.1', '::1'];

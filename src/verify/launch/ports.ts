@@ -3,7 +3,7 @@ import { createSocket } from 'node:dgram';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { CannotVerify } from '../model/setup-error.js';
+import { CannotVerify } from '../model/setup-error.ts';
 
 export interface PortRange {
   readonly first: number;

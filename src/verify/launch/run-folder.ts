@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
-import { ProcessReaper } from '../../common/processes/process-reaper.js';
-import { CannotVerify } from '../model/setup-error.js';
+import { ProcessReaper } from '../../common/processes/process-reaper.ts';
+import { CannotVerify } from '../model/setup-error.ts';
 
 /**
  * Creates a temporary folder and the process reaper that deletes it.

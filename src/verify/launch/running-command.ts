@@ -1,7 +1,7 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import type { Writable } from 'node:stream';
-import type { ProcessReaper } from '../../common/processes/process-reaper.js';
-import { identifyTree, markVariable, ProcessTree } from '../../common/processes/process-tree.js';
+import type { ProcessReaper } from '../../common/processes/process-reaper.ts';
+import { identifyTree, markVariable, ProcessTree } from '../../common/processes/process-tree.ts';
 
 export interface ShellCommand {
   readonly command: string;

@@ -1,22 +1,22 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
-import { assertDefined, Bug } from '../../common/base/assert.js';
-import { type ProcessReaper, removeFolder } from '../../common/processes/process-reaper.js';
-import { loadCertificates } from '../../servers/wire/tls/authority.js';
-import type { OutsideCalls } from '../model/outside-calls.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { Command, Service } from '../service-file/service.js';
-import { canFill, escapeTemplate, fillCommand, fillTemplate, type Lookup, TLS_CA } from '../service-file/template.js';
-import { type Addresses, addressValues, valueFor } from './addresses.js';
-import { buildEnvironment } from './environment.js';
-import { Namespace } from './isolation/namespace.js';
-import { CannotIsolate } from './isolation/programs.js';
-import { planRoutes } from './isolation/routes.js';
-import { connectToLoopback } from './loopback.js';
-import { type PortPool, type ReservedPort, requireFreePort } from './ports.js';
-import { RunningCommand } from './running-command.js';
-import { ServiceLog } from './service-log.js';
+import { assertDefined, Bug } from '../../common/base/assert.ts';
+import { type ProcessReaper, removeFolder } from '../../common/processes/process-reaper.ts';
+import { loadCertificates } from '../../servers/wire/tls/authority.ts';
+import type { OutsideCalls } from '../model/outside-calls.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { Command, Service } from '../service-file/service.ts';
+import { canFill, escapeTemplate, fillCommand, fillTemplate, type Lookup, TLS_CA } from '../service-file/template.ts';
+import { type Addresses, addressValues, valueFor } from './addresses.ts';
+import { buildEnvironment } from './environment.ts';
+import { Namespace } from './isolation/namespace.ts';
+import { CannotIsolate } from './isolation/programs.ts';
+import { planRoutes } from './isolation/routes.ts';
+import { connectToLoopback } from './loopback.ts';
+import { type PortPool, type ReservedPort, requireFreePort } from './ports.ts';
+import { RunningCommand } from './running-command.ts';
+import { ServiceLog } from './service-log.ts';
 
 export interface InstanceListener {
   /** Called when a process exited on its own and its children are gone. `status` is like `exit 1` or `SIGSEGV`. */

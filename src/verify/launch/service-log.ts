@@ -3,7 +3,7 @@ import { constants, openSync, readSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { StringDecoder } from 'node:string_decoder';
 import { promisify, stripVTControlCharacters } from 'node:util';
-import { CannotVerify } from '../model/setup-error.js';
+import { CannotVerify } from '../model/setup-error.ts';
 
 const maxLines = 500;
 const maxLineChars = 1000;

@@ -1,4 +1,4 @@
-import type * as en from './advice.en.js';
+import type * as en from './advice.en.ts';
 
 export const advice = {
   cannotVerify: (reason) => `Проверка невозможна: ${reason}`,

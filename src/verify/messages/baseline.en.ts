@@ -1,4 +1,4 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
 
 const verbByChange = { insert: 'inserted into', update: 'updated in', delete: 'deleted from' };
 

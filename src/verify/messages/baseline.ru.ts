@@ -1,5 +1,5 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import type * as en from './baseline.en.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import type * as en from './baseline.en.ts';
 
 const rows = (count: number) => pluralize(count, 'строку', 'строки', 'строк');
 

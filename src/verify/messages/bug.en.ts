@@ -1,4 +1,4 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
 
 /** Messages for one bug in the report. */
 export const bug = {

@@ -1,5 +1,5 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import type { bug as en } from './bug.en.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import type { bug as en } from './bug.en.ts';
 
 export const bug: typeof en = {
   count: (count) => pluralize(count, 'баг', 'бага', 'багов'),

@@ -1,6 +1,6 @@
-import type { CauseName } from '../causes/causes.js';
-import type { FactName } from '../causes/facts/facts.js';
-import type { SideEffect } from '../model/schedule.js';
+import type { CauseName } from '../causes/causes.ts';
+import type { FactName } from '../causes/facts/facts.ts';
+import type { SideEffect } from '../model/schedule.ts';
 
 /** The details of a fact, as text. */
 type FactTexts = Readonly<Record<'effect' | 'name' | 'number' | 'failure', string> & { values: readonly string[] }>;

@@ -1,4 +1,4 @@
-import type { causes as en } from './causes.en.js';
+import type { causes as en } from './causes.en.ts';
 
 const facts: typeof en.facts = {
   failedOnce: ({ effect }) => `Запрос ${effect} не прошёл.`,

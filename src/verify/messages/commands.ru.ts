@@ -1,4 +1,4 @@
-import type { en } from './commands.en.js';
+import type { en } from './commands.en.ts';
 
 export const ru = {
   help: {

@@ -1,6 +1,6 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
-import type { NotTestedReason } from '../model/evidence.js';
-import { stress } from './stress.en.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
+import type { NotTestedReason } from '../model/evidence.ts';
+import { stress } from './stress.en.ts';
 
 const fixedPort = 'Two instances cannot share a fixed port. Read the port from PORT, or on Linux add --isolate.';
 

@@ -1,5 +1,5 @@
-import { stress } from './stress.ru.js';
-import type { VerifyWording } from './verify.en.js';
+import { stress } from './stress.ru.ts';
+import type { VerifyWording } from './verify.en.ts';
 
 const fixedPort =
   'Два инстанса не могут слушать один порт. Пусть сервис берёт порт из PORT, а в Linux можно добавить --isolate.';

@@ -1,4 +1,4 @@
-import type { Schedule } from '../model/schedule.js';
+import type { Schedule } from '../model/schedule.ts';
 
 export interface KindWording {
   /** The name in the list of what was tested. */

@@ -1,4 +1,4 @@
-import type { VerifyWording } from './verify.en.js';
+import type { VerifyWording } from './verify.en.ts';
 
 export const kinds = {
   kill: {

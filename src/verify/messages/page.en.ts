@@ -1,4 +1,4 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
 
 /** Messages used only by the HTML report of `verify`. */
 export const verifyPage = {

@@ -1,5 +1,5 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import type { VerifyPageWording } from './page.en.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import type { VerifyPageWording } from './page.en.ts';
 
 export const verifyPage: VerifyPageWording = {
   languageName: 'Русский',

@@ -1,5 +1,5 @@
-import type { PolicyWarning } from '../model/policy.js';
-import type { OffsetJump } from '../model/resumption.js';
+import type { PolicyWarning } from '../model/policy.ts';
+import type { OffsetJump } from '../model/resumption.ts';
 
 const toSeconds = (milliseconds: number) => Math.round(milliseconds / 1000);
 

@@ -1,4 +1,4 @@
-import type { policies as en } from './policies.en.js';
+import type { policies as en } from './policies.en.ts';
 
 const toSeconds = (milliseconds: number) => Math.round(milliseconds / 1000);
 

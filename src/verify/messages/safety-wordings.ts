@@ -1,5 +1,5 @@
-import type { Language } from '../../common/model/text.js';
-import { safety as en, type SafetyWording } from './safety.en.js';
-import { safety as ru } from './safety.ru.js';
+import type { Language } from '../../common/model/text.ts';
+import { safety as en, type SafetyWording } from './safety.en.ts';
+import { safety as ru } from './safety.ru.ts';
 
 export const safetyWordings: Readonly<Record<Language, SafetyWording>> = { en, ru };

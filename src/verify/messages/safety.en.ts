@@ -1,4 +1,4 @@
-import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.js';
+import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.ts';
 
 /** Messages about isolating the service from the user's real data. */
 export const safety = {

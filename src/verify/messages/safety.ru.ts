@@ -1,4 +1,4 @@
-import type { SafetyWording } from './safety.en.js';
+import type { SafetyWording } from './safety.en.ts';
 
 export const safety: SafetyWording = {
   dataRisks: {

@@ -1,4 +1,4 @@
-import type { en } from './service-file.en.js';
+import type { en } from './service-file.en.ts';
 
 export const ru = {
   invalidFile: (file, errors) => `файл сервиса ${file} не прошёл проверку (${errors}):`,

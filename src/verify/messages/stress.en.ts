@@ -1,5 +1,5 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
-import type { StressProblem, StressSummary } from '../model/stress.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
+import type { StressProblem, StressSummary } from '../model/stress.ts';
 
 /** Messages for stress schedules. */
 export const stress = {

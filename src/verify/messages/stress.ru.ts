@@ -1,5 +1,5 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import type { VerifyWording } from './verify.en.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import type { VerifyWording } from './verify.en.ts';
 
 export const stress = {
   planned: (seed) => `входы пачками под случайными сбоями (seed ${seed})`,

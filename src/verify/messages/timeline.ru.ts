@@ -1,4 +1,4 @@
-import type * as en from './timeline.en.js';
+import type * as en from './timeline.en.ts';
 
 const withCode = (code: string | null) => (code === null ? '' : ` ${code}`);
 

@@ -1,14 +1,14 @@
-import { pluralize } from '../../common/messages/pluralize.en.js';
-import type { IgnoredItem, Sink } from '../compare/difference.js';
-import { advice } from './advice.en.js';
-import { baselineFailures, effects, expectations, keyCheck } from './baseline.en.js';
-import { bug } from './bug.en.js';
-import { causes } from './causes.en.js';
-import { evidence } from './evidence.en.js';
-import { kinds } from './kinds.en.js';
-import { policies } from './policies.en.js';
-import { stress } from './stress.en.js';
-import { narration } from './timeline.en.js';
+import { pluralize } from '../../common/messages/pluralize.en.ts';
+import type { IgnoredItem, Sink } from '../compare/difference.ts';
+import { advice } from './advice.en.ts';
+import { baselineFailures, effects, expectations, keyCheck } from './baseline.en.ts';
+import { bug } from './bug.en.ts';
+import { causes } from './causes.en.ts';
+import { evidence } from './evidence.en.ts';
+import { kinds } from './kinds.en.ts';
+import { policies } from './policies.en.ts';
+import { stress } from './stress.en.ts';
+import { narration } from './timeline.en.ts';
 
 const countSchedules = (count: number) => pluralize(count, 'schedule');
 const itemNouns: Readonly<Record<Sink['kind'], string>> = { table: 'row', topic: 'event', stub: 'call' };

@@ -1,14 +1,14 @@
-import { pluralize } from '../../common/messages/pluralize.ru.js';
-import { advice } from './advice.ru.js';
-import { baselineFailures, effects, expectations, keyCheck } from './baseline.ru.js';
-import { bug } from './bug.ru.js';
-import { causes } from './causes.ru.js';
-import { evidence } from './evidence.ru.js';
-import { kinds } from './kinds.ru.js';
-import { policies } from './policies.ru.js';
-import { stress } from './stress.ru.js';
-import { narration } from './timeline.ru.js';
-import type { VerifyWording } from './verify.en.js';
+import { pluralize } from '../../common/messages/pluralize.ru.ts';
+import { advice } from './advice.ru.ts';
+import { baselineFailures, effects, expectations, keyCheck } from './baseline.ru.ts';
+import { bug } from './bug.ru.ts';
+import { causes } from './causes.ru.ts';
+import { evidence } from './evidence.ru.ts';
+import { kinds } from './kinds.ru.ts';
+import { policies } from './policies.ru.ts';
+import { stress } from './stress.ru.ts';
+import { narration } from './timeline.ru.ts';
+import type { VerifyWording } from './verify.en.ts';
 
 const capitalize = (text: string) => `${text[0]?.toUpperCase()}${text.slice(1)}`;
 const sinks = { table: 'таблица', topic: 'топик', stub: 'заглушка' };

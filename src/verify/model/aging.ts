@@ -1,6 +1,6 @@
 // Aging moves a stored timestamp back, so that a lease or a backoff expires without a wait.
 
-import type { Item } from '../compare/difference.js';
+import type { Item } from '../compare/difference.ts';
 
 export interface TimeColumn {
   readonly table: string;

@@ -1,4 +1,4 @@
-import type { Call } from './state.js';
+import type { Call } from './state.ts';
 
 /** SOAP 1.2 moved `SOAPAction` into the content type. */
 const actionParameter = /;\s*action=("[^"]*"|[^;\s]*)/i;

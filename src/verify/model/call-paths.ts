@@ -1,8 +1,8 @@
-import { pathPattern } from '../compare/roles/call-roles.js';
-import { findOperation } from './call-operation.js';
-import type { SideEffect } from './schedule.js';
-import { isSameSideEffect, toCallEffect } from './side-effect.js';
-import type { Call } from './state.js';
+import { pathPattern } from '../compare/roles/call-roles.ts';
+import { findOperation } from './call-operation.ts';
+import type { SideEffect } from './schedule.ts';
+import { isSameSideEffect, toCallEffect } from './side-effect.ts';
+import type { Call } from './state.ts';
 
 const idSegment = '*';
 

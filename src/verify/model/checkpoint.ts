@@ -1,11 +1,11 @@
-import type { RowChange } from '../../common/model/sql.js';
-import type { JournalStatement, RecordedSideEffect } from '../harness/journal.js';
-import type { GroupSubscription, Lag } from '../harness/kafka-view.js';
-import type { Subscriptions } from '../harness/subscriptions.js';
-import type { UnmetExpectation } from './expectations.js';
-import type { RecordedFailure } from './failure.js';
-import type { InputStep } from './input-steps.js';
-import type { Shift, State } from './state.js';
+import type { RowChange } from '../../common/model/sql.ts';
+import type { JournalStatement, RecordedSideEffect } from '../harness/journal.ts';
+import type { GroupSubscription, Lag } from '../harness/kafka-view.ts';
+import type { Subscriptions } from '../harness/subscriptions.ts';
+import type { UnmetExpectation } from './expectations.ts';
+import type { RecordedFailure } from './failure.ts';
+import type { InputStep } from './input-steps.ts';
+import type { Shift, State } from './state.ts';
 
 /** Stands in for an input index to mean the checkpoint before the first input. */
 export const beforeFirstInput = -1;

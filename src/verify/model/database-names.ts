@@ -2,7 +2,7 @@
 // for a statement. With a single database, `database` is null and names are unchanged. A dot would be ambiguous,
 // because `billing.outbox` could be a topic or a schema-qualified table.
 
-import type { Service } from '../service-file/service.js';
+import type { Service } from '../service-file/service.ts';
 
 /** Returns the database names if the service has more than one, and an empty list otherwise. */
 export function multiDatabaseNames({ databases = [] }: Pick<Service, 'databases'>): readonly string[] {

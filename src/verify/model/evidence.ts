@@ -1,8 +1,8 @@
 // A correct final state is a pass only if the run also shows that the fault had its intended effect.
 
-import type { AgingProblem } from './aging.js';
-import type { PolicyWarning } from './policy.js';
-import type { StressProblem } from './stress.js';
+import type { AgingProblem } from './aging.ts';
+import type { PolicyWarning } from './policy.ts';
+import type { StressProblem } from './stress.ts';
 
 /** Why a schedule has no verdict. The report has a text for each reason, which says what to change. */
 export type NotTestedReason =

@@ -1,4 +1,4 @@
-import type { Row } from '../../common/model/sql.js';
+import type { Row } from '../../common/model/sql.ts';
 
 export type QueryResult =
   /** `rows` may be truncated. `count` is the number of all rows. */

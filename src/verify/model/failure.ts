@@ -1,5 +1,5 @@
-import type { SentStatement } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import type { Item, Sink } from '../compare/difference.js';
+import type { SentStatement } from '../../servers/wire/postgres-proxy/proxy-event.ts';
+import type { Item, Sink } from '../compare/difference.ts';
 
 /** An error that a server or a stub returned to the service by itself, rather than because of an injected fault. */
 export type Failure =

@@ -1,10 +1,10 @@
 // Relates the events of a timeline to the schedule's fault.
 
-import type { Service } from '../service-file/service.js';
-import { uniqueInputValues } from './inputs.js';
-import { faultedInput, isOverlapWorkload, type OverlapWorkload, type Schedule } from './schedule.js';
-import { toSideEffect } from './side-effect.js';
-import { isFaultEvent, type TimelineEvent } from './timeline.js';
+import type { Service } from '../service-file/service.ts';
+import { uniqueInputValues } from './inputs.ts';
+import { faultedInput, isOverlapWorkload, type OverlapWorkload, type Schedule } from './schedule.ts';
+import { toSideEffect } from './side-effect.ts';
+import { isFaultEvent, type TimelineEvent } from './timeline.ts';
 
 const isBacklogRelease = (event: TimelineEvent) => event.kind === 'backlog' && event.what === 'is-free';
 

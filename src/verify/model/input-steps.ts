@@ -1,6 +1,6 @@
-import type { SideEffect } from './schedule.js';
-import { isInput, toSideEffect } from './side-effect.js';
-import type { TimelineEvent } from './timeline.js';
+import type { SideEffect } from './schedule.ts';
+import { isInput, toSideEffect } from './side-effect.ts';
+import type { TimelineEvent } from './timeline.ts';
 
 /** A side effect or an input record that followed an input. */
 export interface InputStep {

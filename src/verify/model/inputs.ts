@@ -1,10 +1,10 @@
 // How the inputs of a service relate to each other.
 
-import { murmur2Partition } from '../../servers/kafka/producer/murmur2.js';
-import { flattenValue, isData, type Leaf } from '../compare/entries.js';
-import { isTrivialValue } from '../compare/known-values.js';
-import { contentToBytes } from '../service-file/bytes.js';
-import type { HttpInput, Input, RunInput, SendInput, Service } from '../service-file/service.js';
+import { murmur2Partition } from '../../servers/kafka/producer/murmur2.ts';
+import { flattenValue, isData, type Leaf } from '../compare/entries.ts';
+import { isTrivialValue } from '../compare/known-values.ts';
+import { contentToBytes } from '../service-file/bytes.ts';
+import type { HttpInput, Input, RunInput, SendInput, Service } from '../service-file/service.ts';
 
 export function mayRepeat(input: Input): boolean {
   return input.kind === 'send' || input.idempotent;

@@ -1,4 +1,4 @@
-import type { State, Table } from './state.js';
+import type { State, Table } from './state.ts';
 
 /**
  * Adapts the state before the first input to the migrations that ran later, because a timeline takes its column names

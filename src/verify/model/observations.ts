@@ -1,5 +1,5 @@
-import type { Schedule } from './schedule.js';
-import type { TimelineEvent } from './timeline.js';
+import type { Schedule } from './schedule.ts';
+import type { TimelineEvent } from './timeline.ts';
 
 /** What ended each of a run's waits. A property is missing if the run never got to that wait. */
 export interface Observations {

@@ -1,5 +1,5 @@
-import type { Row, RowChange } from '../../common/model/sql.js';
-import type { Table } from './state.js';
+import type { Row, RowChange } from '../../common/model/sql.ts';
+import type { Table } from './state.ts';
 
 /** Identifies the rows that a periodic job writes to one table. Columns are given by index. */
 export interface PeriodicRule {

@@ -1,10 +1,10 @@
 // Behavior under a fault that may be intended. Unless the service file declares it, it is a warning, or a failure if
 // valid work ends up missing or wrong.
 
-import type { Difference } from '../compare/difference.js';
-import { hasNoExternalState } from '../service-file/external-state.js';
-import { policies, type Service } from '../service-file/service.js';
-import type { OffsetJump } from './resumption.js';
+import type { Difference } from '../compare/difference.ts';
+import { hasNoExternalState } from '../service-file/external-state.ts';
+import { policies, type Service } from '../service-file/service.ts';
+import type { OffsetJump } from './resumption.ts';
 
 export type PolicyWarning =
   /** Unrelated work waited for one write or call, which stalled for `milliseconds`. */

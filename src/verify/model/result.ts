@@ -1,17 +1,17 @@
-import type { LocalText } from '../../common/model/text.js';
-import type { Diagnosis, Difference, IgnoredItem, Question, Sink } from '../compare/difference.js';
-import type { Clock } from './clock.js';
-import type { Bound, UntestedOutcome } from './evidence.js';
-import type { DeadLetteredInput, Failure } from './failure.js';
-import type { Hint } from './hint.js';
-import type { InputEffects } from './input-effects.js';
-import type { OutsideCalls } from './outside-calls.js';
-import type { PolicyWarning } from './policy.js';
-import type { OffsetJump } from './resumption.js';
-import type { FaultPoint, Schedule } from './schedule.js';
-import type { RejectedRequest } from './setup-error.js';
-import type { State } from './state.js';
-import type { TimelineEvent } from './timeline.js';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Diagnosis, Difference, IgnoredItem, Question, Sink } from '../compare/difference.ts';
+import type { Clock } from './clock.ts';
+import type { Bound, UntestedOutcome } from './evidence.ts';
+import type { DeadLetteredInput, Failure } from './failure.ts';
+import type { Hint } from './hint.ts';
+import type { InputEffects } from './input-effects.ts';
+import type { OutsideCalls } from './outside-calls.ts';
+import type { PolicyWarning } from './policy.ts';
+import type { OffsetJump } from './resumption.ts';
+import type { FaultPoint, Schedule } from './schedule.ts';
+import type { RejectedRequest } from './setup-error.ts';
+import type { State } from './state.ts';
+import type { TimelineEvent } from './timeline.ts';
 
 /** Why a service makes no progress. */
 export type StuckDiagnosis =

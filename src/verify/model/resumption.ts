@@ -1,4 +1,4 @@
-import type { TimelineEvent } from './timeline.js';
+import type { TimelineEvent } from './timeline.ts';
 
 /** A consumer group resumed past a record whose offset it had not committed, and never returned to it. */
 export interface OffsetJump {

@@ -1,10 +1,10 @@
 // A schedule describes one test run: how the inputs are sent, and which faults are injected.
 
-import type { RowChange } from '../../common/model/sql.js';
-import type { KnownBug } from '../service-file/service.js';
-import type { TimeColumn } from './aging.js';
-import type { ConsumerFault } from './consumer-fault.js';
-import type { StressWorkload } from './stress.js';
+import type { RowChange } from '../../common/model/sql.ts';
+import type { KnownBug } from '../service-file/service.ts';
+import type { TimeColumn } from './aging.ts';
+import type { ConsumerFault } from './consumer-fault.ts';
+import type { StressWorkload } from './stress.ts';
 
 /** A durable write or external call by the service, described by its kind and target rather than its data. */
 export type SideEffect =

@@ -1,13 +1,13 @@
-import type { LocalText } from '../../common/model/text.js';
-import type { PortRejection } from '../../servers/wire/kafka/port-event.js';
-import type { ProxyRejection } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import type { RegistryProblem } from '../../servers/wire/registry/api.js';
-import type { Difference, Sink } from '../compare/difference.js';
-import type { Reply } from '../harness/reply.js';
-import type { Service } from '../service-file/service.js';
-import type { UnmetExpectation } from './expectations.js';
-import type { DeadLetteredInput, Failure, WaitingWork } from './failure.js';
-import type { InputEffects } from './input-effects.js';
+import type { LocalText } from '../../common/model/text.ts';
+import type { PortRejection } from '../../servers/wire/kafka/port-event.ts';
+import type { ProxyRejection } from '../../servers/wire/postgres-proxy/proxy-event.ts';
+import type { RegistryProblem } from '../../servers/wire/registry/api.ts';
+import type { Difference, Sink } from '../compare/difference.ts';
+import type { Reply } from '../harness/reply.ts';
+import type { Service } from '../service-file/service.ts';
+import type { UnmetExpectation } from './expectations.ts';
+import type { DeadLetteredInput, Failure, WaitingWork } from './failure.ts';
+import type { InputEffects } from './input-effects.ts';
 
 export type RejectedRequest =
   | { readonly server: 'kafka'; readonly rejection: PortRejection }

@@ -1,9 +1,9 @@
-import type { LogRecord } from '../../common/model/record.js';
-import type { RowChange } from '../../common/model/sql.js';
-import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
-import type { SideEffect } from './schedule.js';
-import type { Call } from './state.js';
-import type { TimelineEvent } from './timeline.js';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { RowChange } from '../../common/model/sql.ts';
+import { internalClientId } from '../../servers/wire/kafka/internal-client.ts';
+import type { SideEffect } from './schedule.ts';
+import type { Call } from './state.ts';
+import type { TimelineEvent } from './timeline.ts';
 
 /** Returns a key that is equal for equivalent side effects. Keys sort by kind, then by name. */
 export function sideEffectKey(effect: SideEffect): string {

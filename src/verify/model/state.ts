@@ -1,4 +1,4 @@
-import type { LogRecord } from '../../common/model/record.js';
+import type { LogRecord } from '../../common/model/record.ts';
 
 /** The observable state of a service at one moment: its tables, produced records and external calls. */
 export interface State {

@@ -1,9 +1,9 @@
 // Inspects the text and parameters of SQL statements.
 
-import { groupBy } from '../../common/base/groups.js';
-import type { RowChange } from '../../common/model/sql.js';
-import type { Statement } from '../../servers/wire/postgres-proxy/statements.js';
-import { localName, qualifyStatement, splitStatement } from './database-names.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { RowChange } from '../../common/model/sql.ts';
+import type { Statement } from '../../servers/wire/postgres-proxy/statements.ts';
+import { localName, qualifyStatement, splitStatement } from './database-names.ts';
 
 const maxNormalizedLength = 2000;
 const uuidPattern = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;

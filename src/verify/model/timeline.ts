@@ -1,8 +1,8 @@
-import type { RowChange } from '../../common/model/sql.js';
-import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
-import type { Reply } from '../harness/reply.js';
-import type { OddContent, ServerRestart, SideEffect } from './schedule.js';
-import type { Call } from './state.js';
+import type { RowChange } from '../../common/model/sql.ts';
+import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.ts';
+import type { Reply } from '../harness/reply.ts';
+import type { OddContent, ServerRestart, SideEffect } from './schedule.ts';
+import type { Call } from './state.ts';
 
 /** The service received the records from `start` up to and including `offset`. */
 export interface FetchedRange {

@@ -1,4 +1,4 @@
-import type { Service } from '../service-file/service.js';
+import type { Service } from '../service-file/service.ts';
 
 /** All verification timings except the recovery timeout, in milliseconds. The user docs mention the longer ones. */
 export const timing = {

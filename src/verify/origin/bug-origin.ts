@@ -1,14 +1,14 @@
 // Finds where a difference starts: the first side effect of the baseline that went wrong, and its operation.
 
-import type { Difference } from '../compare/difference.js';
-import type { BaselineSummary, ScheduleResult } from '../model/result.js';
-import type { FaultPoint, SideEffect } from '../model/schedule.js';
-import { externalTarget, isSameSideEffect, sideEffectKey, sideEffectsIn } from '../model/side-effect.js';
-import { isBusinessEffect } from '../plan/fault-points.js';
-import type { Service } from '../service-file/service.js';
-import { scheduleFinding } from '../verdict/symptoms.js';
-import { causesDifference } from './causes-difference.js';
-import { faultPointsOfInput, filledOutboxes, findOperations, type Operation } from './operations.js';
+import type { Difference } from '../compare/difference.ts';
+import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
+import type { FaultPoint, SideEffect } from '../model/schedule.ts';
+import { externalTarget, isSameSideEffect, sideEffectKey, sideEffectsIn } from '../model/side-effect.ts';
+import { isBusinessEffect } from '../plan/fault-points.ts';
+import type { Service } from '../service-file/service.ts';
+import { scheduleFinding } from '../verdict/symptoms.ts';
+import { causesDifference } from './causes-difference.ts';
+import { faultPointsOfInput, filledOutboxes, findOperations, type Operation } from './operations.ts';
 
 export interface BugOrigin {
   readonly faultPoint: FaultPoint;

@@ -1,5 +1,5 @@
-import type { Difference } from '../compare/difference.js';
-import type { SideEffect } from '../model/schedule.js';
+import type { Difference } from '../compare/difference.ts';
+import type { SideEffect } from '../model/schedule.ts';
 
 /**
  * Whether the side effect writes the differing data. If a row is updated later, for example when a payment result

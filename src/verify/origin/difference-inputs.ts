@@ -1,9 +1,9 @@
 // Relates a difference to the inputs whose values it contains.
 
-import type { Difference } from '../compare/difference.js';
-import { flattenValue } from '../compare/entries.js';
-import { carriesInput, inputValues } from '../model/inputs.js';
-import type { Service } from '../service-file/service.js';
+import type { Difference } from '../compare/difference.ts';
+import { flattenValue } from '../compare/entries.ts';
+import { carriesInput, inputValues } from '../model/inputs.ts';
+import type { Service } from '../service-file/service.ts';
 
 const itemTexts = ({ item }: Difference) => item.map(([, text]) => text);
 

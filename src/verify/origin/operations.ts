@@ -1,12 +1,12 @@
 // Splits the side effects of an input into operations: the work of one request handler, consumer, job worker or relay.
 
-import { groupBy } from '../../common/base/groups.js';
-import { inputKindKey, isRequest } from '../model/inputs.js';
-import type { BaselineSummary } from '../model/result.js';
-import type { FaultPoint, SideEffect } from '../model/schedule.js';
-import { externalTarget } from '../model/side-effect.js';
-import { isBusinessEffect } from '../plan/fault-points.js';
-import type { Service } from '../service-file/service.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { inputKindKey, isRequest } from '../model/inputs.ts';
+import type { BaselineSummary } from '../model/result.ts';
+import type { FaultPoint, SideEffect } from '../model/schedule.ts';
+import { externalTarget } from '../model/side-effect.ts';
+import { isBusinessEffect } from '../plan/fault-points.ts';
+import type { Service } from '../service-file/service.ts';
 
 export interface Operation {
   /** Equal for the same handler on different inputs. */

@@ -1,13 +1,13 @@
-import { databaseCount } from '../model/database-names.js';
-import { isRequest, sharePartition, validOrders } from '../model/inputs.js';
-import type { FaultPoint, OverlapWorkload, SideEffectFault } from '../model/schedule.js';
-import { sideEffectKey } from '../model/side-effect.js';
-import type { Service } from '../service-file/service.js';
-import { findHandlerPoints } from './consumer-work.js';
-import { hasKnownQueue, isDeferred } from './deferred-work.js';
-import { distinctFaultPoints, isBusinessEffect, sortFaultPoints } from './fault-points.js';
-import { interleaves } from './footprint.js';
-import { optionalDraft, type PlanningContext, type ScheduleDraft } from './planning.js';
+import { databaseCount } from '../model/database-names.ts';
+import { isRequest, sharePartition, validOrders } from '../model/inputs.ts';
+import type { FaultPoint, OverlapWorkload, SideEffectFault } from '../model/schedule.ts';
+import { sideEffectKey } from '../model/side-effect.ts';
+import type { Service } from '../service-file/service.ts';
+import { findHandlerPoints } from './consumer-work.ts';
+import { hasKnownQueue, isDeferred } from './deferred-work.ts';
+import { distinctFaultPoints, isBusinessEffect, sortFaultPoints } from './fault-points.ts';
+import { interleaves } from './footprint.ts';
+import { optionalDraft, type PlanningContext, type ScheduleDraft } from './planning.ts';
 
 /** The limits are small, because a difference is compared with every order of the backlog's inputs. */
 const backlogLimits = { backlogs: 2, inputs: 20, orders: 24, sideEffects: 4 };

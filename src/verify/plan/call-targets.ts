@@ -1,13 +1,13 @@
 // Finds the distinct calls of the baseline: one for each stub, method, path and operation.
 
-import type { Baseline } from '../baseline/baseline.js';
-import { findOperation, withOperation } from '../model/call-operation.js';
-import { matchesCall, toPathPattern } from '../model/call-paths.js';
-import { inputValues } from '../model/inputs.js';
-import { type FaultPoint, firstFaultPoint, type Schedule, type SideEffectFault } from '../model/schedule.js';
-import { isSameSideEffect, sideEffectKey } from '../model/side-effect.js';
-import type { Call } from '../model/state.js';
-import { optionalDraft, type PlanningContext, type ScheduleDraft, serialDraft } from './planning.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { findOperation, withOperation } from '../model/call-operation.ts';
+import { matchesCall, toPathPattern } from '../model/call-paths.ts';
+import { inputValues } from '../model/inputs.ts';
+import { type FaultPoint, firstFaultPoint, type Schedule, type SideEffectFault } from '../model/schedule.ts';
+import { isSameSideEffect, sideEffectKey } from '../model/side-effect.ts';
+import type { Call } from '../model/state.ts';
+import { optionalDraft, type PlanningContext, type ScheduleDraft, serialDraft } from './planning.ts';
 
 /** Bounds the plan if the ids in a path are not recognized. */
 const maxTargets = 20;

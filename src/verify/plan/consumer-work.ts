@@ -1,13 +1,13 @@
 // Attributes the side effects of the baseline to consumer groups.
 
-import type { Baseline } from '../baseline/baseline.js';
-import type { RecordedSideEffect } from '../harness/journal.js';
-import type { GroupSubscription } from '../harness/kafka-view.js';
-import type { FaultPoint, SideEffect } from '../model/schedule.js';
-import { externalTarget } from '../model/side-effect.js';
-import { isDeferred } from './deferred-work.js';
-import { isBackground, isBusinessEffect, sortFaultPoints } from './fault-points.js';
-import type { PlanningContext } from './planning.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { RecordedSideEffect } from '../harness/journal.ts';
+import type { GroupSubscription } from '../harness/kafka-view.ts';
+import type { FaultPoint, SideEffect } from '../model/schedule.ts';
+import { externalTarget } from '../model/side-effect.ts';
+import { isDeferred } from './deferred-work.ts';
+import { isBackground, isBusinessEffect, sortFaultPoints } from './fault-points.ts';
+import type { PlanningContext } from './planning.ts';
 
 interface Consumer {
   readonly group: string;

@@ -1,10 +1,10 @@
 // Finds the work that a service does after it has acknowledged an input, whatever its design.
 
-import type { Baseline } from '../baseline/baseline.js';
-import type { Checkpoint } from '../model/checkpoint.js';
-import type { SideEffect, Write } from '../model/schedule.js';
-import { sideEffectKey } from '../model/side-effect.js';
-import { isBackground, isBusinessEffect } from './fault-points.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { Checkpoint } from '../model/checkpoint.ts';
+import type { SideEffect, Write } from '../model/schedule.ts';
+import { sideEffectKey } from '../model/side-effect.ts';
+import { isBackground, isBusinessEffect } from './fault-points.ts';
 
 export interface DeferredWork {
   /** The keys of the side effects that do the work. */

@@ -1,14 +1,14 @@
 // The SQL errors that expose a consumer that skips a failed record. The connection must stay open, or the consumer may
 // exit and get the record again. Another record must follow, because only its offset commit makes the loss permanent.
 
-import type { JournalStatement } from '../harness/journal.js';
-import { inputKindKey, isRequest, sharePartition } from '../model/inputs.js';
-import { faultedInput, type Schedule } from '../model/schedule.js';
-import { sideEffectKey } from '../model/side-effect.js';
-import { referencedTables } from '../model/statement.js';
-import type { Service } from '../service-file/service.js';
-import { findFirstWork, listConsumers, listSteps, type Step } from './consumer-work.js';
-import type { PlanningContext } from './planning.js';
+import type { JournalStatement } from '../harness/journal.ts';
+import { inputKindKey, isRequest, sharePartition } from '../model/inputs.ts';
+import { faultedInput, type Schedule } from '../model/schedule.ts';
+import { sideEffectKey } from '../model/side-effect.ts';
+import { referencedTables } from '../model/statement.ts';
+import type { Service } from '../service-file/service.ts';
+import { findFirstWork, listConsumers, listSteps, type Step } from './consumer-work.ts';
+import type { PlanningContext } from './planning.ts';
 
 /** The schedule with the lowest sum is selected. */
 const costs = { mayHitOtherHandler: 1, failsRead: 2, hasNoNextRecord: 4, mayCloseConnection: 8 };

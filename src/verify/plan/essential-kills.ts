@@ -1,9 +1,9 @@
 // The kills that a quick run must include, in addition to one schedule of each kind.
 
-import { firstFaultPoint, type Schedule, type SideEffect } from '../model/schedule.js';
-import { sideEffectKey } from '../model/side-effect.js';
-import { findFirstWork, listConsumers, listSteps } from './consumer-work.js';
-import type { PlanningContext } from './planning.js';
+import { firstFaultPoint, type Schedule, type SideEffect } from '../model/schedule.ts';
+import { sideEffectKey } from '../model/side-effect.ts';
+import { findFirstWork, listConsumers, listSteps } from './consumer-work.ts';
+import type { PlanningContext } from './planning.ts';
 
 /** `hold` kills the service before the side effect is applied, and `kill` after it. */
 export interface EssentialKill {

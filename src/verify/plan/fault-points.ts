@@ -1,12 +1,12 @@
 // Finds the fault points: the side effects that occur in both baseline runs.
 
-import type { Baseline } from '../baseline/baseline.js';
-import type { Checkpoint } from '../model/checkpoint.js';
-import { databaseCount, splitTable } from '../model/database-names.js';
-import { inputKindKey } from '../model/inputs.js';
-import type { FaultPoint, SideEffect } from '../model/schedule.js';
-import { sideEffectKey } from '../model/side-effect.js';
-import type { Service } from '../service-file/service.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { Checkpoint } from '../model/checkpoint.ts';
+import { databaseCount, splitTable } from '../model/database-names.ts';
+import { inputKindKey } from '../model/inputs.ts';
+import type { FaultPoint, SideEffect } from '../model/schedule.ts';
+import { sideEffectKey } from '../model/side-effect.ts';
+import type { Service } from '../service-file/service.ts';
 
 /**
  * Limits on redundant fault points. `inputs` caps the inputs with the same side effects, and `sideEffects` caps the

@@ -1,13 +1,13 @@
 // Computes what each input reads and writes in the baseline, excluding the inbox, the outbox and the relay's position.
 
-import { assertDefined } from '../../common/base/assert.js';
-import type { RowChange } from '../../common/model/sql.js';
-import type { Baseline } from '../baseline/baseline.js';
-import type { JournalStatement, RecordedSideEffect } from '../harness/journal.js';
-import { inputValues } from '../model/inputs.js';
-import type { SideEffect } from '../model/schedule.js';
-import type { Table } from '../model/state.js';
-import { qualifiedText, referencedTables } from '../model/statement.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { RowChange } from '../../common/model/sql.ts';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { JournalStatement, RecordedSideEffect } from '../harness/journal.ts';
+import { inputValues } from '../model/inputs.ts';
+import type { SideEffect } from '../model/schedule.ts';
+import type { Table } from '../model/state.ts';
+import { qualifiedText, referencedTables } from '../model/statement.ts';
 
 /** The reads and writes of one transaction that changes business tables. */
 export interface TransactionFootprint {

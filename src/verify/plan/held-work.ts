@@ -1,12 +1,12 @@
 // Selects the side effects to hold while later inputs are pending.
 
-import { isRequest } from '../model/inputs.js';
-import type { FaultPoint, OverlapWorkload, SideEffectFault } from '../model/schedule.js';
-import { isSend, sideEffectKey } from '../model/side-effect.js';
-import { backlogWorkload, deferredWorkload, splitIntoBacklogs } from './backlogs.js';
-import { isDeferred } from './deferred-work.js';
-import { isBusinessEffect, sortFaultPoints } from './fault-points.js';
-import { optionalDraft, type PlanningContext, type ScheduleDraft } from './planning.js';
+import { isRequest } from '../model/inputs.ts';
+import type { FaultPoint, OverlapWorkload, SideEffectFault } from '../model/schedule.ts';
+import { isSend, sideEffectKey } from '../model/side-effect.ts';
+import { backlogWorkload, deferredWorkload, splitIntoBacklogs } from './backlogs.ts';
+import { isDeferred } from './deferred-work.ts';
+import { isBusinessEffect, sortFaultPoints } from './fault-points.ts';
+import { optionalDraft, type PlanningContext, type ScheduleDraft } from './planning.ts';
 
 const maxSideEffects = 3;
 

@@ -1,15 +1,15 @@
 // The hints that tell the user what a verdict does not cover.
 
-import type { LogRecord } from '../../common/model/record.js';
-import type { Baseline } from '../baseline/baseline.js';
-import { changedTables } from '../baseline/baseline-run.js';
-import { isBinary } from '../compare/binary.js';
-import type { IgnoredItem } from '../compare/difference.js';
-import { recordEntry } from '../compare/entries.js';
-import type { Hint } from '../model/hint.js';
-import type { FaultPoint } from '../model/schedule.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { Service } from '../service-file/service.js';
+import type { LogRecord } from '../../common/model/record.ts';
+import type { Baseline } from '../baseline/baseline.ts';
+import { changedTables } from '../baseline/baseline-run.ts';
+import { isBinary } from '../compare/binary.ts';
+import type { IgnoredItem } from '../compare/difference.ts';
+import { recordEntry } from '../compare/entries.ts';
+import type { Hint } from '../model/hint.ts';
+import type { FaultPoint } from '../model/schedule.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { Service } from '../service-file/service.ts';
 
 /**
  * Returns a hint for each table whose commits get no faults, because it also has background writes or the two baseline

@@ -1,18 +1,18 @@
-import type { Baseline } from '../baseline/baseline.js';
-import { findBaselineWarnings } from '../baseline/baseline-checks.js';
-import { findDeadLetteredInputs } from '../baseline/failed-inputs.js';
-import { countEffects, findInputChanges } from '../baseline/input-changes.js';
-import { checkKeys } from '../baseline/key-check.js';
-import { kindDefinitions } from '../kinds/kinds.js';
-import type { BaselineSummary } from '../model/result.js';
-import { type Schedule, scheduleKinds } from '../model/schedule.js';
-import { instancesSharePort } from '../service-file/fixed-ports.js';
-import type { Service } from '../service-file/service.js';
-import { findDeferredWork } from './deferred-work.js';
-import { findFaultPoints } from './fault-points.js';
-import { inputHints, opaqueTopicHints, unfaultedCommitHints } from './hints.js';
-import type { PlanningContext } from './planning.js';
-import { unracedOutboxes } from './races.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { findBaselineWarnings } from '../baseline/baseline-checks.ts';
+import { findDeadLetteredInputs } from '../baseline/failed-inputs.ts';
+import { countEffects, findInputChanges } from '../baseline/input-changes.ts';
+import { checkKeys } from '../baseline/key-check.ts';
+import { kindDefinitions } from '../kinds/kinds.ts';
+import type { BaselineSummary } from '../model/result.ts';
+import { type Schedule, scheduleKinds } from '../model/schedule.ts';
+import { instancesSharePort } from '../service-file/fixed-ports.ts';
+import type { Service } from '../service-file/service.ts';
+import { findDeferredWork } from './deferred-work.ts';
+import { findFaultPoints } from './fault-points.ts';
+import { inputHints, opaqueTopicHints, unfaultedCommitHints } from './hints.ts';
+import type { PlanningContext } from './planning.ts';
+import { unracedOutboxes } from './races.ts';
 
 /**
  * Summarizes the baseline's side effects and plans the schedules.

@@ -1,9 +1,9 @@
-import type { Baseline } from '../baseline/baseline.js';
-import { databaseCount } from '../model/database-names.js';
-import { type Fault, type FaultPoint, type Schedule, type SideEffectFault, serialWorkload } from '../model/schedule.js';
-import type { Service } from '../service-file/service.js';
-import type { DeferredWork } from './deferred-work.js';
-import { distinctFaultPoints, type FaultPoints, isBusinessEffect, type ObservedFaultPoint } from './fault-points.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { databaseCount } from '../model/database-names.ts';
+import { type Fault, type FaultPoint, type Schedule, type SideEffectFault, serialWorkload } from '../model/schedule.ts';
+import type { Service } from '../service-file/service.ts';
+import type { DeferredWork } from './deferred-work.ts';
+import { distinctFaultPoints, type FaultPoints, isBusinessEffect, type ObservedFaultPoint } from './fault-points.ts';
 
 /** The data shared by all planning functions. */
 export interface PlanningContext {

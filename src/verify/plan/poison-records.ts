@@ -1,10 +1,10 @@
-import { groupBy } from '../../common/base/groups.js';
-import { pausedAfter } from '../model/checkpoint.js';
-import { sharePartition, uniqueInputValues } from '../model/inputs.js';
-import type { GarbageFault, PoisonFault } from '../model/schedule.js';
-import { containsValue, referencedTables } from '../model/statement.js';
-import { backlogWorkload, splitIntoBacklogs } from './backlogs.js';
-import type { PlanningContext, ScheduleDraft } from './planning.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { pausedAfter } from '../model/checkpoint.ts';
+import { sharePartition, uniqueInputValues } from '../model/inputs.ts';
+import type { GarbageFault, PoisonFault } from '../model/schedule.ts';
+import { containsValue, referencedTables } from '../model/statement.ts';
+import { backlogWorkload, splitIntoBacklogs } from './backlogs.ts';
+import type { PlanningContext, ScheduleDraft } from './planning.ts';
 
 /** The smallest number that can identify an input. A smaller one could be another record's id or offset. */
 const minDistinctiveNumber = 20;

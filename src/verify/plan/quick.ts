@@ -1,12 +1,12 @@
 // The schedules of `--quick`, with which a full run also starts.
 
-import { kindDefinitions } from '../kinds/kinds.js';
-import { firstFaultPoint, isOverlapWorkload, type Schedule, type SideEffect } from '../model/schedule.js';
-import { sideEffectKey } from '../model/side-effect.js';
-import { findEssentialErrors } from './essential-errors.js';
-import { findEssentialKills, isKillAt } from './essential-kills.js';
-import type { PlanningContext } from './planning.js';
-import { isLowPriority } from './selection.js';
+import { kindDefinitions } from '../kinds/kinds.ts';
+import { firstFaultPoint, isOverlapWorkload, type Schedule, type SideEffect } from '../model/schedule.ts';
+import { sideEffectKey } from '../model/side-effect.ts';
+import { findEssentialErrors } from './essential-errors.ts';
+import { findEssentialKills, isKillAt } from './essential-kills.ts';
+import type { PlanningContext } from './planning.ts';
+import { isLowPriority } from './selection.ts';
 
 /**
  * These kinds run at each distinct side effect of one type. They cover the bugs in test/weekly/corpus/labelled that the

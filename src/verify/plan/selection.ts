@@ -1,14 +1,14 @@
 // Selects which of the planned schedules to run, and in what order.
 
-import { kindDefinitions } from '../kinds/kinds.js';
-import { isRequest } from '../model/inputs.js';
-import { type BaselineSummary, type PipelineOptions, UnknownSchedule } from '../model/result.js';
-import { firstFaultPoint, type Schedule } from '../model/schedule.js';
-import { sideEffectKey } from '../model/side-effect.js';
-import type { Service } from '../service-file/service.js';
-import { createStressSchedule } from '../stress/selection.js';
-import { isBusinessEffect } from './fault-points.js';
-import { mayRecover, parentScheduleId } from './recoveries.js';
+import { kindDefinitions } from '../kinds/kinds.ts';
+import { isRequest } from '../model/inputs.ts';
+import { type BaselineSummary, type PipelineOptions, UnknownSchedule } from '../model/result.ts';
+import { firstFaultPoint, type Schedule } from '../model/schedule.ts';
+import { sideEffectKey } from '../model/side-effect.ts';
+import type { Service } from '../service-file/service.ts';
+import { createStressSchedule } from '../stress/selection.ts';
+import { isBusinessEffect } from './fault-points.ts';
+import { mayRecover, parentScheduleId } from './recoveries.ts';
 
 export type ScheduleSelection = Pick<PipelineOptions, 'replay' | 'shard' | 'isQuick' | 'scheduleFilter'>;
 

@@ -1,9 +1,9 @@
-import { compareStrings } from '../../common/base/compare.js';
-import type { JournalStatement } from '../harness/journal.js';
-import { databaseCount } from '../model/database-names.js';
-import { type StatementFault, serialWorkload } from '../model/schedule.js';
-import { lockingReadName, qualifiedText, referencedTables } from '../model/statement.js';
-import type { PlanningContext, ScheduleDraft } from './planning.js';
+import { compareStrings } from '../../common/base/compare.ts';
+import type { JournalStatement } from '../harness/journal.ts';
+import { databaseCount } from '../model/database-names.ts';
+import { type StatementFault, serialWorkload } from '../model/schedule.ts';
+import { lockingReadName, qualifiedText, referencedTables } from '../model/statement.ts';
+import type { PlanningContext, ScheduleDraft } from './planning.ts';
 
 /** The maximum number of statement faults per database. */
 const maxFaults = 24;

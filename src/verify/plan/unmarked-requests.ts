@@ -1,10 +1,10 @@
 // Finds the requests that look repeatable, although the service file does not say whether they are idempotent.
 
-import { findMessageId } from '../compare/roles/messages.js';
-import { inputKindKey } from '../model/inputs.js';
-import type { State } from '../model/state.js';
-import type { Input } from '../service-file/service.js';
-import type { PlanningContext } from './planning.js';
+import { findMessageId } from '../compare/roles/messages.ts';
+import { inputKindKey } from '../model/inputs.ts';
+import type { State } from '../model/state.ts';
+import type { Input } from '../service-file/service.ts';
+import type { PlanningContext } from './planning.ts';
 
 const maxRequests = 2;
 

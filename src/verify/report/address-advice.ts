@@ -1,8 +1,8 @@
 // Reads from a service's log and connections which address it got wrong, if any.
 
-import type { ServerName } from '../model/setup-error.js';
-import { type ConfigSuggestion, suggestVariable } from './config-suggestion.js';
-import type { ReportView } from './view.js';
+import type { ServerName } from '../model/setup-error.ts';
+import { type ConfigSuggestion, suggestVariable } from './config-suggestion.ts';
+import type { ReportView } from './view.ts';
 
 export interface Advice {
   readonly text: string;

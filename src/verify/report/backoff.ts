@@ -1,8 +1,8 @@
 // Notices a service that is still backing off when its poison record counts as blocking.
 
-import type { ScheduleResult } from '../model/result.js';
-import type { TimelineEvent } from '../model/timeline.js';
-import type { ReportView } from './view.js';
+import type { ScheduleResult } from '../model/result.ts';
+import type { TimelineEvent } from '../model/timeline.ts';
+import type { ReportView } from './view.ts';
 
 /** The last pause must be this many times the first, and this long, so that jitter does not look like a backoff. */
 const minBackoff = { growth: 2, milliseconds: 1000 };

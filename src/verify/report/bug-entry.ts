@@ -1,33 +1,33 @@
 // The content of one bug's report entry, shared by the text and HTML reports. The text is not escaped yet.
 
-import { groupBy } from '../../common/base/groups.js';
-import type { Explanation } from '../causes/explain.js';
-import type { Difference } from '../compare/difference.js';
-import { ignoreEntriesFor } from '../compare/roles/comparison-rules.js';
-import { databaseCount } from '../model/database-names.js';
-import type { UntestedOutcome } from '../model/evidence.js';
-import { splitAtFault } from '../model/fault-timeline.js';
-import { policyLine } from '../model/policy.js';
-import type { BaselineSummary, Finding, ScheduleResult } from '../model/result.js';
-import { isOverlapWorkload, isRefusedSend, replayId } from '../model/schedule.js';
-import { type BugOrigin, findBugOrigin } from '../origin/bug-origin.js';
-import { findCarriedInputs } from '../origin/difference-inputs.js';
-import type { FoundBug } from '../verdict/bugs.js';
-import { isUntested, type OutcomeName, type Severity, scheduleSeverity, wouldFail } from '../verdict/severity.js';
-import { impactName, scheduleFinding } from '../verdict/symptoms.js';
-import { backoffText } from './backoff.js';
-import { type BuggyProcess, findBuggyProcesses, selectLogLines } from './bug-processes.js';
-import { findRelevantStatement, withConstants } from './bug-statement.js';
-import { listLine } from './config-suggestion.js';
-import { isOpaque, rankDifferences } from './difference-ranking.js';
-import { differenceText } from './differences.js';
-import { knownLines } from './known.js';
-import { shortenLogLine } from './log-line.js';
-import { explainDiagnosis, reproductionText } from './outcome.js';
-import { scheduleText, sideEffectText } from './phrases.js';
-import { suggestionText } from './suggestion.js';
-import { briefTimeline } from './timeline-summary.js';
-import { ellipsize, type ReportView } from './view.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { Explanation } from '../causes/explain.ts';
+import type { Difference } from '../compare/difference.ts';
+import { ignoreEntriesFor } from '../compare/roles/comparison-rules.ts';
+import { databaseCount } from '../model/database-names.ts';
+import type { UntestedOutcome } from '../model/evidence.ts';
+import { splitAtFault } from '../model/fault-timeline.ts';
+import { policyLine } from '../model/policy.ts';
+import type { BaselineSummary, Finding, ScheduleResult } from '../model/result.ts';
+import { isOverlapWorkload, isRefusedSend, replayId } from '../model/schedule.ts';
+import { type BugOrigin, findBugOrigin } from '../origin/bug-origin.ts';
+import { findCarriedInputs } from '../origin/difference-inputs.ts';
+import type { FoundBug } from '../verdict/bugs.ts';
+import { isUntested, type OutcomeName, type Severity, scheduleSeverity, wouldFail } from '../verdict/severity.ts';
+import { impactName, scheduleFinding } from '../verdict/symptoms.ts';
+import { backoffText } from './backoff.ts';
+import { type BuggyProcess, findBuggyProcesses, selectLogLines } from './bug-processes.ts';
+import { findRelevantStatement, withConstants } from './bug-statement.ts';
+import { listLine } from './config-suggestion.ts';
+import { isOpaque, rankDifferences } from './difference-ranking.ts';
+import { differenceText } from './differences.ts';
+import { knownLines } from './known.ts';
+import { shortenLogLine } from './log-line.ts';
+import { explainDiagnosis, reproductionText } from './outcome.ts';
+import { scheduleText, sideEffectText } from './phrases.ts';
+import { suggestionText } from './suggestion.ts';
+import { briefTimeline } from './timeline-summary.ts';
+import { ellipsize, type ReportView } from './view.ts';
 
 export interface BugEntry {
   /** The bug's title, such as "Duplicated in accounts". */

@@ -1,12 +1,12 @@
 // Formats bugs for the terminal.
 
-import { padEnd, widthOf, wrap, wrapValue } from '../../common/text/layout.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { BaselineSummary } from '../model/result.js';
-import type { FoundBug } from '../verdict/bugs.js';
-import { type BugFact, buildBugEntry } from './bug-entry.js';
-import { severityStyle } from './outcome.js';
-import type { ReportView } from './view.js';
+import { padEnd, widthOf, wrap, wrapValue } from '../../common/text/layout.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { BaselineSummary } from '../model/result.ts';
+import type { FoundBug } from '../verdict/bugs.ts';
+import { type BugFact, buildBugEntry } from './bug-entry.ts';
+import { severityStyle } from './outcome.ts';
+import type { ReportView } from './view.ts';
 
 /** The few facts that are shown for an entry that is not a failure. */
 const briefFactKeys: Partial<Record<FoundBug['severity'], readonly BugFact['key'][]>> = {

@@ -1,13 +1,13 @@
 // Finds which of a service's processes have a bug. This never affects grouping, on which `known` entries depend.
 
-import { selectProcessLines } from '../model/process-log.js';
-import type { BaselineSummary, ScheduleResult } from '../model/result.js';
-import type { FaultPoint, SideEffect } from '../model/schedule.js';
-import { isSameSideEffect } from '../model/side-effect.js';
-import { findBugOrigin } from '../origin/bug-origin.js';
-import { faultPointsOfInput } from '../origin/operations.js';
-import type { Service } from '../service-file/service.js';
-import { scheduleFinding } from '../verdict/symptoms.js';
+import { selectProcessLines } from '../model/process-log.ts';
+import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
+import type { FaultPoint, SideEffect } from '../model/schedule.ts';
+import { isSameSideEffect } from '../model/side-effect.ts';
+import { findBugOrigin } from '../origin/bug-origin.ts';
+import { faultPointsOfInput } from '../origin/operations.ts';
+import type { Service } from '../service-file/service.ts';
+import { scheduleFinding } from '../verdict/symptoms.ts';
 
 export interface BuggyProcess {
   readonly name: string;

@@ -1,13 +1,13 @@
 // Picks the SQL statement that a report shows for a finding.
 
-import type { Difference } from '../compare/difference.js';
-import type { BaselineSummary, Finding, ScheduleResult } from '../model/result.js';
-import { type FaultPoint, faultedInput, firstFaultPoint, type SideEffect, type Write } from '../model/schedule.js';
-import { isSameSideEffect } from '../model/side-effect.js';
-import { writesTable } from '../model/statement.js';
-import { rankDifferences } from './difference-ranking.js';
-import { presentationOf } from './kinds.js';
-import type { ReportView } from './view.js';
+import type { Difference } from '../compare/difference.ts';
+import type { BaselineSummary, Finding, ScheduleResult } from '../model/result.ts';
+import { type FaultPoint, faultedInput, firstFaultPoint, type SideEffect, type Write } from '../model/schedule.ts';
+import { isSameSideEffect } from '../model/side-effect.ts';
+import { writesTable } from '../model/statement.ts';
+import { rankDifferences } from './difference-ranking.ts';
+import { presentationOf } from './kinds.ts';
+import type { ReportView } from './view.ts';
 
 /**
  * Picks the statement to show. For duplicated work, it is the write that ran twice. Otherwise it is the statement that

@@ -1,21 +1,21 @@
 // Converts a verification to test cases for the reporters of the `test` command.
 
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { SkippedCase, SuiteSummary } from '../../simulator/report/reporters/reporter.js';
-import type { CaseResult } from '../../simulator/report/reporters/result.js';
-import type { ScheduleResult } from '../model/result.js';
-import type { Schedule } from '../model/schedule.js';
-import { effectiveSeverity, type FoundBug, groupIntoBugs } from '../verdict/bugs.js';
-import { outcomeCode, outcomeName, type Severity } from '../verdict/severity.js';
-import { expectationCases } from './expectations.js';
-import { findInputEffects } from './input-summary.js';
-import { outcomeSentence } from './outcome.js';
-import { outcomeDetails } from './outcome-details.js';
-import { inputContent, scheduleText } from './phrases.js';
-import { setupErrorDetails, setupErrorSentence } from './setup-error.js';
-import { explainIncompleteRun, type ReportedVerification, verificationStatus } from './verdict.js';
-import type { ReportView } from './view.js';
-import { formatBaselineWarning, lateWarnings, questionDetails } from './warnings.js';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { SkippedCase, SuiteSummary } from '../../simulator/report/reporters/reporter.ts';
+import type { CaseResult } from '../../simulator/report/reporters/result.ts';
+import type { ScheduleResult } from '../model/result.ts';
+import type { Schedule } from '../model/schedule.ts';
+import { effectiveSeverity, type FoundBug, groupIntoBugs } from '../verdict/bugs.ts';
+import { outcomeCode, outcomeName, type Severity } from '../verdict/severity.ts';
+import { expectationCases } from './expectations.ts';
+import { findInputEffects } from './input-summary.ts';
+import { outcomeSentence } from './outcome.ts';
+import { outcomeDetails } from './outcome-details.ts';
+import { inputContent, scheduleText } from './phrases.ts';
+import { setupErrorDetails, setupErrorSentence } from './setup-error.ts';
+import { explainIncompleteRun, type ReportedVerification, verificationStatus } from './verdict.ts';
+import type { ReportView } from './view.ts';
+import { formatBaselineWarning, lateWarnings, questionDetails } from './warnings.ts';
 
 const joinText = (sentence: string, details: readonly string[] = []) =>
   [escapeControlChars(sentence), ...details].join('\n');

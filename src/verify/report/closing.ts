@@ -1,9 +1,9 @@
 // The end of the report: what was ignored, what was tested, the bugs and the totals.
 
-import { groupBy } from '../../common/base/groups.js';
-import type { IgnoredItem } from '../compare/difference.js';
-import type { ScheduleResult } from '../model/result.js';
-import { effectiveSeverity, type FoundBug, groupIntoBugs } from '../verdict/bugs.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { IgnoredItem } from '../compare/difference.ts';
+import type { ScheduleResult } from '../model/result.ts';
+import { effectiveSeverity, type FoundBug, groupIntoBugs } from '../verdict/bugs.ts';
 import {
   hasFired,
   isUntested,
@@ -11,23 +11,23 @@ import {
   outcomeName,
   type Severity,
   severityByOutcome,
-} from '../verdict/severity.js';
-import { settingHints } from './bug-entry.js';
-import { bugParagraphs } from './bug-lines.js';
-import { coverageLines, exitLines } from './coverage.js';
-import { limitLines, untestedText } from './evidence.js';
-import { severityStyle } from './outcome.js';
-import { isolationNotes } from './outside-calls.js';
-import { scheduleText } from './phrases.js';
-import { deadLetterNotes } from './unworkable-baseline.js';
+} from '../verdict/severity.ts';
+import { settingHints } from './bug-entry.ts';
+import { bugParagraphs } from './bug-lines.ts';
+import { coverageLines, exitLines } from './coverage.ts';
+import { limitLines, untestedText } from './evidence.ts';
+import { severityStyle } from './outcome.ts';
+import { isolationNotes } from './outside-calls.ts';
+import { scheduleText } from './phrases.ts';
+import { deadLetterNotes } from './unworkable-baseline.ts';
 import {
   countGeneralWarnings,
   explainIncompleteRun,
   type ReportedVerification,
   verificationStatus,
-} from './verdict.js';
-import type { ReportView } from './view.js';
-import { lateWarnings, questionLines, warningLines } from './warnings.js';
+} from './verdict.ts';
+import type { ReportView } from './view.ts';
+import { lateWarnings, questionLines, warningLines } from './warnings.ts';
 
 const normalizationReasons: readonly IgnoredItem['why'][] = ['id', 'sequence', 'time'];
 const maxListedIds = 24;

@@ -1,9 +1,9 @@
 // Formats suggested configuration changes, as service file lines or as an equivalent command line.
 
-import { groupBy } from '../../common/base/groups.js';
-import { yamlText } from '../../common/yaml/yaml-text.js';
-import type { Service } from '../service-file/service.js';
-import type { Invocation, ReportView } from './view.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { yamlText } from '../../common/yaml/yaml-text.ts';
+import type { Service } from '../service-file/service.ts';
+import type { Invocation, ReportView } from './view.ts';
 
 export interface ConfigSuggestion {
   /** The lines to add at the top level of the service file. */

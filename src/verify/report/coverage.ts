@@ -1,16 +1,16 @@
 // What a verification tested, and what the user can do to test more.
 
-import { groupBy } from '../../common/base/groups.js';
-import { mayRepeat, usesOnePartition } from '../model/inputs.js';
-import type { ScheduleResult } from '../model/result.js';
-import { scheduleKinds } from '../model/schedule.js';
-import { repeatCount } from '../service-file/counter.js';
-import { instancesSharePort } from '../service-file/fixed-ports.js';
-import { hasFired, isUntested, outcomeName, scheduleSeverity } from '../verdict/severity.js';
-import { boundText, limitLines } from './evidence.js';
-import { scheduleText } from './phrases.js';
-import type { ReportedVerification } from './verdict.js';
-import type { ReportView } from './view.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { mayRepeat, usesOnePartition } from '../model/inputs.ts';
+import type { ScheduleResult } from '../model/result.ts';
+import { scheduleKinds } from '../model/schedule.ts';
+import { repeatCount } from '../service-file/counter.ts';
+import { instancesSharePort } from '../service-file/fixed-ports.ts';
+import { hasFired, isUntested, outcomeName, scheduleSeverity } from '../verdict/severity.ts';
+import { boundText, limitLines } from './evidence.ts';
+import { scheduleText } from './phrases.ts';
+import type { ReportedVerification } from './verdict.ts';
+import type { ReportView } from './view.ts';
 
 const maxListedIds = 6;
 

@@ -1,12 +1,12 @@
 // Orders the differences of a schedule by how much they tell the reader.
 
-import type { Difference } from '../compare/difference.js';
-import type { BaselineSummary, ScheduleResult } from '../model/result.js';
-import { findBugOrigin } from '../origin/bug-origin.js';
-import { isRowWithoutInputData } from '../origin/difference-inputs.js';
-import type { Service } from '../service-file/service.js';
-import { reportedDifferences, scheduleFinding } from '../verdict/symptoms.js';
-import type { ReportView } from './view.js';
+import type { Difference } from '../compare/difference.ts';
+import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
+import { findBugOrigin } from '../origin/bug-origin.ts';
+import { isRowWithoutInputData } from '../origin/difference-inputs.ts';
+import type { Service } from '../service-file/service.ts';
+import { reportedDifferences, scheduleFinding } from '../verdict/symptoms.ts';
+import type { ReportView } from './view.ts';
 
 /** Sorts the differences by relevance, starting with those at the origin if they spread to a consumer. */
 export function rankDifferences(

@@ -1,7 +1,7 @@
-import { groupBy } from '../../common/base/groups.js';
-import type { Difference, Item } from '../compare/difference.js';
-import { flattenValue } from '../compare/entries.js';
-import { ellipsize, type ReportView } from './view.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { Difference, Item } from '../compare/difference.ts';
+import { flattenValue } from '../compare/entries.ts';
+import { ellipsize, type ReportView } from './view.ts';
 
 const displayLimits = { sinks: 5, items: 3, fields: 3, value: 60, item: 130 };
 /** How many characters of a common prefix are shown before the first difference. */

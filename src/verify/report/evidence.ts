@@ -1,13 +1,13 @@
 // Explains why a schedule is not a pass, and what limits a pass has.
 
-import { groupBy } from '../../common/base/groups.js';
-import { durationText } from '../../common/text/duration.js';
-import type { Bound, UntestedOutcome } from '../model/evidence.js';
-import type { ScheduleResult } from '../model/result.js';
-import type { Schedule } from '../model/schedule.js';
-import { watchTimes } from '../model/timing.js';
-import { heldOperationText } from './phrases.js';
-import type { ReportView } from './view.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { durationText } from '../../common/text/duration.ts';
+import type { Bound, UntestedOutcome } from '../model/evidence.ts';
+import type { ScheduleResult } from '../model/result.ts';
+import type { Schedule } from '../model/schedule.ts';
+import { watchTimes } from '../model/timing.ts';
+import { heldOperationText } from './phrases.ts';
+import type { ReportView } from './view.ts';
 
 export function untestedText(outcome: UntestedOutcome, schedule: Schedule, view: ReportView): string {
   const { evidence } = view.words;

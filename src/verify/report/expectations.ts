@@ -1,16 +1,16 @@
 // Reports the results of the `expect` items.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { durationText } from '../../common/text/duration.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { CaseResult } from '../../simulator/report/reporters/result.js';
-import { qualifyStatement } from '../model/database-names.js';
-import { isViolation, type UnmetExpectation } from '../model/expectations.js';
-import { watchTimes } from '../model/timing.js';
-import { serviceLimits } from '../service-file/limits.js';
-import type { Expectation, ExpectedRow, QueryExpectation } from '../service-file/service.js';
-import type { ReportedVerification } from './verdict.js';
-import { ellipsize, type ReportView } from './view.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { durationText } from '../../common/text/duration.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { CaseResult } from '../../simulator/report/reporters/result.ts';
+import { qualifyStatement } from '../model/database-names.ts';
+import { isViolation, type UnmetExpectation } from '../model/expectations.ts';
+import { watchTimes } from '../model/timing.ts';
+import { serviceLimits } from '../service-file/limits.ts';
+import type { Expectation, ExpectedRow, QueryExpectation } from '../service-file/service.ts';
+import type { ReportedVerification } from './verdict.ts';
+import { ellipsize, type ReportView } from './view.ts';
 
 const displayLimits = { sql: 200, row: 300 };
 const orderByClause = /\border\s+by\b/i;

@@ -1,6 +1,6 @@
-import type { BaselineSummary } from '../model/result.js';
-import type { FaultPoint } from '../model/schedule.js';
-import { sideEffectKey } from '../model/side-effect.js';
+import type { BaselineSummary } from '../model/result.ts';
+import type { FaultPoint } from '../model/schedule.ts';
+import { sideEffectKey } from '../model/side-effect.ts';
 
 const pointKey = ({ input, change, occurrence }: FaultPoint) => `${input} ${sideEffectKey(change)} ${occurrence}`;
 

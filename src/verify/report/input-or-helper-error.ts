@@ -1,9 +1,9 @@
 // Explains setup errors that originate outside the service: a failed helper, a failed input command or a missing saved
 // value.
 
-import type { SetupError } from '../model/setup-error.js';
-import { inputText } from './phrases.js';
-import { ellipsize, type ReportView } from './view.js';
+import type { SetupError } from '../model/setup-error.ts';
+import { inputText } from './phrases.ts';
+import { ellipsize, type ReportView } from './view.ts';
 
 export type InputOrHelperError = Extract<SetupError, { kind: 'helper-failed' | 'command-failed' | 'not-saved' }>;
 

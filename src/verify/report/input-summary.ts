@@ -1,12 +1,12 @@
 // Summarizes what each input did, so that a developer notices work that the baseline itself lacks.
 
-import { groupBy } from '../../common/base/groups.js';
-import { sum } from '../../common/base/sum.js';
-import type { InputEffects } from '../model/input-effects.js';
-import { inputKindKey } from '../model/inputs.js';
-import { inputContent } from './phrases.js';
-import type { ReportedVerification } from './verdict.js';
-import type { ReportView } from './view.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { sum } from '../../common/base/sum.ts';
+import type { InputEffects } from '../model/input-effects.ts';
+import { inputKindKey } from '../model/inputs.ts';
+import { inputContent } from './phrases.ts';
+import type { ReportedVerification } from './verdict.ts';
+import type { ReportView } from './view.ts';
 
 /** Similar inputs with the same effects. */
 interface InputGroup {

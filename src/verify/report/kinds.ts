@@ -1,6 +1,6 @@
 // What the reports show differently for some kinds of schedule. Their names are in `wording/*/verify-kinds.ts`.
 
-import type { Schedule } from '../model/schedule.js';
+import type { Schedule } from '../model/schedule.ts';
 
 interface KindPresentation {
   /** Set if the schedule points to no particular write, so that the report shows no statement. */

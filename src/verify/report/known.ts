@@ -1,7 +1,7 @@
-import { yamlText } from '../../common/yaml/yaml-text.js';
-import type { KnownBug } from '../service-file/service.js';
-import type { FoundBug } from '../verdict/bugs.js';
-import type { ReportView } from './view.js';
+import { yamlText } from '../../common/yaml/yaml-text.ts';
+import type { KnownBug } from '../service-file/service.ts';
+import type { FoundBug } from '../verdict/bugs.ts';
+import type { ReportView } from './view.ts';
 
 const maxListedIds = 3;
 

@@ -1,6 +1,6 @@
 // Shortens a line of the service's output.
 
-import { ellipsize } from './ellipsize.js';
+import { ellipsize } from './ellipsize.ts';
 
 /** A string field of a JSON log line. The line may have been cut, so it is not parsed, and the last quote is optional. */
 const stringField = /"((?:[^"\\]|\\.)*)"\s*:\s*"((?:[^"\\]|\\.)*)"?/g;

@@ -1,20 +1,20 @@
 // Converts a schedule's timeline into the moments of a picture.
 
-import type { Language, LocalText } from '../../common/model/text.js';
-import { brokerId, databaseId } from '../../simulator/picture/nodes.js';
-import type { Message, Moment, PictureChange } from '../../simulator/picture/picture.js';
-import type { ScheduleResult } from '../model/result.js';
-import type { SideEffect } from '../model/schedule.js';
-import { isInput, isSameSideEffect, toSideEffect } from '../model/side-effect.js';
-import { statementVerb } from '../model/statement.js';
-import type { TimelineEvent } from '../model/timeline.js';
-import type { Service } from '../service-file/service.js';
-import { presentationOf } from './kinds.js';
-import { sideEffectText, statementText } from './phrases.js';
-import { databaseOfStatement } from './pictured-databases.js';
-import { pictureLimits, type SideEffectEvent, sceneChanges, targetServerId } from './scene-changes.js';
-import { TimelineNarrator } from './timeline.js';
-import { ellipsize, type ReportView } from './view.js';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import { brokerId, databaseId } from '../../simulator/picture/nodes.ts';
+import type { Message, Moment, PictureChange } from '../../simulator/picture/picture.ts';
+import type { ScheduleResult } from '../model/result.ts';
+import type { SideEffect } from '../model/schedule.ts';
+import { isInput, isSameSideEffect, toSideEffect } from '../model/side-effect.ts';
+import { statementVerb } from '../model/statement.ts';
+import type { TimelineEvent } from '../model/timeline.ts';
+import type { Service } from '../service-file/service.ts';
+import { presentationOf } from './kinds.ts';
+import { sideEffectText, statementText } from './phrases.ts';
+import { databaseOfStatement } from './pictured-databases.ts';
+import { pictureLimits, type SideEffectEvent, sceneChanges, targetServerId } from './scene-changes.ts';
+import { TimelineNarrator } from './timeline.ts';
+import { ellipsize, type ReportView } from './view.ts';
 
 export type Localize = <Text>(render: (view: ReportView) => Text) => Record<Language, Text>;
 

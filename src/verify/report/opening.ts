@@ -1,16 +1,16 @@
 // The start of the report: the baseline results and the plan.
 
-import { groupBy } from '../../common/base/groups.js';
-import { yamlText } from '../../common/yaml/yaml-text.js';
-import type { Hint } from '../model/hint.js';
-import type { BaselineSummary } from '../model/result.js';
-import { type Schedule, scheduleKinds } from '../model/schedule.js';
-import { splitSend, suggestionLines, suggestTopics } from './config-suggestion.js';
-import { byBaselineOrder } from './fault-point-order.js';
-import { inputSummaryLines } from './input-summary.js';
-import { faultPointText, inputContent, inputText, scheduleText } from './phrases.js';
-import type { ReportView } from './view.js';
-import { formatBaselineWarning, warningLines } from './warnings.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { yamlText } from '../../common/yaml/yaml-text.ts';
+import type { Hint } from '../model/hint.ts';
+import type { BaselineSummary } from '../model/result.ts';
+import { type Schedule, scheduleKinds } from '../model/schedule.ts';
+import { splitSend, suggestionLines, suggestTopics } from './config-suggestion.ts';
+import { byBaselineOrder } from './fault-point-order.ts';
+import { inputSummaryLines } from './input-summary.ts';
+import { faultPointText, inputContent, inputText, scheduleText } from './phrases.ts';
+import type { ReportView } from './view.ts';
+import { formatBaselineWarning, warningLines } from './warnings.ts';
 
 const displayLimits = { numbers: 5, hints: 6 };
 const columnGap = 2;

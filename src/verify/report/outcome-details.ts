@@ -1,19 +1,19 @@
-import { explain } from '../causes/explain.js';
-import type { BaselineSummary, ScheduleResult } from '../model/result.js';
-import { isOverlapWorkload, replayId, type Workload } from '../model/schedule.js';
-import { isUntested } from '../verdict/severity.js';
-import { reportedDifferences } from '../verdict/symptoms.js';
-import { backoffText } from './backoff.js';
-import { collectEvidence, findIgnoreEntries, suggestDeclaration } from './bug-entry.js';
-import { factLines } from './bug-lines.js';
-import { suggestIgnore, suggestionLines } from './config-suggestion.js';
-import { rankDifferences } from './difference-ranking.js';
-import { differenceLines } from './differences.js';
-import { boundText, untestedText } from './evidence.js';
-import { explainDiagnosis, explainOutcome, reproductionText } from './outcome.js';
-import { suggestionText } from './suggestion.js';
-import { summarizeTimeline } from './timeline-summary.js';
-import type { ReportView } from './view.js';
+import { explain } from '../causes/explain.ts';
+import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
+import { isOverlapWorkload, replayId, type Workload } from '../model/schedule.ts';
+import { isUntested } from '../verdict/severity.ts';
+import { reportedDifferences } from '../verdict/symptoms.ts';
+import { backoffText } from './backoff.ts';
+import { collectEvidence, findIgnoreEntries, suggestDeclaration } from './bug-entry.ts';
+import { factLines } from './bug-lines.ts';
+import { suggestIgnore, suggestionLines } from './config-suggestion.ts';
+import { rankDifferences } from './difference-ranking.ts';
+import { differenceLines } from './differences.ts';
+import { boundText, untestedText } from './evidence.ts';
+import { explainDiagnosis, explainOutcome, reproductionText } from './outcome.ts';
+import { suggestionText } from './suggestion.ts';
+import { summarizeTimeline } from './timeline-summary.ts';
+import type { ReportView } from './view.ts';
 
 /** The lines below the heading of one schedule. */
 export function outcomeDetails(result: ScheduleResult, baselineSummary: BaselineSummary, view: ReportView): string[] {

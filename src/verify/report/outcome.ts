@@ -1,11 +1,11 @@
 // Describes the outcome of one schedule.
 
-import type { Finding, Outcome, PoisonHandling, ScheduleResult } from '../model/result.js';
-import { isRefusedSend, type Schedule } from '../model/schedule.js';
-import { isUntested, outcomeName, type Severity, scheduleSeverity } from '../verdict/severity.js';
-import { untestedText } from './evidence.js';
-import { scheduleText } from './phrases.js';
-import type { ReportView } from './view.js';
+import type { Finding, Outcome, PoisonHandling, ScheduleResult } from '../model/result.ts';
+import { isRefusedSend, type Schedule } from '../model/schedule.ts';
+import { isUntested, outcomeName, type Severity, scheduleSeverity } from '../verdict/severity.ts';
+import { untestedText } from './evidence.ts';
+import { scheduleText } from './phrases.ts';
+import type { ReportView } from './view.ts';
 
 const signBySeverity = { passed: '✓', failed: '✗', warning: '!', known: '!', inconclusive: '○' };
 

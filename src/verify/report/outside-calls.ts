@@ -1,6 +1,6 @@
-import { safetyWordings } from '../messages/safety-wordings.js';
-import type { OutsideCalls } from '../model/outside-calls.js';
-import type { ReportView } from './view.js';
+import { safetyWordings } from '../messages/safety-wordings.ts';
+import type { OutsideCalls } from '../model/outside-calls.ts';
+import type { ReportView } from './view.ts';
 
 const maxShownHosts = 4;
 

@@ -1,24 +1,24 @@
 // Renders one schedule with the same HTML player as the lessons.
 
-import type { Language, LocalText } from '../../common/model/text.js';
-import type { TraceDocument } from '../../simulator/json-trace/document.js';
-import { brokerId, databaseId, externalSystemId } from '../../simulator/picture/nodes.js';
-import type { Moment, Picture, PictureChange, PictureEnd, PictureNode } from '../../simulator/picture/picture.js';
-import { renderHtml } from '../../simulator/report/html/page.js';
-import { type Explanation, explain } from '../causes/explain.js';
-import type { BaselineSummary, ScheduleResult } from '../model/result.js';
-import { replayId } from '../model/schedule.js';
-import type { Table } from '../model/state.js';
-import { type Severity, scheduleSeverity } from '../verdict/severity.js';
-import { differencesBySink } from './differences.js';
-import { actors, buildMoments, type Localize } from './moments.js';
-import { explainDiagnosis, explainOutcome, outcomeSentence } from './outcome.js';
-import { inputText, scheduleText } from './phrases.js';
-import { picturedDatabases, picturedTable } from './pictured-databases.js';
-import { truncateRow } from './scene-changes.js';
-import { suggestionText } from './suggestion.js';
-import { type ReportSubject, ReportView } from './view.js';
-import { howToAnswerText } from './warnings.js';
+import type { Language, LocalText } from '../../common/model/text.ts';
+import type { TraceDocument } from '../../simulator/json-trace/document.ts';
+import { brokerId, databaseId, externalSystemId } from '../../simulator/picture/nodes.ts';
+import type { Moment, Picture, PictureChange, PictureEnd, PictureNode } from '../../simulator/picture/picture.ts';
+import { renderHtml } from '../../simulator/report/html/page.ts';
+import { type Explanation, explain } from '../causes/explain.ts';
+import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
+import { replayId } from '../model/schedule.ts';
+import type { Table } from '../model/state.ts';
+import { type Severity, scheduleSeverity } from '../verdict/severity.ts';
+import { differencesBySink } from './differences.ts';
+import { actors, buildMoments, type Localize } from './moments.ts';
+import { explainDiagnosis, explainOutcome, outcomeSentence } from './outcome.ts';
+import { inputText, scheduleText } from './phrases.ts';
+import { picturedDatabases, picturedTable } from './pictured-databases.ts';
+import { truncateRow } from './scene-changes.ts';
+import { suggestionText } from './suggestion.ts';
+import { type ReportSubject, ReportView } from './view.ts';
+import { howToAnswerText } from './warnings.ts';
 
 const maxInitialRows = 20;
 

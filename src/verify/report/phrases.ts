@@ -1,11 +1,11 @@
 // Short descriptions of side effects, inputs and schedules.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { proxyRejectionText } from '../../serve/report/commit-lines.js';
-import { rejectionText, serveWordings } from '../../serve/report/port-narrator.js';
-import { withOperation } from '../model/call-operation.js';
-import { pathOf } from '../model/call-paths.js';
-import { commitsOffsetInHold, splitAtFault } from '../model/fault-timeline.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { proxyRejectionText } from '../../serve/report/commit-lines.ts';
+import { rejectionText, serveWordings } from '../../serve/report/port-narrator.ts';
+import { withOperation } from '../model/call-operation.ts';
+import { pathOf } from '../model/call-paths.ts';
+import { commitsOffsetInHold, splitAtFault } from '../model/fault-timeline.ts';
 import {
   type Fault,
   type FaultPoint,
@@ -13,12 +13,12 @@ import {
   type OverlapWorkload,
   type Schedule,
   type SideEffect,
-} from '../model/schedule.js';
-import type { RejectedRequest } from '../model/setup-error.js';
-import { isSameSideEffect, toSideEffect } from '../model/side-effect.js';
-import type { StressWorkload } from '../model/stress.js';
-import type { TimelineEvent } from '../model/timeline.js';
-import { ellipsize, type ReportView } from './view.js';
+} from '../model/schedule.ts';
+import type { RejectedRequest } from '../model/setup-error.ts';
+import { isSameSideEffect, toSideEffect } from '../model/side-effect.ts';
+import type { StressWorkload } from '../model/stress.ts';
+import type { TimelineEvent } from '../model/timeline.ts';
+import { ellipsize, type ReportView } from './view.ts';
 
 const displayLimits = { tables: 4, name: 60, key: 24, statement: 70, faults: 3, inputs: 5 };
 

@@ -1,7 +1,7 @@
 // The picture has a server for each database of the service.
 
-import { multiDatabaseNames, splitStatement, splitTable } from '../model/database-names.js';
-import type { Service } from '../service-file/service.js';
+import { multiDatabaseNames, splitStatement, splitTable } from '../model/database-names.ts';
+import type { Service } from '../service-file/service.ts';
 
 const defaultName = 'PostgreSQL';
 

@@ -1,10 +1,10 @@
 // Explains a baseline in which the service sends its events forever.
 
-import { durationText } from '../../common/text/duration.js';
-import { duplicatesEntry } from '../compare/roles/comparison-rules.js';
-import type { SetupError } from '../model/setup-error.js';
-import { suggestIgnore } from './config-suggestion.js';
-import type { ReportView } from './view.js';
+import { durationText } from '../../common/text/duration.ts';
+import { duplicatesEntry } from '../compare/roles/comparison-rules.ts';
+import type { SetupError } from '../model/setup-error.ts';
+import { suggestIgnore } from './config-suggestion.ts';
+import type { ReportView } from './view.ts';
 
 const texts = {
   summary: (topic: string) => ({

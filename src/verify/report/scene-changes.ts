@@ -1,15 +1,15 @@
 // Maps a side effect to its target server in a picture, and to the changes shown there.
 
-import { extractEventId, guessEventIdPath } from '../../common/model/event-id.js';
-import type { Row } from '../../common/model/sql.js';
-import { toLogRecord } from '../../servers/kafka/protocol/record-text.js';
-import { brokerId, databaseId, externalSystemId } from '../../simulator/picture/nodes.js';
-import type { PictureChange } from '../../simulator/picture/picture.js';
-import type { SideEffect } from '../model/schedule.js';
-import type { TimelineEvent } from '../model/timeline.js';
-import type { Service } from '../service-file/service.js';
-import { picturedTable } from './pictured-databases.js';
-import { ellipsize } from './view.js';
+import { extractEventId, guessEventIdPath } from '../../common/model/event-id.ts';
+import type { Row } from '../../common/model/sql.ts';
+import { toLogRecord } from '../../servers/kafka/protocol/record-text.ts';
+import { brokerId, databaseId, externalSystemId } from '../../simulator/picture/nodes.ts';
+import type { PictureChange } from '../../simulator/picture/picture.ts';
+import type { SideEffect } from '../model/schedule.ts';
+import type { TimelineEvent } from '../model/timeline.ts';
+import type { Service } from '../service-file/service.ts';
+import { picturedTable } from './pictured-databases.ts';
+import { ellipsize } from './view.ts';
 
 export type SideEffectEvent = Extract<TimelineEvent, { kind: 'broker' | 'commit' | 'call' | 'confirm' }>;
 

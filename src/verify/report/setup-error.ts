@@ -1,15 +1,15 @@
 // Explains why the baseline failed, and suggests changes to the service file.
 
-import { durationText } from '../../common/text/duration.js';
-import { yamlText } from '../../common/yaml/yaml-text.js';
-import type { Difference } from '../compare/difference.js';
-import { ignoreEntriesFor } from '../compare/roles/comparison-rules.js';
-import { inputValues } from '../model/inputs.js';
-import type { OutsideCalls } from '../model/outside-calls.js';
-import { selectProcessLines } from '../model/process-log.js';
-import type { CannotVerify, SetupError } from '../model/setup-error.js';
-import { isServiceFailure } from '../verdict/verdict.js';
-import { type Advice, adviseAfterConnection, adviseOnSocketError, guessVariables } from './address-advice.js';
+import { durationText } from '../../common/text/duration.ts';
+import { yamlText } from '../../common/yaml/yaml-text.ts';
+import type { Difference } from '../compare/difference.ts';
+import { ignoreEntriesFor } from '../compare/roles/comparison-rules.ts';
+import { inputValues } from '../model/inputs.ts';
+import type { OutsideCalls } from '../model/outside-calls.ts';
+import { selectProcessLines } from '../model/process-log.ts';
+import type { CannotVerify, SetupError } from '../model/setup-error.ts';
+import { isServiceFailure } from '../verdict/verdict.ts';
+import { type Advice, adviseAfterConnection, adviseOnSocketError, guessVariables } from './address-advice.ts';
 import {
   type ConfigSuggestion,
   splitSend,
@@ -17,15 +17,15 @@ import {
   suggestionLines,
   suggestTopics,
   suggestVariable,
-} from './config-suggestion.js';
-import { differenceLines } from './differences.js';
-import { explainUnmetExpectations } from './expectations.js';
-import { explainInputOrHelperError, type InputOrHelperError, isInputOrHelperError } from './input-or-helper-error.js';
-import { blockedCallLines } from './outside-calls.js';
-import { inputText, rejectedRequestText } from './phrases.js';
-import { explainRepublishing } from './republishing.js';
-import { explainUnworkableBaseline, failureText } from './unworkable-baseline.js';
-import { ellipsize, type ReportView } from './view.js';
+} from './config-suggestion.ts';
+import { differenceLines } from './differences.ts';
+import { explainUnmetExpectations } from './expectations.ts';
+import { explainInputOrHelperError, type InputOrHelperError, isInputOrHelperError } from './input-or-helper-error.ts';
+import { blockedCallLines } from './outside-calls.ts';
+import { inputText, rejectedRequestText } from './phrases.ts';
+import { explainRepublishing } from './republishing.ts';
+import { explainUnworkableBaseline, failureText } from './unworkable-baseline.ts';
+import { ellipsize, type ReportView } from './view.ts';
 
 interface Explanation {
   readonly summary: string;

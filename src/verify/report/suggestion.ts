@@ -1,7 +1,7 @@
-import type { Explanation, ShownFact } from '../causes/explain.js';
-import { sideEffectText, statementText } from './phrases.js';
-import { failureText } from './unworkable-baseline.js';
-import { ellipsize, type ReportView } from './view.js';
+import type { Explanation, ShownFact } from '../causes/explain.ts';
+import { sideEffectText, statementText } from './phrases.ts';
+import { failureText } from './unworkable-baseline.ts';
+import { ellipsize, type ReportView } from './view.ts';
 
 /** A longer operation is named only once. */
 const maxRepeatedLength = 30;

@@ -1,20 +1,20 @@
-import type { Question } from '../compare/difference.js';
-import type { BaselineSummary, ScheduleResult } from '../model/result.js';
-import type { Schedule } from '../model/schedule.js';
-import { type FoundBug, groupIntoBugs } from '../verdict/bugs.js';
-import { outcomeName, scheduleSeverity, wouldFail } from '../verdict/severity.js';
-import { buildBugEntry } from './bug-entry.js';
-import { closingLines } from './closing.js';
-import { findInputEffects, inputSummaryLines } from './input-summary.js';
-import { baselineLines, listLines } from './opening.js';
-import { outcomeHeading } from './outcome.js';
-import { outcomeDetails } from './outcome-details.js';
-import { scheduleText } from './phrases.js';
-import { setupErrorDetails, setupErrorSentence } from './setup-error.js';
-import { timelineLines } from './timeline.js';
-import type { ReportedVerification } from './verdict.js';
-import { ellipsize, type ReportView } from './view.js';
-import { formatBaselineWarning, lateWarnings, questionDetails, warningLines } from './warnings.js';
+import type { Question } from '../compare/difference.ts';
+import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
+import type { Schedule } from '../model/schedule.ts';
+import { type FoundBug, groupIntoBugs } from '../verdict/bugs.ts';
+import { outcomeName, scheduleSeverity, wouldFail } from '../verdict/severity.ts';
+import { buildBugEntry } from './bug-entry.ts';
+import { closingLines } from './closing.ts';
+import { findInputEffects, inputSummaryLines } from './input-summary.ts';
+import { baselineLines, listLines } from './opening.ts';
+import { outcomeHeading } from './outcome.ts';
+import { outcomeDetails } from './outcome-details.ts';
+import { scheduleText } from './phrases.ts';
+import { setupErrorDetails, setupErrorSentence } from './setup-error.ts';
+import { timelineLines } from './timeline.ts';
+import type { ReportedVerification } from './verdict.ts';
+import { ellipsize, type ReportView } from './view.ts';
+import { formatBaselineWarning, lateWarnings, questionDetails, warningLines } from './warnings.ts';
 
 const maxTargetLength = 200;
 /** Only a replay prints these in detail. `no-occasion` means that the fault was never triggered. */

@@ -1,14 +1,14 @@
-import { recordText } from '../../common/model/place-text.js';
-import { recordName } from '../../common/model/record.js';
-import { qualifyStatement, splitStatement } from '../model/database-names.js';
-import { attributeToInput, isInputAt, splitAtFault } from '../model/fault-timeline.js';
-import type { ScheduleResult } from '../model/result.js';
-import { isOverlapWorkload, type OverlapWorkload } from '../model/schedule.js';
-import { toCommitEffect, toSideEffect } from '../model/side-effect.js';
-import { statementVerb } from '../model/statement.js';
-import { isTimeout, type TimelineEvent } from '../model/timeline.js';
-import { faultTargetText, inputText, serverNames, sideEffectText } from './phrases.js';
-import type { ReportView } from './view.js';
+import { recordText } from '../../common/model/place-text.ts';
+import { recordName } from '../../common/model/record.ts';
+import { qualifyStatement, splitStatement } from '../model/database-names.ts';
+import { attributeToInput, isInputAt, splitAtFault } from '../model/fault-timeline.ts';
+import type { ScheduleResult } from '../model/result.ts';
+import { isOverlapWorkload, type OverlapWorkload } from '../model/schedule.ts';
+import { toCommitEffect, toSideEffect } from '../model/side-effect.ts';
+import { statementVerb } from '../model/statement.ts';
+import { isTimeout, type TimelineEvent } from '../model/timeline.ts';
+import { faultTargetText, inputText, serverNames, sideEffectText } from './phrases.ts';
+import type { ReportView } from './view.ts';
 
 /** A link is one event in a chain such as `COMMIT → killed → restarted`. */
 const maxLinks = { untilFault: 5, afterFault: 8, inOverlap: 14 };

@@ -1,22 +1,22 @@
 // Formats the full timeline of one schedule.
 
-import { faultTexts } from '../../common/model/fault-descriptions.js';
-import { recordText } from '../../common/model/place-text.js';
-import { recordName } from '../../common/model/record.js';
-import type { RowChange } from '../../common/model/sql.js';
-import { wrapValue } from '../../common/text/layout.js';
-import { describeBrokerEvent, type LogEntry } from '../../serve/report/broker-lines.js';
-import { MemberNames } from '../../serve/report/member-names.js';
-import { serveWordings } from '../../serve/report/port-narrator.js';
-import { renderServeLine } from '../../serve/report/serve-line.js';
-import { findOperation, withOperation } from '../model/call-operation.js';
-import type { ScheduleResult } from '../model/result.js';
-import { isInput, toCommitEffect } from '../model/side-effect.js';
-import type { State } from '../model/state.js';
-import type { TimelineEvent } from '../model/timeline.js';
-import { itemText } from './differences.js';
-import { faultTargetText, inputText, serverNames, sideEffectText, statementText } from './phrases.js';
-import { ellipsize, type ReportView } from './view.js';
+import { faultTexts } from '../../common/model/fault-descriptions.ts';
+import { recordText } from '../../common/model/place-text.ts';
+import { recordName } from '../../common/model/record.ts';
+import type { RowChange } from '../../common/model/sql.ts';
+import { wrapValue } from '../../common/text/layout.ts';
+import { describeBrokerEvent, type LogEntry } from '../../serve/report/broker-lines.ts';
+import { MemberNames } from '../../serve/report/member-names.ts';
+import { serveWordings } from '../../serve/report/port-narrator.ts';
+import { renderServeLine } from '../../serve/report/serve-line.ts';
+import { findOperation, withOperation } from '../model/call-operation.ts';
+import type { ScheduleResult } from '../model/result.ts';
+import { isInput, toCommitEffect } from '../model/side-effect.ts';
+import type { State } from '../model/state.ts';
+import type { TimelineEvent } from '../model/timeline.ts';
+import { itemText } from './differences.ts';
+import { faultTargetText, inputText, serverNames, sideEffectText, statementText } from './phrases.ts';
+import { ellipsize, type ReportView } from './view.ts';
 
 const displayLimits = { lines: 400, stressLines: 80, rows: 6, call: 160, updatedValue: 28 };
 const signByRowChange = { insert: '+', update: '~', delete: '-', truncate: '-' };

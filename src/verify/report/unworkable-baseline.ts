@@ -1,14 +1,14 @@
 // Describes the inputs and requests that fail even without faults.
 
-import { durationText } from '../../common/text/duration.js';
-import type { DeadLetteredInput, Failure } from '../model/failure.js';
-import type { BaselineSummary } from '../model/result.js';
-import type { UnworkableBaseline } from '../model/setup-error.js';
-import type { Advice } from './address-advice.js';
-import { listLine } from './config-suggestion.js';
-import { itemText } from './differences.js';
-import { inputText } from './phrases.js';
-import { ellipsize, type ReportView } from './view.js';
+import { durationText } from '../../common/text/duration.ts';
+import type { DeadLetteredInput, Failure } from '../model/failure.ts';
+import type { BaselineSummary } from '../model/result.ts';
+import type { UnworkableBaseline } from '../model/setup-error.ts';
+import type { Advice } from './address-advice.ts';
+import { listLine } from './config-suggestion.ts';
+import { itemText } from './differences.ts';
+import { inputText } from './phrases.ts';
+import { ellipsize, type ReportView } from './view.ts';
 
 const displayLimits = { inputs: 3, message: 200, request: 80 };
 

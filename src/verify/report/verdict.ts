@@ -1,12 +1,12 @@
-import { durationText } from '../../common/text/duration.js';
-import type { BaselineSummary, ComparisonSummary, ScheduleResult } from '../model/result.js';
-import type { Schedule } from '../model/schedule.js';
-import type { CannotVerify } from '../model/setup-error.js';
-import type { KnownBug } from '../service-file/service.js';
-import { findUnusedItems, groupIntoBugs } from '../verdict/bugs.js';
-import { hasFired, scheduleSeverity } from '../verdict/severity.js';
-import { decideVerdict, type Verdict } from '../verdict/verdict.js';
-import type { ReportSubject, ReportView } from './view.js';
+import { durationText } from '../../common/text/duration.ts';
+import type { BaselineSummary, ComparisonSummary, ScheduleResult } from '../model/result.ts';
+import type { Schedule } from '../model/schedule.ts';
+import type { CannotVerify } from '../model/setup-error.ts';
+import type { KnownBug } from '../service-file/service.ts';
+import { findUnusedItems, groupIntoBugs } from '../verdict/bugs.ts';
+import { hasFired, scheduleSeverity } from '../verdict/severity.ts';
+import { decideVerdict, type Verdict } from '../verdict/verdict.ts';
+import type { ReportSubject, ReportView } from './view.ts';
 
 /** The result of a verification, whether it completed or was stopped. */
 export interface ReportedVerification extends ComparisonSummary {

@@ -1,16 +1,16 @@
-import { limits } from '../../common/base/limits.js';
-import type { Language } from '../../common/model/text.js';
-import { wrapHanging, wrapParagraph, wrapValue } from '../../common/text/layout.js';
-import { createPalette, type Palette } from '../../common/text/paint.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import type { TextOptions } from '../../simulator/report/formatter.js';
-import type { LessonId } from '../causes/lessons.js';
-import { verify as en, type VerifyWording } from '../messages/verify.en.js';
-import { verify as ru } from '../messages/verify.ru.js';
-import type { Service } from '../service-file/service.js';
-import { shortenLogLine } from './log-line.js';
+import { limits } from '../../common/base/limits.ts';
+import type { Language } from '../../common/model/text.ts';
+import { wrapHanging, wrapParagraph, wrapValue } from '../../common/text/layout.ts';
+import { createPalette, type Palette } from '../../common/text/paint.ts';
+import { escapeControlChars } from '../../common/text/visible.ts';
+import type { TextOptions } from '../../simulator/report/formatter.ts';
+import type { LessonId } from '../causes/lessons.ts';
+import { verify as en, type VerifyWording } from '../messages/verify.en.ts';
+import { verify as ru } from '../messages/verify.ru.ts';
+import type { Service } from '../service-file/service.ts';
+import { shortenLogLine } from './log-line.ts';
 
-export { ellipsize } from './ellipsize.js';
+export { ellipsize } from './ellipsize.ts';
 
 export const verifyWordings: Readonly<Record<Language, VerifyWording>> = { en, ru };
 

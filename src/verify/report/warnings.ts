@@ -1,19 +1,19 @@
 // Formats run-level warnings, and the "Is this a bug?" questions.
 
-import { groupBy } from '../../common/base/groups.js';
-import { yamlText } from '../../common/yaml/yaml-text.js';
-import type { Difference, Question } from '../compare/difference.js';
-import { duplicatesEntry, orderPrefix } from '../compare/roles/comparison-rules.js';
-import { multiDatabaseNames, qualifyTable } from '../model/database-names.js';
-import type { BaselineWarning, KeyWarning, ScheduleResult } from '../model/result.js';
-import { CannotVerify } from '../model/setup-error.js';
-import { listLine, suggestionLines } from './config-suggestion.js';
-import { differenceLines } from './differences.js';
-import { knownText } from './known.js';
-import { describeUntestedCalls } from './outside-calls.js';
-import { inputText, rejectedRequestText } from './phrases.js';
-import { findStaleKnownBugs, type ReportedVerification } from './verdict.js';
-import { ellipsize, type ReportView } from './view.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { yamlText } from '../../common/yaml/yaml-text.ts';
+import type { Difference, Question } from '../compare/difference.ts';
+import { duplicatesEntry, orderPrefix } from '../compare/roles/comparison-rules.ts';
+import { multiDatabaseNames, qualifyTable } from '../model/database-names.ts';
+import type { BaselineWarning, KeyWarning, ScheduleResult } from '../model/result.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import { listLine, suggestionLines } from './config-suggestion.ts';
+import { differenceLines } from './differences.ts';
+import { knownText } from './known.ts';
+import { describeUntestedCalls } from './outside-calls.ts';
+import { inputText, rejectedRequestText } from './phrases.ts';
+import { findStaleKnownBugs, type ReportedVerification } from './verdict.ts';
+import { ellipsize, type ReportView } from './view.ts';
 
 export interface Warning {
   readonly code: BaselineWarning['kind'] | 'refused' | 'outside-calls' | 'unused-entry';

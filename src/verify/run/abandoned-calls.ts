@@ -1,13 +1,13 @@
 // After a rate limit or a timeout, a correct service may leave out a call that matters little, or wait to learn its outcome.
 
-import type { Difference } from '../compare/difference.js';
-import { rowEntry } from '../compare/entries.js';
-import type { StateChecker } from '../compare/state-checker.js';
-import type { PolicyWarning } from '../model/policy.js';
-import { firstFaultPoint } from '../model/schedule.js';
-import { externalTarget } from '../model/side-effect.js';
-import type { State } from '../model/state.js';
-import type { ToleranceContext } from './schedule-driver.js';
+import type { Difference } from '../compare/difference.ts';
+import { rowEntry } from '../compare/entries.ts';
+import type { StateChecker } from '../compare/state-checker.ts';
+import type { PolicyWarning } from '../model/policy.ts';
+import { firstFaultPoint } from '../model/schedule.ts';
+import { externalTarget } from '../model/side-effect.ts';
+import type { State } from '../model/state.ts';
+import type { ToleranceContext } from './schedule-driver.ts';
 
 export function tolerateAbandonedCall({ candidate, schedule, baseline }: ToleranceContext): PolicyWarning | null {
   const { diagnosis, differences } = candidate.finding;

@@ -1,8 +1,8 @@
-import { groupBy } from '../../common/base/groups.js';
-import type { ScheduleResult } from '../model/result.js';
-import { sideEffectKey, toCommitEffect } from '../model/side-effect.js';
-import type { TimelineEvent } from '../model/timeline.js';
-import { type Background, isBackground } from '../plan/fault-points.js';
+import { groupBy } from '../../common/base/groups.ts';
+import type { ScheduleResult } from '../model/result.ts';
+import { sideEffectKey, toCommitEffect } from '../model/side-effect.ts';
+import type { TimelineEvent } from '../model/timeline.ts';
+import { type Background, isBackground } from '../plan/fault-points.ts';
 
 /**
  * Collapses the background commits, such as a library's heartbeats, into the first one of each kind.

@@ -1,11 +1,11 @@
-import type { Baseline } from '../baseline/baseline.js';
-import { Gate } from '../harness/gate.js';
-import type { Harness } from '../harness/harness.js';
-import { normalizeStatement, qualifiedText, referencedTables } from '../model/statement.js';
-import { timing } from '../model/timing.js';
-import { findDeferredWork } from '../plan/deferred-work.js';
-import { trackSideEffects } from './faults/while-held.js';
-import type { WaitLimits } from './wait-limits.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { Gate } from '../harness/gate.ts';
+import type { Harness } from '../harness/harness.ts';
+import { normalizeStatement, qualifiedText, referencedTables } from '../model/statement.ts';
+import { timing } from '../model/timing.ts';
+import { findDeferredWork } from '../plan/deferred-work.ts';
+import { trackSideEffects } from './faults/while-held.ts';
+import type { WaitLimits } from './wait-limits.ts';
 
 /** Blocks the service's fetches and its reads of an outbox or a job table, so that records and rows pile up. */
 export class Backlog {

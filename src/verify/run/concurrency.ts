@@ -2,10 +2,10 @@
 
 import { availableParallelism, cpus } from 'node:os';
 import { performance } from 'node:perf_hooks';
-import { readFreeBytes } from '../../common/platform/node/machine.js';
-import type { Baseline } from '../baseline/baseline.js';
-import { databaseCount } from '../model/database-names.js';
-import type { ConcurrencyLimits, RunQueue } from './run-queue.js';
+import { readFreeBytes } from '../../common/platform/node/machine.ts';
+import type { Baseline } from '../baseline/baseline.ts';
+import { databaseCount } from '../model/database-names.ts';
+import type { ConcurrencyLimits, RunQueue } from './run-queue.ts';
 
 const mebibyte = 1024 * 1024;
 /** The assumed memory use of a service process that cannot be measured. */

@@ -1,14 +1,14 @@
-import { assertDefined } from '../../common/base/assert.js';
-import { isConsumerFault } from '../model/consumer-fault.js';
-import { firstInputs } from '../model/inputs.js';
-import { isIntended } from '../model/policy.js';
-import { hasResumed } from '../model/resumption.js';
-import type { State } from '../model/state.js';
-import { type ConsumerReaction, classifyReaction, differsOnlyInValues } from './consumer-reaction.js';
-import { ExpectedState, type StateMatch, succeeded } from './expected-state.js';
-import { buildFinding, isFinding, type RecoveryResult, type UnconfirmedFinding, waitForRecovery } from './recovery.js';
-import { ScheduleDriver } from './schedule-driver.js';
-import { sendInOrder } from './without-fault.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { isConsumerFault } from '../model/consumer-fault.ts';
+import { firstInputs } from '../model/inputs.ts';
+import { isIntended } from '../model/policy.ts';
+import { hasResumed } from '../model/resumption.ts';
+import type { State } from '../model/state.ts';
+import { type ConsumerReaction, classifyReaction, differsOnlyInValues } from './consumer-reaction.ts';
+import { ExpectedState, type StateMatch, succeeded } from './expected-state.ts';
+import { buildFinding, isFinding, type RecoveryResult, type UnconfirmedFinding, waitForRecovery } from './recovery.ts';
+import { ScheduleDriver } from './schedule-driver.ts';
+import { sendInOrder } from './without-fault.ts';
 
 /**
  * Sends the inputs up to the one whose record the consumer cannot read at first. The consumer must resume by itself, so

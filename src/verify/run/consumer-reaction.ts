@@ -1,7 +1,7 @@
-import type { Difference } from '../compare/difference.js';
-import { type ConsumerFault, outOfRangePattern } from '../model/consumer-fault.js';
-import { eventsAfterConsumerFault, hasResumed } from '../model/resumption.js';
-import type { TimelineEvent } from '../model/timeline.js';
+import type { Difference } from '../compare/difference.ts';
+import { type ConsumerFault, outOfRangePattern } from '../model/consumer-fault.ts';
+import { eventsAfterConsumerFault, hasResumed } from '../model/resumption.ts';
+import type { TimelineEvent } from '../model/timeline.ts';
 
 /** What is known about a service that did not process the record after a consumer fault. */
 export interface StalledConsumer {

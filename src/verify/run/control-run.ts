@@ -1,12 +1,12 @@
-import { beforeFirstInput } from '../model/checkpoint.js';
-import { firstInputs } from '../model/inputs.js';
-import type { State } from '../model/state.js';
-import { Backlog } from './backlog.js';
-import { ExpectedState } from './expected-state.js';
-import type { InstancePool } from './instance-pool.js';
-import type { RunPermit } from './run-queue.js';
-import { computeWaitLimits } from './wait-limits.js';
-import { sendInOrder, waitUntilIdle } from './without-fault.js';
+import { beforeFirstInput } from '../model/checkpoint.ts';
+import { firstInputs } from '../model/inputs.ts';
+import type { State } from '../model/state.ts';
+import { Backlog } from './backlog.ts';
+import { ExpectedState } from './expected-state.ts';
+import type { InstancePool } from './instance-pool.ts';
+import type { RunPermit } from './run-queue.ts';
+import { computeWaitLimits } from './wait-limits.ts';
+import { sendInOrder, waitUntilIdle } from './without-fault.ts';
 
 /** Bounds memory use if the state never stops changing. */
 const maxStates = 200;

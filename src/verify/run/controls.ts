@@ -1,12 +1,12 @@
-import type { Baseline } from '../baseline/baseline.js';
-import { type AgedColumns, columnNames } from '../model/aging.js';
-import type { State } from '../model/state.js';
-import { timing } from '../model/timing.js';
-import { runAgedControl } from './aging/aged-control.js';
-import { type InputOrder, runIdleControl, runOrderControl } from './control-run.js';
-import type { InstancePool } from './instance-pool.js';
-import { type PacedControl, runPacedControl } from './long-backlog/paced-control.js';
-import type { Priority, RunQueue } from './run-queue.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { type AgedColumns, columnNames } from '../model/aging.ts';
+import type { State } from '../model/state.ts';
+import { timing } from '../model/timing.ts';
+import { runAgedControl } from './aging/aged-control.ts';
+import { type InputOrder, runIdleControl, runOrderControl } from './control-run.ts';
+import type { InstancePool } from './instance-pool.ts';
+import { type PacedControl, runPacedControl } from './long-backlog/paced-control.ts';
+import type { Priority, RunQueue } from './run-queue.ts';
 
 /**
  * Caches control runs: additional fault-free runs that a differing state is compared with. Each runs once, on first

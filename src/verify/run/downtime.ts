@@ -1,12 +1,12 @@
 // A long downtime cannot be waited for, so the heartbeats that it would have stopped are moved into the past.
 
-import { groupBy } from '../../common/base/groups.js';
-import { rowEntry } from '../compare/entries.js';
-import type { Harness } from '../harness/harness.js';
-import { columnNames, type TimeColumn } from '../model/aging.js';
-import { findClockTimes, planMoves } from './aging/stored-times.js';
-import type { UnconfirmedFinding } from './recovery.js';
-import { SerialDriver } from './serial-driver.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { rowEntry } from '../compare/entries.ts';
+import type { Harness } from '../harness/harness.ts';
+import { columnNames, type TimeColumn } from '../model/aging.ts';
+import { findClockTimes, planMoves } from './aging/stored-times.ts';
+import type { UnconfirmedFinding } from './recovery.ts';
+import { SerialDriver } from './serial-driver.ts';
 
 /** Call it while the service is down. */
 export async function ageHeartbeats(harness: Harness, columns: readonly TimeColumn[]): Promise<void> {

@@ -1,8 +1,8 @@
 // Orders schedules so that their waits overlap.
 
-import type { Baseline } from '../baseline/baseline.js';
-import { kindDefinitions } from '../kinds/kinds.js';
-import type { Schedule } from '../model/schedule.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { kindDefinitions } from '../kinds/kinds.ts';
+import type { Schedule } from '../model/schedule.ts';
 
 /** At or below this concurrency, long schedules would delay the first finding if they started early. */
 const lowConcurrencyLimit = 4;

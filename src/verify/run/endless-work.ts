@@ -1,12 +1,12 @@
 // Detects a service that keeps rewriting a row after its fault has ended, although it becomes idle in the baseline.
 
-import type { Baseline } from '../baseline/baseline.js';
-import { isIgnoredRole } from '../compare/roles/role.js';
-import type { Harness } from '../harness/harness.js';
-import type { Rewrites } from '../harness/rewrite-log.js';
-import type { StuckDiagnosis } from '../model/result.js';
-import { toCommitEffect } from '../model/side-effect.js';
-import { isBackground } from '../plan/fault-points.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { isIgnoredRole } from '../compare/roles/role.ts';
+import type { Harness } from '../harness/harness.ts';
+import type { Rewrites } from '../harness/rewrite-log.ts';
+import type { StuckDiagnosis } from '../model/result.ts';
+import { toCommitEffect } from '../model/side-effect.ts';
+import { isBackground } from '../plan/fault-points.ts';
 
 /** A retry may take a row through all its states again, so this many updates beyond the baseline's prove nothing. */
 const allowedUpdates = 4;

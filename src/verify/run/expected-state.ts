@@ -1,13 +1,13 @@
-import { assertDefined } from '../../common/base/assert.js';
-import type { Baseline } from '../baseline/baseline.js';
-import type { Difference } from '../compare/difference.js';
-import type { Harness } from '../harness/harness.js';
-import type { Lag } from '../harness/kafka-view.js';
-import { hasSuccessStatus, isSuccess, type Reply } from '../harness/reply.js';
-import { type Checkpoint, isBaselineLag, pausedAfter } from '../model/checkpoint.js';
-import type { State } from '../model/state.js';
-import { timing } from '../model/timing.js';
-import { diagnoseRewrites, findOngoingRewrites } from './endless-work.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { Difference } from '../compare/difference.ts';
+import type { Harness } from '../harness/harness.ts';
+import type { Lag } from '../harness/kafka-view.ts';
+import { hasSuccessStatus, isSuccess, type Reply } from '../harness/reply.ts';
+import { type Checkpoint, isBaselineLag, pausedAfter } from '../model/checkpoint.ts';
+import type { State } from '../model/state.ts';
+import { timing } from '../model/timing.ts';
+import { diagnoseRewrites, findOngoingRewrites } from './endless-work.ts';
 
 /**
  * `handled` (the input took effect) and `undone` (a failed request had no effect) are both correct. `stalled` means

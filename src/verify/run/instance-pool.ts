@@ -1,17 +1,17 @@
 // Starting a JVM takes longer than a whole schedule, so an instance that passed one schedule is reused for the next.
 
-import type { Baseline } from '../baseline/baseline.js';
-import type { RowSnapshot } from '../database/row-snapshot.js';
-import { Harness } from '../harness/harness.js';
-import type { SharedResources } from '../harness/servers.js';
-import { beforeFirstInput } from '../model/checkpoint.js';
-import type { PipelineOptions } from '../model/result.js';
-import type { State } from '../model/state.js';
-import { timing } from '../model/timing.js';
-import { hasNoExternalState } from '../service-file/external-state.js';
-import { ExpectedState, NeedsFreshStart, succeeded } from './expected-state.js';
-import type { RunPermit } from './run-queue.js';
-import { startInBaselineState } from './without-fault.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { RowSnapshot } from '../database/row-snapshot.ts';
+import { Harness } from '../harness/harness.ts';
+import type { SharedResources } from '../harness/servers.ts';
+import { beforeFirstInput } from '../model/checkpoint.ts';
+import type { PipelineOptions } from '../model/result.ts';
+import type { State } from '../model/state.ts';
+import { timing } from '../model/timing.ts';
+import { hasNoExternalState } from '../service-file/external-state.ts';
+import { ExpectedState, NeedsFreshStart, succeeded } from './expected-state.ts';
+import type { RunPermit } from './run-queue.ts';
+import { startInBaselineState } from './without-fault.ts';
 
 interface PooledInstance {
   readonly harness: Harness;

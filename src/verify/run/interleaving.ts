@@ -1,7 +1,7 @@
 // What a correct service may do differently when it works on several inputs at once.
 
-import type { Baseline } from '../baseline/baseline.js';
-import type { UnconfirmedFinding } from './recovery.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { UnconfirmedFinding } from './recovery.ts';
 
 /**
  * If the transactions of several inputs interleave, the final state may match no serial order, and the diagnosis

@@ -1,9 +1,9 @@
-import type { Diagnosis, Difference } from '../compare/difference.js';
-import type { Lag } from '../harness/kafka-view.js';
-import { isSameSubscription } from '../model/checkpoint.js';
-import { findSkippedRecord } from '../model/policy.js';
-import type { Finding } from '../model/result.js';
-import type { ExpectedState } from './expected-state.js';
+import type { Diagnosis, Difference } from '../compare/difference.ts';
+import type { Lag } from '../harness/kafka-view.ts';
+import { isSameSubscription } from '../model/checkpoint.ts';
+import { findSkippedRecord } from '../model/policy.ts';
+import type { Finding } from '../model/result.ts';
+import type { ExpectedState } from './expected-state.ts';
 
 interface JumpReview {
   readonly diagnosis: Diagnosis | null;

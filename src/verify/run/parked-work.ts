@@ -1,17 +1,17 @@
 // Continues a run after the service has parked (dead-lettered) an input, because a later input may replay the dead
 // letters.
 
-import type { Sink } from '../compare/difference.js';
-import { sinkKey } from '../compare/entries.js';
-import type { Harness } from '../harness/harness.js';
-import { carriesInput, firstInputs, inputKindKey } from '../model/inputs.js';
-import type { State } from '../model/state.js';
-import type { InputOrder } from './control-run.js';
-import { ExpectedState, succeeded } from './expected-state.js';
-import { withoutDeadLetters } from './poison.js';
-import { buildFinding, type UnconfirmedFinding, waitForRecovery } from './recovery.js';
-import type { DriverContext } from './schedule-driver.js';
-import { waitUntilIdle } from './without-fault.js';
+import type { Sink } from '../compare/difference.ts';
+import { sinkKey } from '../compare/entries.ts';
+import type { Harness } from '../harness/harness.ts';
+import { carriesInput, firstInputs, inputKindKey } from '../model/inputs.ts';
+import type { State } from '../model/state.ts';
+import type { InputOrder } from './control-run.ts';
+import { ExpectedState, succeeded } from './expected-state.ts';
+import { withoutDeadLetters } from './poison.ts';
+import { buildFinding, type UnconfirmedFinding, waitForRecovery } from './recovery.ts';
+import type { DriverContext } from './schedule-driver.ts';
+import { waitUntilIdle } from './without-fault.ts';
 
 /** Returns the finding about a broken replay, or else the given finding. */
 export async function continueAfterParking(

@@ -1,13 +1,13 @@
 // An input command may send several requests. If it fails between them, a partial result is not a bug in the service.
 
-import type { Baseline } from '../baseline/baseline.js';
-import type { Question } from '../compare/difference.js';
-import type { Harness } from '../harness/harness.js';
-import { type InputStep, stepsSince } from '../model/input-steps.js';
-import type { Finding } from '../model/result.js';
-import type { SideEffect } from '../model/schedule.js';
-import { sideEffectKey } from '../model/side-effect.js';
-import { isBackground } from '../plan/fault-points.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { Question } from '../compare/difference.ts';
+import type { Harness } from '../harness/harness.ts';
+import { type InputStep, stepsSince } from '../model/input-steps.ts';
+import type { Finding } from '../model/result.ts';
+import type { SideEffect } from '../model/schedule.ts';
+import { sideEffectKey } from '../model/side-effect.ts';
+import { isBackground } from '../plan/fault-points.ts';
 
 const stepKey = ({ effect }: InputStep): string => (effect ? sideEffectKey(effect) : 'record');
 const countMatching = (steps: readonly InputStep[], step: InputStep): number =>

@@ -1,15 +1,15 @@
 // Checks what the service does with a poison record (one that it cannot handle) and with the rest of the backlog.
 
-import type { Diagnosis, Difference, Sink } from '../compare/difference.js';
-import type { StateChecker } from '../compare/state-checker.js';
-import { uniqueInputValues } from '../model/inputs.js';
-import type { PoisonHandling } from '../model/result.js';
-import type { OverlapWorkload, PoisonFault } from '../model/schedule.js';
-import type { State, Table } from '../model/state.js';
-import { referencedTables } from '../model/statement.js';
-import { crashLoopExits, timing, watchTimes } from '../model/timing.js';
-import type { ExpectedState } from './expected-state.js';
-import { malformedRecord } from './faults/malformed-record.js';
+import type { Diagnosis, Difference, Sink } from '../compare/difference.ts';
+import type { StateChecker } from '../compare/state-checker.ts';
+import { uniqueInputValues } from '../model/inputs.ts';
+import type { PoisonHandling } from '../model/result.ts';
+import type { OverlapWorkload, PoisonFault } from '../model/schedule.ts';
+import type { State, Table } from '../model/state.ts';
+import { referencedTables } from '../model/statement.ts';
+import { crashLoopExits, timing, watchTimes } from '../model/timing.ts';
+import type { ExpectedState } from './expected-state.ts';
+import { malformedRecord } from './faults/malformed-record.ts';
 import {
   buildFinding,
   isDuplicatedWork,
@@ -17,7 +17,7 @@ import {
   type RecoveryWait,
   recoveryPollInterval,
   type UnconfirmedFinding,
-} from './recovery.js';
+} from './recovery.ts';
 
 export interface PoisonContext {
   readonly expectedState: ExpectedState;

@@ -1,7 +1,7 @@
-import type { PipelineOptions } from '../model/result.js';
-import type { Schedule } from '../model/schedule.js';
-import type { UnfinishedRun } from './run-executor.js';
-import type { ScheduleRunner } from './schedule-runner.js';
+import type { PipelineOptions } from '../model/result.ts';
+import type { Schedule } from '../model/schedule.ts';
+import type { UnfinishedRun } from './run-executor.ts';
+import type { ScheduleRunner } from './schedule-runner.ts';
 
 const sampleMilliseconds = 250;
 

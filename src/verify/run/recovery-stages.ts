@@ -1,12 +1,12 @@
-import type { Question } from '../compare/difference.js';
-import { leftoverQuestions } from '../compare/roles/leftovers.js';
-import { NotTested } from '../model/evidence.js';
-import type { Finding } from '../model/result.js';
-import type { State } from '../model/state.js';
-import { Aging } from './aging/aging.js';
-import { reviewAgedFinding } from './aging/review.js';
-import { ageAndWaitForRecovery } from './aging/wait.js';
-import type { ExpectedState } from './expected-state.js';
+import type { Question } from '../compare/difference.ts';
+import { leftoverQuestions } from '../compare/roles/leftovers.ts';
+import { NotTested } from '../model/evidence.ts';
+import type { Finding } from '../model/result.ts';
+import type { State } from '../model/state.ts';
+import { Aging } from './aging/aging.ts';
+import { reviewAgedFinding } from './aging/review.ts';
+import { ageAndWaitForRecovery } from './aging/wait.ts';
+import type { ExpectedState } from './expected-state.ts';
 import {
   buildFinding,
   detectDuplicatedWork,
@@ -16,7 +16,7 @@ import {
   restartAndWaitForRecovery,
   type UnconfirmedFinding,
   waitForRecovery,
-} from './recovery.js';
+} from './recovery.ts';
 
 interface RecoveryOptions {
   readonly waiting: RecoveryWait;

@@ -1,15 +1,15 @@
-import type { Difference } from '../compare/difference.js';
-import type { AgedColumns } from '../model/aging.js';
-import { errorKey, type Failure } from '../model/failure.js';
-import type { Finding, StuckDiagnosis } from '../model/result.js';
-import type { State } from '../model/state.js';
-import { retryLoopErrors } from '../model/timing.js';
-import { hasNoExternalState } from '../service-file/external-state.js';
-import { workQueues } from './aging/waiting-times.js';
-import type { InputOrder } from './control-run.js';
-import { diagnoseRewrites } from './endless-work.js';
-import type { ExpectedState, StateMatch } from './expected-state.js';
-import { reviewJumps } from './offset-jumps.js';
+import type { Difference } from '../compare/difference.ts';
+import type { AgedColumns } from '../model/aging.ts';
+import { errorKey, type Failure } from '../model/failure.ts';
+import type { Finding, StuckDiagnosis } from '../model/result.ts';
+import type { State } from '../model/state.ts';
+import { retryLoopErrors } from '../model/timing.ts';
+import { hasNoExternalState } from '../service-file/external-state.ts';
+import { workQueues } from './aging/waiting-times.ts';
+import type { InputOrder } from './control-run.ts';
+import { diagnoseRewrites } from './endless-work.ts';
+import type { ExpectedState, StateMatch } from './expected-state.ts';
+import { reviewJumps } from './offset-jumps.ts';
 
 /** A persistent difference. It becomes a finding when a confirmation run reproduces it. */
 export interface UnconfirmedFinding {

@@ -1,6 +1,6 @@
-import { rerunMayHelp } from '../model/evidence.js';
-import { firstFaultPoint, type Schedule } from '../model/schedule.js';
-import type { ScheduleRun } from './run-schedule.js';
+import { rerunMayHelp } from '../model/evidence.ts';
+import { firstFaultPoint, type Schedule } from '../model/schedule.ts';
+import type { ScheduleRun } from './run-schedule.ts';
 
 /** How a rerun differs from the first run. */
 export interface RunConditions {

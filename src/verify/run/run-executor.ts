@@ -1,19 +1,19 @@
 // Runs a schedule once, and checks any difference against the control runs.
 
-import type { Baseline } from '../baseline/baseline.js';
-import { kindDefinitions } from '../kinds/kinds.js';
-import { columnNames } from '../model/aging.js';
-import { type Evidence, notTested } from '../model/evidence.js';
-import { isOverlapWorkload, type Schedule } from '../model/schedule.js';
-import { observe } from '../verdict/run-outcome.js';
-import { orderWithoutRefused } from './bad-input/driver.js';
-import type { InputOrder } from './control-run.js';
-import { ControlRuns } from './controls.js';
-import type { InstancePool } from './instance-pool.js';
-import { orderWithout } from './overlap-driver.js';
-import type { UnconfirmedFinding } from './recovery.js';
-import type { Priority, QueueOptions, RunPermit, RunQueue } from './run-queue.js';
-import { runSchedule, type ScheduleRun } from './run-schedule.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { kindDefinitions } from '../kinds/kinds.ts';
+import { columnNames } from '../model/aging.ts';
+import { type Evidence, notTested } from '../model/evidence.ts';
+import { isOverlapWorkload, type Schedule } from '../model/schedule.ts';
+import { observe } from '../verdict/run-outcome.ts';
+import { orderWithoutRefused } from './bad-input/driver.ts';
+import type { InputOrder } from './control-run.ts';
+import { ControlRuns } from './controls.ts';
+import type { InstancePool } from './instance-pool.ts';
+import { orderWithout } from './overlap-driver.ts';
+import type { UnconfirmedFinding } from './recovery.ts';
+import type { Priority, QueueOptions, RunPermit, RunQueue } from './run-queue.ts';
+import { runSchedule, type ScheduleRun } from './run-schedule.ts';
 
 export type TimedRun = ScheduleRun & { readonly milliseconds: number };
 

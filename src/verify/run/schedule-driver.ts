@@ -1,29 +1,29 @@
-import type { Baseline } from '../baseline/baseline.js';
-import type { Question } from '../compare/difference.js';
-import type { Harness } from '../harness/harness.js';
-import { mayRepeat } from '../model/inputs.js';
-import type { PolicyWarning } from '../model/policy.js';
-import type { Finding, PoisonHandling } from '../model/result.js';
-import { faultedInput, isOverlapWorkload, type Schedule } from '../model/schedule.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { State } from '../model/state.js';
-import { outageAttempts, timing, watchTimes } from '../model/timing.js';
-import type { InputOrder } from './control-run.js';
-import { ExpectedState, type StateMatch, succeeded } from './expected-state.js';
-import { FaultSequence } from './faults/faults.js';
-import type { InjectionContext } from './faults/injection.js';
-import type { PacedControl } from './long-backlog/paced-control.js';
-import { partialCommandQuestions } from './partial-command.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { Question } from '../compare/difference.ts';
+import type { Harness } from '../harness/harness.ts';
+import { mayRepeat } from '../model/inputs.ts';
+import type { PolicyWarning } from '../model/policy.ts';
+import type { Finding, PoisonHandling } from '../model/result.ts';
+import { faultedInput, isOverlapWorkload, type Schedule } from '../model/schedule.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { State } from '../model/state.ts';
+import { outageAttempts, timing, watchTimes } from '../model/timing.ts';
+import type { InputOrder } from './control-run.ts';
+import { ExpectedState, type StateMatch, succeeded } from './expected-state.ts';
+import { FaultSequence } from './faults/faults.ts';
+import type { InjectionContext } from './faults/injection.ts';
+import type { PacedControl } from './long-backlog/paced-control.ts';
+import { partialCommandQuestions } from './partial-command.ts';
 import {
   buildFinding,
   isFinding,
   type RecoveryResult,
   type RecoveryWait,
   type UnconfirmedFinding,
-} from './recovery.js';
-import { runRecoveryStages } from './recovery-stages.js';
-import { computeWaitLimits, type WaitLimits } from './wait-limits.js';
-import { reachWithRecoveryTimeout } from './without-fault.js';
+} from './recovery.ts';
+import { runRecoveryStages } from './recovery-stages.ts';
+import { computeWaitLimits, type WaitLimits } from './wait-limits.ts';
+import { reachWithRecoveryTimeout } from './without-fault.ts';
 
 /** An outcome for a state that differs from the baseline, but is not a finding. */
 export type ToleratedDifference = PolicyWarning | PoisonHandling;

@@ -1,7 +1,7 @@
-import type { Harness } from '../harness/harness.js';
-import { acceptsConnections } from '../harness/http-input.js';
-import { requestTargets } from '../model/inputs.js';
-import type { InjectionContext } from './faults/injection.js';
+import type { Harness } from '../harness/harness.ts';
+import { acceptsConnections } from '../harness/http-input.ts';
+import { requestTargets } from '../model/inputs.ts';
+import type { InjectionContext } from './faults/injection.ts';
 
 /**
  * Starts a second instance. With `ready`, waits until it listens and has joined its groups. With `joining`, waits

@@ -1,9 +1,9 @@
-import { inputKindKey, mayRepeat } from '../model/inputs.js';
-import { faultedInput } from '../model/schedule.js';
-import { ExpectedState, type StateMatch, succeeded } from './expected-state.js';
-import { continueAfterParking } from './parked-work.js';
-import { buildFinding, isFinding, type UnconfirmedFinding } from './recovery.js';
-import { ScheduleDriver, SentTooEarly } from './schedule-driver.js';
+import { inputKindKey, mayRepeat } from '../model/inputs.ts';
+import { faultedInput } from '../model/schedule.ts';
+import { ExpectedState, type StateMatch, succeeded } from './expected-state.ts';
+import { continueAfterParking } from './parked-work.ts';
+import { buildFinding, isFinding, type UnconfirmedFinding } from './recovery.ts';
+import { ScheduleDriver, SentTooEarly } from './schedule-driver.ts';
 
 /** Sends one input at a time. The service must reach each baseline checkpoint. */
 export class SerialDriver extends ScheduleDriver {

@@ -1,11 +1,11 @@
-import type { Baseline } from '../baseline/baseline.js';
-import type { Harness } from '../harness/harness.js';
-import { isRequest } from '../model/inputs.js';
-import { timing } from '../model/timing.js';
-import type { ExpectedState } from './expected-state.js';
-import type { RecoveryResult } from './recovery.js';
-import { SentTooEarly } from './schedule-driver.js';
-import type { WaitLimits } from './wait-limits.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { Harness } from '../harness/harness.ts';
+import { isRequest } from '../model/inputs.ts';
+import { timing } from '../model/timing.ts';
+import type { ExpectedState } from './expected-state.ts';
+import type { RecoveryResult } from './recovery.ts';
+import { SentTooEarly } from './schedule-driver.ts';
+import type { WaitLimits } from './wait-limits.ts';
 
 export interface SpacedWorkloadContext {
   readonly harness: Harness;

@@ -1,6 +1,6 @@
-import { timing } from '../model/timing.js';
-import type { Service } from '../service-file/service.js';
-import type { ExpectedState } from './expected-state.js';
+import { timing } from '../model/timing.ts';
+import type { Service } from '../service-file/service.ts';
+import type { ExpectedState } from './expected-state.ts';
 
 /** How long a run waits for the service to react to its faults, in milliseconds. */
 export interface WaitLimits {

@@ -1,14 +1,14 @@
 // The fault-free part of a run.
 
-import type { Baseline } from '../baseline/baseline.js';
-import { baselineMismatchError } from '../baseline/baseline-checks.js';
-import type { Harness } from '../harness/harness.js';
-import { startService } from '../harness/start-service.js';
-import { beforeFirstInput } from '../model/checkpoint.js';
-import type { State } from '../model/state.js';
-import { timing } from '../model/timing.js';
-import { ExpectedState, type StateMatch } from './expected-state.js';
-import type { RunPermit } from './run-queue.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { baselineMismatchError } from '../baseline/baseline-checks.ts';
+import type { Harness } from '../harness/harness.ts';
+import { startService } from '../harness/start-service.ts';
+import { beforeFirstInput } from '../model/checkpoint.ts';
+import type { State } from '../model/state.ts';
+import { timing } from '../model/timing.ts';
+import { ExpectedState, type StateMatch } from './expected-state.ts';
+import type { RunPermit } from './run-queue.ts';
 
 /** Starts the service, and waits until it reaches the baseline's initial state. */
 export async function startInBaselineState(harness: Harness, baseline: Baseline, permit: RunPermit): Promise<State> {

@@ -1,8 +1,8 @@
 // Converts between bytes and the text form that verify uses for binary data, including the service's records.
 
-import { bytesToText, textToBytes } from '../../servers/kafka/protocol/record-text.js';
-import type { Template } from './service.js';
-import { escapeTemplate } from './template.js';
+import { bytesToText, textToBytes } from '../../servers/kafka/protocol/record-text.ts';
+import type { Template } from './service.ts';
+import { escapeTemplate } from './template.ts';
 
 export interface Content {
   readonly text: Template;

@@ -1,7 +1,7 @@
 // Repeated inputs, whose copies differ in `${n}`.
 
-import { fillSavedValues } from './saved.js';
-import type { HttpInput, Input, SendInput, Template } from './service.js';
+import { fillSavedValues } from './saved.ts';
+import type { HttpInput, Input, SendInput, Template } from './service.ts';
 
 export const counterNames: readonly string[] = ['n', 'n.uuid'];
 

@@ -1,6 +1,6 @@
-import { expectedText } from '../../common/model/expected.js';
-import type { LocalText } from '../../common/model/text.js';
-import { serviceLimits } from './limits.js';
+import { expectedText } from '../../common/model/expected.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { serviceLimits } from './limits.ts';
 
 /** Error message fragments that follow the word "expected". */
 export const databaseProblems = {

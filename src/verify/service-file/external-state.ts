@@ -1,4 +1,4 @@
-import type { Service } from './service.js';
+import type { Service } from './service.ts';
 
 /**
  * Returns false if the service may keep state that verify cannot read or reset: in a helper, or in whatever resource

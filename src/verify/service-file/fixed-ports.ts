@@ -1,4 +1,4 @@
-import type { Service } from './service.js';
+import type { Service } from './service.ts';
 
 /** Whether two schedules would need the same host port. With isolation, each instance has its own ports. */
 export function schedulesSharePort(service: Service): boolean {

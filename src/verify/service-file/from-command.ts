@@ -1,10 +1,10 @@
-import type { Span } from '../../common/model/diagnostic.js';
-import { type Located, Reader } from '../../common/yaml/reader.js';
-import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
-import type { ParsedInput, ParsedService } from './grammar.js';
-import { ServiceLinker } from './link.js';
-import { type LoadedService, toLoadResult } from './load.js';
-import type { LoaderHost } from './service-files.js';
+import type { Span } from '../../common/model/diagnostic.ts';
+import { type Located, Reader } from '../../common/yaml/reader.ts';
+import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.ts';
+import type { ParsedInput, ParsedService } from './grammar.ts';
+import { ServiceLinker } from './link.ts';
+import { type LoadedService, toLoadResult } from './load.ts';
+import type { LoaderHost } from './service-files.ts';
 
 export interface CommandOptions {
   readonly send: readonly { readonly topic: string; readonly path: string }[];

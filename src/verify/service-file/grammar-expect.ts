@@ -1,11 +1,11 @@
 import { isScalar } from 'yaml';
-import { list, mapping, withSpan } from '../../common/yaml/collections.js';
-import { expectedRow } from '../../common/yaml/expected-row.js';
-import { integer, type Read, text } from '../../common/yaml/rules.js';
-import { topicName } from './grammar-input.js';
-import { key } from './grammar-keys.js';
-import { routePattern } from './grammar-stub.js';
-import { expectationProblems } from './texts.js';
+import { list, mapping, withSpan } from '../../common/yaml/collections.ts';
+import { expectedRow } from '../../common/yaml/expected-row.ts';
+import { integer, type Read, text } from '../../common/yaml/rules.ts';
+import { topicName } from './grammar-input.ts';
+import { key } from './grammar-keys.ts';
+import { routePattern } from './grammar-stub.ts';
+import { expectationProblems } from './texts.ts';
 
 const row: typeof expectedRow = {
   ...expectedRow,

@@ -1,14 +1,14 @@
 // The grammar for input records and requests.
 
 import { isMap } from 'yaml';
-import { limits } from '../../common/base/limits.js';
-import { entries, mapping, oneOrMore, scalarOr, withSpan } from '../../common/yaml/collections.js';
-import { integer, type Read, type Rule, text, textMatching, trueOrFalse } from '../../common/yaml/rules.js';
-import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
-import { headerName, key, requiredKey } from './grammar-keys.js';
-import { serviceLimits } from './limits.js';
-import { expected } from './texts.js';
-import { anyText, dataRules } from './values.js';
+import { limits } from '../../common/base/limits.ts';
+import { entries, mapping, oneOrMore, scalarOr, withSpan } from '../../common/yaml/collections.ts';
+import { integer, type Read, type Rule, text, textMatching, trueOrFalse } from '../../common/yaml/rules.ts';
+import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.ts';
+import { headerName, key, requiredKey } from './grammar-keys.ts';
+import { serviceLimits } from './limits.ts';
+import { expected } from './texts.ts';
+import { anyText, dataRules } from './values.ts';
 
 const { data, dataOrNull, json, payload } = dataRules('saved');
 

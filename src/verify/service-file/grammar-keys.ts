@@ -1,6 +1,6 @@
-import { optional, required } from '../../common/yaml/collections.js';
-import { described, integer, type Rule, textMatching } from '../../common/yaml/rules.js';
-import { expected } from './texts.js';
+import { optional, required } from '../../common/yaml/collections.ts';
+import { described, integer, type Rule, textMatching } from '../../common/yaml/rules.ts';
+import { expected } from './texts.ts';
 
 export const key = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
 export const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));

@@ -1,8 +1,8 @@
-import { entries, mapping } from '../../common/yaml/collections.js';
-import { integer, orNothing, type Read, text, textMatching } from '../../common/yaml/rules.js';
-import { fixedPort, headerName, key } from './grammar-keys.js';
-import { expected } from './texts.js';
-import { dataRules } from './values.js';
+import { entries, mapping } from '../../common/yaml/collections.ts';
+import { integer, orNothing, type Read, text, textMatching } from '../../common/yaml/rules.ts';
+import { fixedPort, headerName, key } from './grammar-keys.ts';
+import { expected } from './texts.ts';
+import { dataRules } from './values.ts';
 
 const { data, json } = dataRules('stubs');
 

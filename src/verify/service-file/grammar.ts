@@ -1,16 +1,16 @@
-import { limits } from '../../common/base/limits.js';
-import { enumValueCode } from '../../common/model/expected.js';
-import { entries, list, mapping, oneOrMore, scalarOr, shorthand, withSpan } from '../../common/yaml/collections.js';
-import { withRenamedKey } from '../../common/yaml/renamed-key.js';
-import { integer, oneOf, orNothing, type Read, text, textMatching, trueOrFalse } from '../../common/yaml/rules.js';
-import { databaseProblems } from './database-texts.js';
-import { expectation } from './grammar-expect.js';
-import { http, save, schemaKeys, send, topicName } from './grammar-input.js';
-import { fixedPort, key, requiredKey } from './grammar-keys.js';
-import { stub } from './grammar-stub.js';
-import { knownOutcomes, policies, triggers } from './service.js';
-import { expected } from './texts.js';
-import { anyText, timeoutRule } from './values.js';
+import { limits } from '../../common/base/limits.ts';
+import { enumValueCode } from '../../common/model/expected.ts';
+import { entries, list, mapping, oneOrMore, scalarOr, shorthand, withSpan } from '../../common/yaml/collections.ts';
+import { withRenamedKey } from '../../common/yaml/renamed-key.ts';
+import { integer, oneOf, orNothing, type Read, text, textMatching, trueOrFalse } from '../../common/yaml/rules.ts';
+import { databaseProblems } from './database-texts.ts';
+import { expectation } from './grammar-expect.ts';
+import { http, save, schemaKeys, send, topicName } from './grammar-input.ts';
+import { fixedPort, key, requiredKey } from './grammar-keys.ts';
+import { stub } from './grammar-stub.ts';
+import { knownOutcomes, policies, triggers } from './service.ts';
+import { expected } from './texts.ts';
+import { anyText, timeoutRule } from './values.ts';
 
 // The grammar checks only the structure of a service file. `link.ts` then resolves names and reads the referenced
 // files.

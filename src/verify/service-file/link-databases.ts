@@ -1,7 +1,7 @@
-import type { Located, Reader } from '../../common/yaml/reader.js';
-import { databaseProblems } from './database-texts.js';
-import type { ParsedCommand, ParsedService } from './grammar.js';
-import { serviceLimits } from './limits.js';
+import type { Located, Reader } from '../../common/yaml/reader.ts';
+import { databaseProblems } from './database-texts.ts';
+import type { ParsedCommand, ParsedService } from './grammar.ts';
+import { serviceLimits } from './limits.ts';
 
 type ParsedSetup = NonNullable<ParsedService['setup']>;
 

@@ -1,13 +1,13 @@
 // Reads the files in `env-files`. A diagnostic never quotes their contents.
 
-import type { LocalText } from '../../common/model/text.js';
-import { findSimilarNames } from '../../common/yaml/nearest.js';
-import type { Located } from '../../common/yaml/reader.js';
-import { parseTemplate } from '../../common/yaml/template.js';
-import { parseEnvFile, type Variables } from './env-file.js';
-import type { ParsedService } from './grammar.js';
-import type { LoaderHost, ServiceFiles } from './service-files.js';
-import { canFill, fillTemplate } from './template.js';
+import type { LocalText } from '../../common/model/text.ts';
+import { findSimilarNames } from '../../common/yaml/nearest.ts';
+import type { Located } from '../../common/yaml/reader.ts';
+import { parseTemplate } from '../../common/yaml/template.ts';
+import { parseEnvFile, type Variables } from './env-file.ts';
+import type { ParsedService } from './grammar.ts';
+import type { LoaderHost, ServiceFiles } from './service-files.ts';
+import { canFill, fillTemplate } from './template.ts';
 
 const problems = {
   path: {

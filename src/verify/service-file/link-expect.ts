@@ -1,9 +1,9 @@
-import type { Reader } from '../../common/yaml/reader.js';
-import type { ParsedExpectation } from './grammar-expect.js';
-import type { DatabaseLinker } from './link-databases.js';
-import { parseRoute } from './link-stub.js';
-import type { Expectation } from './service.js';
-import { expectationProblems, expected } from './texts.js';
+import type { Reader } from '../../common/yaml/reader.ts';
+import type { ParsedExpectation } from './grammar-expect.ts';
+import type { DatabaseLinker } from './link-databases.ts';
+import { parseRoute } from './link-stub.ts';
+import type { Expectation } from './service.ts';
+import { expectationProblems, expected } from './texts.ts';
 
 interface ExpectationScope {
   readonly reader: Reader;

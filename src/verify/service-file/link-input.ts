@@ -1,18 +1,18 @@
-import type { Located, Reader } from '../../common/yaml/reader.js';
-import { parseTemplate, referenceText } from '../../common/yaml/template.js';
-import type { Content } from './bytes.js';
-import { counterNames, createCopy, repeatCount } from './counter.js';
-import type { ParsedCommand, ParsedInput } from './grammar.js';
-import { METHODS, type ParsedBytes, type ParsedHttp, type ParsedSave, type ParsedSend } from './grammar-input.js';
-import { serviceDefaults, serviceLimits } from './limits.js';
-import { contentTypes, hasOneOf, linkBytes, reportTemplate } from './link-parts.js';
-import type { SchemaLinker } from './link-schemas.js';
-import { withDecodedProtobuf } from './link-schemas.js';
-import { isJsonArray, listRecordLineNumbers, parseRecordLines, type RecordLine } from './record-lines.js';
-import type { Command, HttpInput, Input, RunInput, SendInput, Service, Template } from './service.js';
-import type { ServiceFiles } from './service-files.js';
-import { escapeTemplate, templateNames } from './template.js';
-import { expected, templateProblems } from './texts.js';
+import type { Located, Reader } from '../../common/yaml/reader.ts';
+import { parseTemplate, referenceText } from '../../common/yaml/template.ts';
+import type { Content } from './bytes.ts';
+import { counterNames, createCopy, repeatCount } from './counter.ts';
+import type { ParsedCommand, ParsedInput } from './grammar.ts';
+import { METHODS, type ParsedBytes, type ParsedHttp, type ParsedSave, type ParsedSend } from './grammar-input.ts';
+import { serviceDefaults, serviceLimits } from './limits.ts';
+import { contentTypes, hasOneOf, linkBytes, reportTemplate } from './link-parts.ts';
+import type { SchemaLinker } from './link-schemas.ts';
+import { withDecodedProtobuf } from './link-schemas.ts';
+import { isJsonArray, listRecordLineNumbers, parseRecordLines, type RecordLine } from './record-lines.ts';
+import type { Command, HttpInput, Input, RunInput, SendInput, Service, Template } from './service.ts';
+import type { ServiceFiles } from './service-files.ts';
+import { escapeTemplate, templateNames } from './template.ts';
+import { expected, templateProblems } from './texts.ts';
 
 export interface InputScope extends Pick<Service, 'topics' | 'processes' | 'helpers' | 'env'> {
   readonly files: ServiceFiles;

@@ -1,12 +1,12 @@
 // Linking code shared by inputs and stubs.
 
-import type { Span } from '../../common/model/diagnostic.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { Reader } from '../../common/yaml/reader.js';
-import { bytesToContent, type Content, fromBase64 } from './bytes.js';
-import type { ParsedBytes } from './grammar-input.js';
-import type { ServiceFiles } from './service-files.js';
-import { expected } from './texts.js';
+import type { Span } from '../../common/model/diagnostic.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Reader } from '../../common/yaml/reader.ts';
+import { bytesToContent, type Content, fromBase64 } from './bytes.ts';
+import type { ParsedBytes } from './grammar-input.ts';
+import type { ServiceFiles } from './service-files.ts';
+import { expected } from './texts.ts';
 
 export const contentTypes = {
   json: 'application/json',

@@ -1,23 +1,23 @@
 // Reads the schemas of topics and records, and checks the records against them.
 
-import type { Span } from '../../common/model/diagnostic.js';
-import { expectedText } from '../../common/model/expected.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { Located, Reader } from '../../common/yaml/reader.js';
-import type { Mismatch } from '../../servers/wire/registry/avro/from-json.js';
-import { InvalidSchema, removeComments } from '../../servers/wire/registry/avro/schema.js';
+import type { Span } from '../../common/model/diagnostic.ts';
+import { expectedText } from '../../common/model/expected.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { Located, Reader } from '../../common/yaml/reader.ts';
+import type { Mismatch } from '../../servers/wire/registry/avro/from-json.ts';
+import { InvalidSchema, removeComments } from '../../servers/wire/registry/avro/schema.ts';
 import {
   decodeProtobufInput,
   detectSchemaType,
   findMismatch,
   type SchemaFiles,
-} from '../../servers/wire/registry/schema-files.js';
-import { checkSchemaFiles } from '../../servers/wire/registry/store.js';
-import { contentToBytes } from './bytes.js';
-import { createCopy } from './counter.js';
-import type { ParsedSend } from './grammar-input.js';
-import type { RecordSchemas, SendInput } from './service.js';
-import type { ServiceFiles } from './service-files.js';
+} from '../../servers/wire/registry/schema-files.ts';
+import { checkSchemaFiles } from '../../servers/wire/registry/store.ts';
+import { contentToBytes } from './bytes.ts';
+import { createCopy } from './counter.ts';
+import type { ParsedSend } from './grammar-input.ts';
+import type { RecordSchemas, SendInput } from './service.ts';
+import type { ServiceFiles } from './service-files.ts';
 
 type Paths = readonly Located<string>[];
 

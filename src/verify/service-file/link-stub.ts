@@ -1,12 +1,12 @@
-import type { Located, Reader } from '../../common/yaml/reader.js';
-import { bytesToContent } from './bytes.js';
-import type { ParsedStub, ParsedStubResponse } from './grammar-stub.js';
-import { contentTypes, reportTemplate } from './link-parts.js';
-import type { Route, RoutePattern } from './service.js';
-import type { ServiceFiles } from './service-files.js';
-import { dependsOnCall, templateNames } from './template.js';
-import { findTemplateProblems, type TemplateScope } from './template-check.js';
-import { expected } from './texts.js';
+import type { Located, Reader } from '../../common/yaml/reader.ts';
+import { bytesToContent } from './bytes.ts';
+import type { ParsedStub, ParsedStubResponse } from './grammar-stub.ts';
+import { contentTypes, reportTemplate } from './link-parts.ts';
+import type { Route, RoutePattern } from './service.ts';
+import type { ServiceFiles } from './service-files.ts';
+import { dependsOnCall, templateNames } from './template.ts';
+import { findTemplateProblems, type TemplateScope } from './template-check.ts';
+import { expected } from './texts.ts';
 
 interface StubScope {
   readonly templates: TemplateScope;

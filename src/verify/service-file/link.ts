@@ -1,13 +1,13 @@
-import type { Located, Reader } from '../../common/yaml/reader.js';
-import { withDefaultCredentials } from '../../servers/wire/kafka/sasl/credentials.js';
-import type { ParsedCommand, ParsedService, ParsedVariables } from './grammar.js';
-import { serviceDefaults, serviceLimits } from './limits.js';
-import { DatabaseLinker } from './link-databases.js';
-import { EnvFileLinker } from './link-env-files.js';
-import { linkExpectation } from './link-expect.js';
-import { linkInput } from './link-input.js';
-import { SchemaLinker } from './link-schemas.js';
-import { linkRoutes } from './link-stub.js';
+import type { Located, Reader } from '../../common/yaml/reader.ts';
+import { withDefaultCredentials } from '../../servers/wire/kafka/sasl/credentials.ts';
+import type { ParsedCommand, ParsedService, ParsedVariables } from './grammar.ts';
+import { serviceDefaults, serviceLimits } from './limits.ts';
+import { DatabaseLinker } from './link-databases.ts';
+import { EnvFileLinker } from './link-env-files.ts';
+import { linkExpectation } from './link-expect.ts';
+import { linkInput } from './link-input.ts';
+import { SchemaLinker } from './link-schemas.ts';
+import { linkRoutes } from './link-stub.ts';
 import {
   type Command,
   type PolicyName,
@@ -16,11 +16,11 @@ import {
   type ServiceProcess,
   type SetupStep,
   type Template,
-} from './service.js';
-import { type LoaderHost, ServiceFiles } from './service-files.js';
-import { TLS_CA, templateNames } from './template.js';
-import { findTemplateProblems, type TemplateContext, type TemplateScope } from './template-check.js';
-import { expected } from './texts.js';
+} from './service.ts';
+import { type LoaderHost, ServiceFiles } from './service-files.ts';
+import { TLS_CA, templateNames } from './template.ts';
+import { findTemplateProblems, type TemplateContext, type TemplateScope } from './template-check.ts';
+import { expected } from './texts.ts';
 
 /**
  * Validates a service's names and templates, and reads the referenced files. The result is valid only if no error was

@@ -1,12 +1,12 @@
-import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
-import { locateInFile, openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
-import type { Reader } from '../../common/yaml/reader.js';
-import { serviceFileGrammar } from './grammar.js';
-import { ServiceLinker } from './link.js';
-import type { Service } from './service.js';
-import type { LoaderHost } from './service-files.js';
-import { expected, templateProblems } from './texts.js';
+import { type Diagnostic, isWarning } from '../../common/model/diagnostic.ts';
+import { locateInFile, openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.ts';
+import { normalizeSource } from '../../common/yaml/normalize-source.ts';
+import type { Reader } from '../../common/yaml/reader.ts';
+import { serviceFileGrammar } from './grammar.ts';
+import { ServiceLinker } from './link.ts';
+import type { Service } from './service.ts';
+import type { LoaderHost } from './service-files.ts';
+import { expected, templateProblems } from './texts.ts';
 
 export type LoadedService =
   | { readonly kind: 'service'; readonly service: Service; readonly warnings: readonly Diagnostic[] }

@@ -1,7 +1,7 @@
-import { isJsonObject, parseJson } from '../../common/model/json.js';
-import type { Headers } from '../../common/model/record.js';
-import type { LocalText } from '../../common/model/text.js';
-import { otherFileProblems } from './texts.js';
+import { isJsonObject, parseJson } from '../../common/model/json.ts';
+import type { Headers } from '../../common/model/record.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { otherFileProblems } from './texts.ts';
 
 /** The record fields from one JSONL line. */
 export interface RecordLine {

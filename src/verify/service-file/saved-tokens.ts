@@ -1,6 +1,6 @@
 // Collects the credentials among the saved values of all runs, so that reports can mask them. Ids stay readable.
 
-import type { Input, SavedPart } from './service.js';
+import type { Input, SavedPart } from './service.ts';
 
 /** `auth` also matches `authorization`, but not `author`. */
 const credentialName = /token|secret|passw|credential|cookie|session|jwt|bearer|[cx]srf|api.?key|auth(?!or(?!i[sz]))/i;

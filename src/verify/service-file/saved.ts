@@ -1,9 +1,9 @@
 // Saved values: parts of a reply that later inputs use.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { isJsonNumber, parseJson } from '../../common/model/json.js';
-import { parseTemplate, type Reference } from '../../common/yaml/template.js';
-import type { HttpInput, SavedPart, SendInput, Template } from './service.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { isJsonNumber, parseJson } from '../../common/model/json.ts';
+import { parseTemplate, type Reference } from '../../common/yaml/template.ts';
+import type { HttpInput, SavedPart, SendInput, Template } from './service.ts';
 
 export interface SavedValue {
   readonly text: string;

@@ -1,6 +1,6 @@
-import { type JsonSchema, sqlValue, text } from '../../common/yaml/rules.js';
-import { schemaDocument } from '../../common/yaml/schema-document.js';
-import { serviceFileGrammar } from './grammar.js';
+import { type JsonSchema, sqlValue, text } from '../../common/yaml/rules.ts';
+import { schemaDocument } from '../../common/yaml/schema-document.ts';
+import { serviceFileGrammar } from './grammar.ts';
 
 /**
  * Returns the JSON Schema (draft-07) of a service file, for editors. It validates the structure, but not names,

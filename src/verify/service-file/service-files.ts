@@ -1,11 +1,11 @@
-import type { FileProblem } from '../../common/model/diagnostic.js';
-import type { LocalText } from '../../common/model/text.js';
-import type { ReadFile } from '../../common/yaml/read-file.js';
-import type { Located, Reader } from '../../common/yaml/reader.js';
-import { filesAt, plainPath } from '../../servers/postgres/migrations/files.js';
-import { serviceLimits } from './limits.js';
-import type { SetupFile, SetupStep } from './service.js';
-import { fileProblems, otherFileProblems, skipAdvice } from './texts.js';
+import type { FileProblem } from '../../common/model/diagnostic.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import type { ReadFile } from '../../common/yaml/read-file.ts';
+import type { Located, Reader } from '../../common/yaml/reader.ts';
+import { filesAt, plainPath } from '../../servers/postgres/migrations/files.ts';
+import { serviceLimits } from './limits.ts';
+import type { SetupFile, SetupStep } from './service.ts';
+import { fileProblems, otherFileProblems, skipAdvice } from './texts.ts';
 
 /** The loader's access to files and the environment. Paths are absolute or relative to the service's folder. */
 export interface LoaderHost {

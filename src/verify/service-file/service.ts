@@ -1,6 +1,6 @@
-import type { Headers } from '../../common/model/record.js';
-import type { Credentials } from '../../servers/wire/kafka/sasl/credentials.js';
-import type { SchemaFiles } from '../../servers/wire/registry/schema-files.js';
+import type { Headers } from '../../common/model/record.ts';
+import type { Credentials } from '../../servers/wire/kafka/sasl/credentials.ts';
+import type { SchemaFiles } from '../../servers/wire/registry/schema-files.ts';
 
 /**
  * A string with `${...}` placeholders for a schedule's addresses and paths. `src/verify/service-file/template.ts` fills

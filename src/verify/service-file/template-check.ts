@@ -1,10 +1,10 @@
-import type { Span } from '../../common/model/diagnostic.js';
-import type { LocalText } from '../../common/model/text.js';
-import { findSimilarNames } from '../../common/yaml/nearest.js';
-import { parseTemplate } from '../../common/yaml/template.js';
-import { databaseTemplateProblems } from './database-texts.js';
-import { DATABASE_PARTS, KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS, TLS_CA } from './template.js';
-import { templateProblems } from './texts.js';
+import type { Span } from '../../common/model/diagnostic.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { findSimilarNames } from '../../common/yaml/nearest.ts';
+import { parseTemplate } from '../../common/yaml/template.ts';
+import { databaseTemplateProblems } from './database-texts.ts';
+import { DATABASE_PARTS, KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS, TLS_CA } from './template.ts';
+import { templateProblems } from './texts.ts';
 
 /** The names available to a service's templates. */
 export interface TemplateScope {

@@ -1,6 +1,6 @@
-import { Bug } from '../../common/base/assert.js';
-import { parseTemplate, referencesOf, referenceText } from '../../common/yaml/template.js';
-import type { Template } from './service.js';
+import { Bug } from '../../common/base/assert.ts';
+import { parseTemplate, referencesOf, referenceText } from '../../common/yaml/template.ts';
+import type { Template } from './service.ts';
 
 /** Resolves a template name such as `postgres.url`. Returns undefined if it has no value. */
 export type Lookup = (name: string) => string | undefined;

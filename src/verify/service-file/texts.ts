@@ -1,8 +1,8 @@
-import { limits } from '../../common/base/limits.js';
-import type { FileProblem, SkipReason } from '../../common/model/diagnostic.js';
-import { expectedText } from '../../common/model/expected.js';
-import type { LocalText } from '../../common/model/text.js';
-import { serviceLimits } from './limits.js';
+import { limits } from '../../common/base/limits.ts';
+import type { FileProblem, SkipReason } from '../../common/model/diagnostic.ts';
+import { expectedText } from '../../common/model/expected.ts';
+import type { LocalText } from '../../common/model/text.ts';
+import { serviceLimits } from './limits.ts';
 
 /** Error message fragments that follow the word "expected". */
 export const expected = {

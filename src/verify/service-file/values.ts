@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
-import { parseDuration } from '../../common/base/time.js';
-import { parseJson } from '../../common/model/json.js';
+import { parseDuration } from '../../common/base/time.ts';
+import { parseJson } from '../../common/model/json.ts';
 import {
   isRestOfText,
   type Located,
@@ -9,13 +9,13 @@ import {
   sourceOf,
   spanOf,
   valueNode,
-} from '../../common/yaml/reader.js';
-import { duration, type Rule, sqlValue, text } from '../../common/yaml/rules.js';
-import { parseTemplate, type Reference, referencesOf, referenceText } from '../../common/yaml/template.js';
-import { counterNames } from './counter.js';
-import { serviceLimits } from './limits.js';
-import { dependsOnCall } from './template.js';
-import { expected, templateProblems } from './texts.js';
+} from '../../common/yaml/reader.ts';
+import { duration, type Rule, sqlValue, text } from '../../common/yaml/rules.ts';
+import { parseTemplate, type Reference, referencesOf, referenceText } from '../../common/yaml/template.ts';
+import { counterNames } from './counter.ts';
+import { serviceLimits } from './limits.ts';
+import { dependsOnCall } from './template.ts';
+import { expected, templateProblems } from './texts.ts';
 
 /** The source text of a scalar, which may be empty. */
 export const anyText: Rule<Located<string>> = {

@@ -1,24 +1,24 @@
 // Runs a stress plan once, and decides what the run shows.
 
-import type { Harness } from '../harness/harness.js';
-import { type PolicyWarning, warnOfSkippedRecord } from '../model/policy.js';
-import type { Finding } from '../model/result.js';
-import type { Fault, Schedule } from '../model/schedule.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { State } from '../model/state.js';
-import { type StressProblem, StressUndecided } from '../model/stress.js';
-import type { TimelineEvent } from '../model/timeline.js';
-import { findDeferredWork } from '../plan/deferred-work.js';
-import { interleaves } from '../plan/footprint.js';
-import { diagnoseInterleaving } from '../run/interleaving.js';
-import type { UnconfirmedFinding } from '../run/recovery.js';
-import type { RunExecutor, UnfinishedRun } from '../run/run-executor.js';
-import { checkStressState } from './checker.js';
-import type { StressControls } from './control.js';
-import { StressDriver, type StressEnd } from './driver.js';
-import type { InputSource } from './input-source.js';
-import type { StressPlan } from './plan.js';
-import { listInputs } from './plan-parts.js';
+import type { Harness } from '../harness/harness.ts';
+import { type PolicyWarning, warnOfSkippedRecord } from '../model/policy.ts';
+import type { Finding } from '../model/result.ts';
+import type { Fault, Schedule } from '../model/schedule.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { State } from '../model/state.ts';
+import { type StressProblem, StressUndecided } from '../model/stress.ts';
+import type { TimelineEvent } from '../model/timeline.ts';
+import { findDeferredWork } from '../plan/deferred-work.ts';
+import { interleaves } from '../plan/footprint.ts';
+import { diagnoseInterleaving } from '../run/interleaving.ts';
+import type { UnconfirmedFinding } from '../run/recovery.ts';
+import type { RunExecutor, UnfinishedRun } from '../run/run-executor.ts';
+import { checkStressState } from './checker.ts';
+import type { StressControls } from './control.ts';
+import { StressDriver, type StressEnd } from './driver.ts';
+import type { InputSource } from './input-source.ts';
+import type { StressPlan } from './plan.ts';
+import { listInputs } from './plan-parts.ts';
 
 export type AttemptVerdict =
   | { readonly kind: 'same' }

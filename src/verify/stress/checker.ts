@@ -1,15 +1,15 @@
-import type { Baseline } from '../baseline/baseline.js';
-import { batchingQuestions } from '../compare/batching.js';
-import type { Difference } from '../compare/difference.js';
-import { inputValues } from '../model/inputs.js';
-import type { State } from '../model/state.js';
-import { StressUndecided } from '../model/stress.js';
-import { batchedShare } from '../run/long-backlog/driver.js';
-import type { ControlResult, StressControls } from './control.js';
-import { findStableDifferences, hasMoreDeadLetters } from './evidence.js';
-import { type StressInput, shareOrderingKey } from './input-source.js';
-import type { ObservedCommits } from './observed-order.js';
-import { closestOrder, listAllOrders, listExtremeOrders } from './orders.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { batchingQuestions } from '../compare/batching.ts';
+import type { Difference } from '../compare/difference.ts';
+import { inputValues } from '../model/inputs.ts';
+import type { State } from '../model/state.ts';
+import { StressUndecided } from '../model/stress.ts';
+import { batchedShare } from '../run/long-backlog/driver.ts';
+import type { ControlResult, StressControls } from './control.ts';
+import { findStableDifferences, hasMoreDeadLetters } from './evidence.ts';
+import { type StressInput, shareOrderingKey } from './input-source.ts';
+import type { ObservedCommits } from './observed-order.ts';
+import { closestOrder, listAllOrders, listExtremeOrders } from './orders.ts';
 
 export type StressVerdict =
   | { readonly kind: 'same' }

@@ -1,20 +1,20 @@
 // Derives from the baseline what the stress plans of a service can vary, and what they must leave out.
 
-import type { Baseline } from '../baseline/baseline.js';
-import { fetchKind } from '../kinds/fetch.js';
-import { restartKind } from '../kinds/restart.js';
-import { statementKind } from '../kinds/statement.js';
-import type { ScheduleResult } from '../model/result.js';
-import { scheduleTrigger, type Trigger } from '../model/schedule.js';
-import { timing } from '../model/timing.js';
-import { isDeferred } from '../plan/deferred-work.js';
-import { distinctFaultPoints, sortFaultPoints } from '../plan/fault-points.js';
-import type { PlanningContext } from '../plan/planning.js';
-import type { Service } from '../service-file/service.js';
-import { scheduleSeverity, severityByOutcome } from '../verdict/severity.js';
-import type { InputSource } from './input-source.js';
-import type { StressChoices, StressPlan } from './plan.js';
-import { keepSteps } from './plan-parts.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { fetchKind } from '../kinds/fetch.ts';
+import { restartKind } from '../kinds/restart.ts';
+import { statementKind } from '../kinds/statement.ts';
+import type { ScheduleResult } from '../model/result.ts';
+import { scheduleTrigger, type Trigger } from '../model/schedule.ts';
+import { timing } from '../model/timing.ts';
+import { isDeferred } from '../plan/deferred-work.ts';
+import { distinctFaultPoints, sortFaultPoints } from '../plan/fault-points.ts';
+import type { PlanningContext } from '../plan/planning.ts';
+import type { Service } from '../service-file/service.ts';
+import { scheduleSeverity, severityByOutcome } from '../verdict/severity.ts';
+import type { InputSource } from './input-source.ts';
+import type { StressChoices, StressPlan } from './plan.ts';
+import { keepSteps } from './plan-parts.ts';
 
 /** A control run sends one input at a time. It should take about this long, but a plan keeps `minInputs`. */
 const controlLimit = { milliseconds: 25_000, minInputs: 8 };

@@ -1,12 +1,12 @@
 // Turns a stress run's difference into a result: shrinks the plan, and counts how often the smaller plan fails.
 
-import { sinkKey } from '../compare/entries.js';
-import type { Finding } from '../model/result.js';
-import type { Schedule } from '../model/schedule.js';
-import type { StressSummary } from '../model/stress.js';
-import type { Attempt, AttemptRunner } from './attempt.js';
-import type { StressPlan } from './plan.js';
-import { shrinkPlan } from './shrink.js';
+import { sinkKey } from '../compare/entries.ts';
+import type { Finding } from '../model/result.ts';
+import type { Schedule } from '../model/schedule.ts';
+import type { StressSummary } from '../model/stress.ts';
+import type { Attempt, AttemptRunner } from './attempt.ts';
+import type { StressPlan } from './plan.ts';
+import { shrinkPlan } from './shrink.ts';
 
 const shrinkLimits = {
   milliseconds: 90_000,

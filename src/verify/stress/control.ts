@@ -1,18 +1,18 @@
 // The control runs of stress schedules send the inputs one at a time, to one instance, without faults.
 
-import { sum } from '../../common/base/sum.js';
-import type { Baseline } from '../baseline/baseline.js';
-import type { Harness } from '../harness/harness.js';
-import type { RecordedSideEffect } from '../harness/journal.js';
-import { CannotVerify } from '../model/setup-error.js';
-import type { State } from '../model/state.js';
-import { StressUndecided } from '../model/stress.js';
-import { watchTimes } from '../model/timing.js';
-import { isBusinessEffect } from '../plan/fault-points.js';
-import { ExpectedState } from '../run/expected-state.js';
-import type { RunExecutor } from '../run/run-executor.js';
-import { sendInOrder } from '../run/without-fault.js';
-import { type InputSource, inputKey, type StressInput } from './input-source.js';
+import { sum } from '../../common/base/sum.ts';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { Harness } from '../harness/harness.ts';
+import type { RecordedSideEffect } from '../harness/journal.ts';
+import { CannotVerify } from '../model/setup-error.ts';
+import type { State } from '../model/state.ts';
+import { StressUndecided } from '../model/stress.ts';
+import { watchTimes } from '../model/timing.ts';
+import { isBusinessEffect } from '../plan/fault-points.ts';
+import { ExpectedState } from '../run/expected-state.ts';
+import type { RunExecutor } from '../run/run-executor.ts';
+import { sendInOrder } from '../run/without-fault.ts';
+import { type InputSource, inputKey, type StressInput } from './input-source.ts';
 
 export interface ControlResult {
   readonly state: State;

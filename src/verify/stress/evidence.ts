@@ -1,10 +1,10 @@
 // Decides which differences of a stress run cannot be the result of the order of its inputs.
 
-import type { Difference, Sink } from '../compare/difference.js';
-import { recordEntry, rowEntry, sinkKey } from '../compare/entries.js';
-import type { StateChecker } from '../compare/state-checker.js';
-import type { State } from '../model/state.js';
-import { workQueues } from '../run/aging/waiting-times.js';
+import type { Difference, Sink } from '../compare/difference.ts';
+import { recordEntry, rowEntry, sinkKey } from '../compare/entries.ts';
+import type { StateChecker } from '../compare/state-checker.ts';
+import type { State } from '../model/state.ts';
+import { workQueues } from '../run/aging/waiting-times.ts';
 
 /** What varies in one table, topic or stub between the control runs. */
 interface Variation {

@@ -1,14 +1,14 @@
 // Injects the faults of a stress schedule. Unlike in other schedules, several may be armed or in progress at once.
 
-import { fetchKind } from '../kinds/fetch.js';
-import { includesWork } from '../kinds/requirements.js';
-import { restartKind } from '../kinds/restart.js';
-import { statementKind } from '../kinds/statement.js';
-import type { Fault, SideEffect, SideEffectFault } from '../model/schedule.js';
-import { timing } from '../model/timing.js';
-import { type SideEffectAction, SideEffectInjection } from '../run/faults/at-side-effect.js';
-import type { Injection, InjectionContext } from '../run/faults/injection.js';
-import { addSecondInstance } from '../run/second-instance.js';
+import { fetchKind } from '../kinds/fetch.ts';
+import { includesWork } from '../kinds/requirements.ts';
+import { restartKind } from '../kinds/restart.ts';
+import { statementKind } from '../kinds/statement.ts';
+import type { Fault, SideEffect, SideEffectFault } from '../model/schedule.ts';
+import { timing } from '../model/timing.ts';
+import { type SideEffectAction, SideEffectInjection } from '../run/faults/at-side-effect.ts';
+import type { Injection, InjectionContext } from '../run/faults/injection.ts';
+import { addSecondInstance } from '../run/second-instance.ts';
 
 /** Enough to open a circuit breaker or use up a few retries, and too few for a backoff to grow long. */
 const briefOutageAttempts = 4;

@@ -1,11 +1,11 @@
 // Finds the ids in a service's inputs, and replaces them to make copies that are new work.
 
-import type { Baseline } from '../baseline/baseline.js';
-import { flattenValue, type Leaf, rowEntry } from '../compare/entries.js';
-import type { Roles } from '../compare/roles/roles.js';
-import type { Checkpoint } from '../model/checkpoint.js';
-import { referencedTables } from '../model/statement.js';
-import type { HttpInput, SendInput } from '../service-file/service.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { flattenValue, type Leaf, rowEntry } from '../compare/entries.ts';
+import type { Roles } from '../compare/roles/roles.ts';
+import type { Checkpoint } from '../model/checkpoint.ts';
+import { referencedTables } from '../model/statement.ts';
+import type { HttpInput, SendInput } from '../service-file/service.ts';
 
 export type CopyableInput = SendInput | HttpInput;
 

@@ -1,10 +1,10 @@
-import type { Baseline } from '../baseline/baseline.js';
-import { flattenValue } from '../compare/entries.js';
-import { choosePartition } from '../model/inputs.js';
-import { rowTexts } from '../model/side-effect.js';
-import { createCopy, repeatCount } from '../service-file/counter.js';
-import { findRecordMismatch } from '../service-file/link-schemas.js';
-import { type CopyableInput, inferIds, listValues, numericIdStep, replaceIds } from './input-ids.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import { flattenValue } from '../compare/entries.ts';
+import { choosePartition } from '../model/inputs.ts';
+import { rowTexts } from '../model/side-effect.ts';
+import { createCopy, repeatCount } from '../service-file/counter.ts';
+import { findRecordMismatch } from '../service-file/link-schemas.ts';
+import { type CopyableInput, inferIds, listValues, numericIdStep, replaceIds } from './input-ids.ts';
 
 /** No schedule has more rounds. */
 const lateRound = 1000;

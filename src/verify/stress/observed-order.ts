@@ -1,12 +1,12 @@
 // Reads from a stress run's timeline which inputs took effect, and in what order.
 
-import { flattenValue } from '../compare/entries.js';
-import { includesWork } from '../kinds/requirements.js';
-import type { SideEffect } from '../model/schedule.js';
-import { rowTexts, toCommitEffect } from '../model/side-effect.js';
-import { StressUndecided } from '../model/stress.js';
-import type { TimelineEvent } from '../model/timeline.js';
-import type { StressInput } from './input-source.js';
+import { flattenValue } from '../compare/entries.ts';
+import { includesWork } from '../kinds/requirements.ts';
+import type { SideEffect } from '../model/schedule.ts';
+import { rowTexts, toCommitEffect } from '../model/side-effect.ts';
+import { StressUndecided } from '../model/stress.ts';
+import type { TimelineEvent } from '../model/timeline.ts';
+import type { StressInput } from './input-source.ts';
 
 export interface SentInput {
   readonly input: StressInput;

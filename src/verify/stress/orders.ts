@@ -1,6 +1,6 @@
 // The orders of a stress run's inputs that get control runs.
 
-import { areRelated, type StressInput, shareOrderingKey } from './input-source.js';
+import { areRelated, type StressInput, shareOrderingKey } from './input-source.ts';
 
 /** Each order costs a control run. Three independent inputs have six. */
 const maxOrders = 6;

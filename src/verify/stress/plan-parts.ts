@@ -1,7 +1,7 @@
 // Encodes which parts of a seed's plan a smaller plan keeps, so that an id can replay it. A smaller plan has the same
 // number of steps, some of which may be empty.
 
-import type { StressPlan } from './plan.js';
+import type { StressPlan } from './plan.ts';
 
 const bitsPerDigit = 5;
 const radix = 2 ** bitsPerDigit;

@@ -1,8 +1,8 @@
 // Turns a seed into bursts of inputs and faults. Changing how a seed is used changes what stored ids replay.
 
-import { seededRandom } from '../../common/base/random.js';
-import { type Fault, type FaultPoint, faultTrigger, type Trigger } from '../model/schedule.js';
-import type { InputSource, StressInput } from './input-source.js';
+import { seededRandom } from '../../common/base/random.ts';
+import { type Fault, type FaultPoint, faultTrigger, type Trigger } from '../model/schedule.ts';
+import type { InputSource, StressInput } from './input-source.ts';
 
 /** What a plan can vary for one service. */
 export interface StressChoices {

@@ -1,8 +1,8 @@
 // Selects the stress schedules of a verification.
 
-import type { PipelineOptions } from '../model/result.js';
-import type { Schedule } from '../model/schedule.js';
-import { formatStressId, parseStressId, type StressWorkload } from '../model/stress.js';
+import type { PipelineOptions } from '../model/result.ts';
+import type { Schedule } from '../model/schedule.ts';
+import { formatStressId, parseStressId, type StressWorkload } from '../model/stress.ts';
 
 export type StressSchedule = Schedule & { readonly workload: StressWorkload };
 

@@ -1,13 +1,13 @@
-import type { Baseline } from '../baseline/baseline.js';
-import type { Harness } from '../harness/harness.js';
-import { mayRepeat } from '../model/inputs.js';
-import { outageAttempts, timing } from '../model/timing.js';
-import { ExpectedState, succeeded } from '../run/expected-state.js';
-import type { SendInput } from '../service-file/service.js';
-import type { StressFaults } from './faults.js';
-import { areRelated, type StressInput } from './input-source.js';
-import type { SentInput } from './observed-order.js';
-import type { StressStep } from './plan.js';
+import type { Baseline } from '../baseline/baseline.ts';
+import type { Harness } from '../harness/harness.ts';
+import { mayRepeat } from '../model/inputs.ts';
+import { outageAttempts, timing } from '../model/timing.ts';
+import { ExpectedState, succeeded } from '../run/expected-state.ts';
+import type { SendInput } from '../service-file/service.ts';
+import type { StressFaults } from './faults.ts';
+import { areRelated, type StressInput } from './input-source.ts';
+import type { SentInput } from './observed-order.ts';
+import type { StressStep } from './plan.ts';
 
 /** Long enough for a few fetches to find the transaction open. */
 const openTransactionTime = 4 * timing.fetchWait;

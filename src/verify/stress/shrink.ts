@@ -1,7 +1,7 @@
 // Searches for a smaller plan that still fails. A run takes many seconds, so several candidates run at once.
 
-import type { StressPlan, StressStep } from './plan.js';
-import { encodeParts, keepSteps, listInputs, measurePlan } from './plan-parts.js';
+import type { StressPlan, StressStep } from './plan.ts';
+import { encodeParts, keepSteps, listInputs, measurePlan } from './plan-parts.ts';
 
 export interface ShrinkOptions {
   /** How many candidates run at once. */

@@ -1,18 +1,18 @@
-import { cannotApply } from '../kinds/requirements.js';
-import type { Outcome, PipelineOptions, ScheduleResult } from '../model/result.js';
-import { formatStressId, type StressSummary } from '../model/stress.js';
-import type { PlanningContext } from '../plan/planning.js';
-import type { RunExecutor } from '../run/run-executor.js';
-import { notRunResult } from '../run/schedule-runner.js';
-import { isCoveredBy, toKnownBug } from '../verdict/known.js';
-import { type Attempt, AttemptRunner } from './attempt.js';
-import { findChoices, findExposingTriggers, fitToSpeed, isBug } from './choices.js';
-import { type CountedAttempt, findingOf, isFailure, StressConfirmation } from './confirmation.js';
-import { StressControls } from './control.js';
-import { InputSource } from './input-source.js';
-import { planStress, type StressChoices, type StressPlan, withoutTriggers } from './plan.js';
-import { decodeParts, encodeParts, listInputs } from './plan-parts.js';
-import { createStressSchedule, nextSeed, type StressSchedule } from './selection.js';
+import { cannotApply } from '../kinds/requirements.ts';
+import type { Outcome, PipelineOptions, ScheduleResult } from '../model/result.ts';
+import { formatStressId, type StressSummary } from '../model/stress.ts';
+import type { PlanningContext } from '../plan/planning.ts';
+import type { RunExecutor } from '../run/run-executor.ts';
+import { notRunResult } from '../run/schedule-runner.ts';
+import { isCoveredBy, toKnownBug } from '../verdict/known.ts';
+import { type Attempt, AttemptRunner } from './attempt.ts';
+import { findChoices, findExposingTriggers, fitToSpeed, isBug } from './choices.ts';
+import { type CountedAttempt, findingOf, isFailure, StressConfirmation } from './confirmation.ts';
+import { StressControls } from './control.ts';
+import { InputSource } from './input-source.ts';
+import { planStress, type StressChoices, type StressPlan, withoutTriggers } from './plan.ts';
+import { decodeParts, encodeParts, listInputs } from './plan-parts.ts';
+import { createStressSchedule, nextSeed, type StressSchedule } from './selection.ts';
 
 /** The other schedules of the verification. */
 export interface OtherSchedules {

@@ -1,5 +1,5 @@
-import { hasBadInput, isRefusedSend, type Schedule } from '../model/schedule.js';
-import type { ScheduleRun } from '../run/run-schedule.js';
+import { hasBadInput, isRefusedSend, type Schedule } from '../model/schedule.ts';
+import type { ScheduleRun } from '../run/run-schedule.ts';
 
 export const isBlocked = ({ end, poisonHandling }: ScheduleRun): boolean =>
   end === 'same' && poisonHandling?.name === 'blocks';

@@ -1,18 +1,18 @@
 // Groups schedules into the entries of a report.
 
-import { assertDefined } from '../../common/base/assert.js';
-import { groupBy } from '../../common/base/groups.js';
-import { type Explanation, explain, scopeOf } from '../causes/explain.js';
-import type { BaselineSummary, ScheduleResult } from '../model/result.js';
-import { isOverlapWorkload, scheduleTrigger, type Trigger } from '../model/schedule.js';
-import { findBugOrigin } from '../origin/bug-origin.js';
-import { isLowPriority } from '../plan/selection.js';
-import { findingSignature } from '../run/recovery.js';
-import type { KnownBug, Service } from '../service-file/service.js';
-import { accepts, type TracedResult, toKnownBug } from './known.js';
-import { knownNameByOutcome } from './known-names.js';
-import { type KnownSuggestion, suggestKnownItems } from './known-suggestions.js';
-import { groupSymptoms, isConsequence, type Symptom } from './same-bug.js';
+import { assertDefined } from '../../common/base/assert.ts';
+import { groupBy } from '../../common/base/groups.ts';
+import { type Explanation, explain, scopeOf } from '../causes/explain.ts';
+import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
+import { isOverlapWorkload, scheduleTrigger, type Trigger } from '../model/schedule.ts';
+import { findBugOrigin } from '../origin/bug-origin.ts';
+import { isLowPriority } from '../plan/selection.ts';
+import { findingSignature } from '../run/recovery.ts';
+import type { KnownBug, Service } from '../service-file/service.ts';
+import { accepts, type TracedResult, toKnownBug } from './known.ts';
+import { knownNameByOutcome } from './known-names.ts';
+import { type KnownSuggestion, suggestKnownItems } from './known-suggestions.ts';
+import { groupSymptoms, isConsequence, type Symptom } from './same-bug.ts';
 import {
   type BugSeverity,
   type Severity,
@@ -20,9 +20,9 @@ import {
   severityOrder,
   worstSeverity,
   wouldFail,
-} from './severity.js';
-import { impactName, scheduleFinding } from './symptoms.js';
-import { reportedSeverity } from './verdict.js';
+} from './severity.ts';
+import { impactName, scheduleFinding } from './symptoms.ts';
+import { reportedSeverity } from './verdict.ts';
 
 /** One report entry: a failure, a warning about a difference, a suspected bug or a known bug. */
 export interface FoundBug {

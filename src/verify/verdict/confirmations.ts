@@ -1,13 +1,13 @@
 // Guards against false positives. A difference counts only after it occurs twice. To decide the verdict, it must also
 // occur while no other schedule is active.
 
-import { type Schedule, scheduleTrigger } from '../model/schedule.js';
-import { findingSignature } from '../run/recovery.js';
-import type { Priority } from '../run/run-queue.js';
-import type { ScheduleRun } from '../run/run-schedule.js';
-import type { Service } from '../service-file/service.js';
-import { type Observation, observe } from './run-outcome.js';
-import { outcomeName, scheduleSeverity } from './severity.js';
+import { type Schedule, scheduleTrigger } from '../model/schedule.ts';
+import { findingSignature } from '../run/recovery.ts';
+import type { Priority } from '../run/run-queue.ts';
+import type { ScheduleRun } from '../run/run-schedule.ts';
+import type { Service } from '../service-file/service.ts';
+import { type Observation, observe } from './run-outcome.ts';
+import { outcomeName, scheduleSeverity } from './severity.ts';
 
 /** Runs the schedule again on a fresh instance. */
 type Rerun<Run> = (schedule: Schedule, priority: Priority, signal: AbortSignal) => Promise<Run>;

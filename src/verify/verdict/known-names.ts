@@ -1,5 +1,5 @@
-import type { KnownBug } from '../service-file/service.js';
-import type { OutcomeName } from './severity.js';
+import type { KnownBug } from '../service-file/service.ts';
+import type { OutcomeName } from './severity.ts';
 
 /** The `is` value that accepts each outcome, or null if `known` does not apply to it. */
 export const knownNameByOutcome: Readonly<Record<OutcomeName, KnownBug['is'][number] | null>> = {

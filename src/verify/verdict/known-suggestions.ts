@@ -1,13 +1,13 @@
 // Suggests the `known` items that accept an entry of the report.
 
-import { groupBy } from '../../common/base/groups.js';
-import { scopeOf } from '../causes/explain.js';
-import type { BaselineSummary, ScheduleResult } from '../model/result.js';
-import { type KnownBug, knownOutcomes } from '../service-file/service.js';
-import { accepts, toKnownBug } from './known.js';
-import type { Symptom } from './same-bug.js';
-import { scheduleSeverity, wouldFail } from './severity.js';
-import { differingSinks, impactName } from './symptoms.js';
+import { groupBy } from '../../common/base/groups.ts';
+import { scopeOf } from '../causes/explain.ts';
+import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
+import { type KnownBug, knownOutcomes } from '../service-file/service.ts';
+import { accepts, toKnownBug } from './known.ts';
+import type { Symptom } from './same-bug.ts';
+import { scheduleSeverity, wouldFail } from './severity.ts';
+import { differingSinks, impactName } from './symptoms.ts';
 
 export interface KnownSuggestion {
   readonly item: KnownBug;

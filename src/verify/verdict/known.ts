@@ -1,11 +1,11 @@
 // Matches the `known` items of a service file against single schedules, so that no grouping decides a verdict.
 
-import type { BaselineSummary, ScheduleResult } from '../model/result.js';
-import { scheduleTrigger } from '../model/schedule.js';
-import type { BugOrigin } from '../origin/bug-origin.js';
-import { type KnownBug, knownOutcomes, triggers } from '../service-file/service.js';
-import { knownNameByOutcome } from './known-names.js';
-import { differingSinks, impactName, scheduleFinding } from './symptoms.js';
+import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
+import { scheduleTrigger } from '../model/schedule.ts';
+import type { BugOrigin } from '../origin/bug-origin.ts';
+import { type KnownBug, knownOutcomes, triggers } from '../service-file/service.ts';
+import { knownNameByOutcome } from './known-names.ts';
+import { differingSinks, impactName, scheduleFinding } from './symptoms.ts';
 
 export interface TracedResult {
   readonly result: ScheduleResult;

@@ -1,8 +1,8 @@
-import type { SharedResources } from '../harness/servers.js';
-import type { Finding, ScheduleResult } from '../model/result.js';
-import type { Schedule } from '../model/schedule.js';
-import { findingSignature } from '../run/recovery.js';
-import { findingSeverity } from './severity.js';
+import type { SharedResources } from '../harness/servers.ts';
+import type { Finding, ScheduleResult } from '../model/result.ts';
+import type { Schedule } from '../model/schedule.ts';
+import { findingSignature } from '../run/recovery.ts';
+import { findingSeverity } from './severity.ts';
 
 interface Suspicion {
   readonly result: ScheduleResult;

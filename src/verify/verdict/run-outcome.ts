@@ -1,10 +1,10 @@
 // What a single run shows, before any confirmation.
 
-import { isIntended, isPoisonHandlingAccepted } from '../model/policy.js';
-import type { Finding, Outcome } from '../model/result.js';
-import type { ScheduleRun } from '../run/run-schedule.js';
-import type { Service } from '../service-file/service.js';
-import { scheduleSeverity } from './severity.js';
+import { isIntended, isPoisonHandlingAccepted } from '../model/policy.ts';
+import type { Finding, Outcome } from '../model/result.ts';
+import type { ScheduleRun } from '../run/run-schedule.ts';
+import type { Service } from '../service-file/service.ts';
+import { scheduleSeverity } from './severity.ts';
 
 /** A difference that counts only if another run shows it too, with the outcome that it then has. */
 export interface Observation {

@@ -1,13 +1,13 @@
 // Decides which schedules show the same bug. This shapes the report, and never changes what a `known` item accepts.
 
-import { bugScopes } from '../causes/cause.js';
-import { type Explanation, scopeOf } from '../causes/explain.js';
-import type { ScheduleResult } from '../model/result.js';
-import { firstFaultPoint, isDelay, isRefusedSend, scheduleTrigger } from '../model/schedule.js';
-import { isSameSideEffect } from '../model/side-effect.js';
-import type { TracedResult } from './known.js';
-import { wouldFail } from './severity.js';
-import { differingSinks, impactName } from './symptoms.js';
+import { bugScopes } from '../causes/cause.ts';
+import { type Explanation, scopeOf } from '../causes/explain.ts';
+import type { ScheduleResult } from '../model/result.ts';
+import { firstFaultPoint, isDelay, isRefusedSend, scheduleTrigger } from '../model/schedule.ts';
+import { isSameSideEffect } from '../model/side-effect.ts';
+import type { TracedResult } from './known.ts';
+import { wouldFail } from './severity.ts';
+import { differingSinks, impactName } from './symptoms.ts';
 
 /** A schedule that did not pass, with the cause that its timeline shows. */
 export interface Symptom extends TracedResult {

@@ -1,9 +1,9 @@
 // Decides whether a schedule passed, failed or only warrants a warning.
 
-import type { UntestedOutcome } from '../model/evidence.js';
-import type { PolicyWarning } from '../model/policy.js';
-import type { Finding, Outcome, PoisonHandling, ScheduleResult } from '../model/result.js';
-import { isUndecided } from '../model/stress.js';
+import type { UntestedOutcome } from '../model/evidence.ts';
+import type { PolicyWarning } from '../model/policy.ts';
+import type { Finding, Outcome, PoisonHandling, ScheduleResult } from '../model/result.ts';
+import { isUndecided } from '../model/stress.ts';
 
 /**
  * `parked` and `kept` mean dead-lettered, `no-occasion` means not triggered, and `same` means equal to the baseline.

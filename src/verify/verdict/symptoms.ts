@@ -1,8 +1,8 @@
 // The properties that distinguish one finding from another.
 
-import type { Difference } from '../compare/difference.js';
-import type { Finding, ScheduleResult } from '../model/result.js';
-import { type OutcomeName, outcomeName } from './severity.js';
+import type { Difference } from '../compare/difference.ts';
+import type { Finding, ScheduleResult } from '../model/result.ts';
+import { type OutcomeName, outcomeName } from './severity.ts';
 
 /** The finding of the schedule, confirmed or not. */
 export function scheduleFinding({ outcome }: ScheduleResult): Finding | null {

@@ -1,7 +1,7 @@
-import { isViolation } from '../model/expectations.js';
-import type { ScheduleResult } from '../model/result.js';
-import type { CannotVerify, SetupError } from '../model/setup-error.js';
-import { hasFired, type Severity, scheduleSeverity } from './severity.js';
+import { isViolation } from '../model/expectations.ts';
+import type { ScheduleResult } from '../model/result.ts';
+import type { CannotVerify, SetupError } from '../model/setup-error.ts';
+import { hasFired, type Severity, scheduleSeverity } from './severity.ts';
 
 export type Verdict = 'passed' | 'failed' | 'inconclusive' | 'invalid';
 

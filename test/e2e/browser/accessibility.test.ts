@@ -2,9 +2,9 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { axeFindings, phone, sidewaysScroll, useBrowser, wide } from '../../support/browser/browser.js';
-import { writePage } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
+import { axeFindings, phone, sidewaysScroll, useBrowser, wide } from '../../support/browser/browser.ts';
+import { writePage } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
 
 const open = useBrowser();
 const lesson = 'commit-lost-in-network';

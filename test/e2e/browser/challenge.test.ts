@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { axeFindings, useBrowser } from '../../support/browser/browser.js';
-import { readers, Student } from '../../support/browser/challenge.js';
-import { servePlayground } from '../../support/browser/files.js';
-import { withSlowRows } from '../../support/slow.js';
+import { axeFindings, useBrowser } from '../../support/browser/browser.ts';
+import { readers, Student } from '../../support/browser/challenge.ts';
+import { servePlayground } from '../../support/browser/files.ts';
+import { withSlowRows } from '../../support/slow.ts';
 
 const open = useBrowser();
 const code = 'code:billing';

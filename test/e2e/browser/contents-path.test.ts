@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { courseChallenges, courseLessons } from '../../../src/simulator/catalog/course.js';
-import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
-import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
-import { startOpen } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
+import { courseChallenges, courseLessons } from '../../../src/simulator/catalog/course.ts';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.ts';
+import { startOpen } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
 
 const open = useBrowser();
 

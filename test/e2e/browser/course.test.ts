@@ -2,13 +2,13 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
-import { serve, startOpen, tempFolder } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
-import { loseReply } from '../../support/browser/small-site.js';
-import { cli } from '../../support/cli.js';
-import { ownCourseFiles } from '../../support/course.js';
-import { writeFiles } from '../../support/write-files.js';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.ts';
+import { serve, startOpen, tempFolder } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
+import { loseReply } from '../../support/browser/small-site.ts';
+import { cli } from '../../support/cli.ts';
+import { ownCourseFiles } from '../../support/course.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 const open = useBrowser();
 

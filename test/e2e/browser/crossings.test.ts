@@ -4,14 +4,14 @@
 
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { courseChallenges } from '../../../src/simulator/catalog/course.js';
-import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
-import { useBrowser } from '../../support/browser/browser.js';
-import { readers, Student } from '../../support/browser/challenge.js';
-import { servePlayground } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
-import { bundledScenario } from '../../support/bundled.js';
-import { inspectRun } from './crossings.js';
+import { courseChallenges } from '../../../src/simulator/catalog/course.ts';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
+import { useBrowser } from '../../support/browser/browser.ts';
+import { readers, Student } from '../../support/browser/challenge.ts';
+import { servePlayground } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
+import { bundledScenario } from '../../support/bundled.ts';
+import { inspectRun } from './crossings.ts';
 
 const open = useBrowser();
 const course = bundledCourse();

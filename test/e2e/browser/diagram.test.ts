@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { axeFindings, laptop, useBrowser } from '../../support/browser/browser.js';
-import { writePage } from '../../support/browser/files.js';
+import { axeFindings, laptop, useBrowser } from '../../support/browser/browser.ts';
+import { writePage } from '../../support/browser/files.ts';
 
 const open = useBrowser();
 const texts = (page: Page, selector: string) => page.locator(selector).allTextContents();

@@ -4,12 +4,12 @@
 
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { extractRuns } from '../../../src/page/player/runs.js';
-import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
-import type { Moment } from '../../../src/simulator/picture/picture.js';
-import { axeFindings, phone, useBrowser } from '../../support/browser/browser.js';
-import { servePlayground, startOpen, traceOf, writePage } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
+import { extractRuns } from '../../../src/page/player/runs.ts';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
+import type { Moment } from '../../../src/simulator/picture/picture.ts';
+import { axeFindings, phone, useBrowser } from '../../support/browser/browser.ts';
+import { servePlayground, startOpen, traceOf, writePage } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
 
 const open = useBrowser();
 

@@ -2,9 +2,9 @@
 
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { axeFindings, phone, useBrowser } from '../../support/browser/browser.js';
-import { servePlayground } from '../../support/browser/files.js';
-import { loseReply } from '../../support/browser/small-site.js';
+import { axeFindings, phone, useBrowser } from '../../support/browser/browser.ts';
+import { servePlayground } from '../../support/browser/files.ts';
+import { loseReply } from '../../support/browser/small-site.ts';
 
 const open = useBrowser();
 const slowly = { timeout: 120_000 };

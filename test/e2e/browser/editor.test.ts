@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { limits } from '../../../src/common/base/limits.js';
-import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
-import { servePlayground } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
-import { bundledText } from '../../support/bundled.js';
+import { limits } from '../../../src/common/base/limits.ts';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.ts';
+import { servePlayground } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
+import { bundledText } from '../../support/bundled.ts';
 
 const open = useBrowser();
 const lesson = 'commit-lost-in-network';

@@ -8,13 +8,13 @@ import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import type { Frame, Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
-import type { Language } from '../../../src/common/model/text.js';
-import type { PlaygroundClient, PlaygroundStatus } from '../../../src/page/playground/client/client.js';
-import { engineLabels } from '../../../src/page/playground/client/labels.js';
-import type { EndReason } from '../../../src/page/playground/worker/messages.js';
-import type { ArgsOf } from '../../../src/page/playground/worker/methods.js';
-import { courseFiles, tempFolder } from '../../support/browser/files.js';
-import { cli } from '../../support/cli.js';
+import type { Language } from '../../../src/common/model/text.ts';
+import type { PlaygroundClient, PlaygroundStatus } from '../../../src/page/playground/client/client.ts';
+import { engineLabels } from '../../../src/page/playground/client/labels.ts';
+import type { EndReason } from '../../../src/page/playground/worker/messages.ts';
+import type { ArgsOf } from '../../../src/page/playground/worker/methods.ts';
+import { courseFiles, tempFolder } from '../../support/browser/files.ts';
+import { cli } from '../../support/cli.ts';
 
 const contents = `
 import { h, render } from 'preact';

@@ -8,8 +8,8 @@ import { deflateRawSync } from 'node:zlib';
 import { buildSync } from 'esbuild';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { axeFindings, useBrowser } from '../../support/browser/browser.js';
-import { tempFolder } from '../../support/browser/files.js';
+import { axeFindings, useBrowser } from '../../support/browser/browser.ts';
+import { tempFolder } from '../../support/browser/files.ts';
 import {
   allowConsoleErrors,
   type EngineHost,
@@ -22,7 +22,7 @@ import {
   serveEngine,
   sqlRun,
   statusOf,
-} from './engine-page.js';
+} from './engine-page.ts';
 
 const run = sqlRun(['SELECT 1']);
 const wasm = 'pglite.wasm.gz';

@@ -4,10 +4,10 @@
 
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { limits } from '../../../src/common/base/limits.js';
-import { extensionBundles } from '../../../src/servers/postgres/sql/extensions.js';
-import { axeFindings, useBrowser } from '../../support/browser/browser.js';
-import { codeScenario } from '../../support/inline-code.js';
+import { limits } from '../../../src/common/base/limits.ts';
+import { extensionBundles } from '../../../src/servers/postgres/sql/extensions.ts';
+import { axeFindings, useBrowser } from '../../support/browser/browser.ts';
+import { codeScenario } from '../../support/inline-code.ts';
 import {
   allowConsoleErrors,
   expectPlays,
@@ -19,7 +19,7 @@ import {
   sessionsRun,
   sqlRun,
   statusOf,
-} from './engine-page.js';
+} from './engine-page.ts';
 
 const open = useBrowser();
 const runaway = sqlRun(['DO $$ BEGIN LOOP END LOOP; END $$']);

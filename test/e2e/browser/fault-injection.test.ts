@@ -2,9 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
-import { servePlayground, tempFolder } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.ts';
+import { servePlayground, tempFolder } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
 
 const open = useBrowser();
 const slowly = { timeout: 120_000 };

@@ -3,9 +3,9 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { servePlayground } from '../../support/browser/files.js';
-import { type Firefox, startFirefox } from '../../support/browser/firefox.js';
-import { cli } from '../../support/cli.js';
+import { servePlayground } from '../../support/browser/files.ts';
+import { type Firefox, startFirefox } from '../../support/browser/firefox.ts';
+import { cli } from '../../support/cli.ts';
 
 const waiting = { timeout: 60_000 };
 const action = (name: string) => `[data-action=${name}]:not(:disabled)`;

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { laptop, useBrowser } from '../../support/browser/browser.js';
-import { servePlayground } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
+import { laptop, useBrowser } from '../../support/browser/browser.ts';
+import { servePlayground } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
 
 const open = useBrowser();
 const tools = '[data-panel], [data-action=timeline], [data-action=glossary], .engine-status, button.code-line';

@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { useBrowser } from '../../support/browser/browser.js';
-import { courseFiles, servePlayground } from '../../support/browser/files.js';
-import { loseReply } from '../../support/browser/small-site.js';
+import { useBrowser } from '../../support/browser/browser.ts';
+import { courseFiles, servePlayground } from '../../support/browser/files.ts';
+import { loseReply } from '../../support/browser/small-site.ts';
 
 const open = useBrowser();
 

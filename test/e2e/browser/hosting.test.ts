@@ -4,10 +4,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import { axeFindings, useBrowser } from '../../support/browser/browser.js';
-import { courseFiles, serve, servePlayground, tempFolder, traceOf, writePage } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
-import { writeSmallSite } from '../../support/browser/small-site.js';
+import { axeFindings, useBrowser } from '../../support/browser/browser.ts';
+import { courseFiles, serve, servePlayground, tempFolder, traceOf, writePage } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
+import { writeSmallSite } from '../../support/browser/small-site.ts';
 
 const open = useBrowser();
 const lesson = 'commit-lost-in-network';

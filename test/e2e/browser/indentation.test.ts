@@ -1,9 +1,9 @@
 // @module-tag slow
 
 import { expect, it } from 'vitest';
-import { useBrowser } from '../../support/browser/browser.js';
-import { Student } from '../../support/browser/challenge.js';
-import { servePlayground } from '../../support/browser/files.js';
+import { useBrowser } from '../../support/browser/browser.ts';
+import { Student } from '../../support/browser/challenge.ts';
+import { servePlayground } from '../../support/browser/files.ts';
 
 const open = useBrowser();
 

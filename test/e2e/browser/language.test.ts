@@ -2,10 +2,10 @@
 
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { useBrowser } from '../../support/browser/browser.js';
-import { servePlayground } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
-import { loseReply } from '../../support/browser/small-site.js';
+import { useBrowser } from '../../support/browser/browser.ts';
+import { servePlayground } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
+import { loseReply } from '../../support/browser/small-site.ts';
 
 const open = useBrowser();
 

@@ -1,10 +1,10 @@
 import { statSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { phone, useBrowser, wide } from '../../support/browser/browser.js';
-import { traceOf, writePage } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
-import { courseIds } from '../../support/bundled.js';
-import { lessonTags } from './sample.js';
+import { phone, useBrowser, wide } from '../../support/browser/browser.ts';
+import { traceOf, writePage } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
+import { courseIds } from '../../support/bundled.ts';
+import { lessonTags } from './sample.ts';
 
 const open = useBrowser();
 const lessons = courseIds();

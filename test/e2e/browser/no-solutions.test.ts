@@ -2,12 +2,12 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { useBrowser } from '../../support/browser/browser.js';
-import { readers, Student } from '../../support/browser/challenge.js';
-import { serve, tempFolder } from '../../support/browser/files.js';
-import { cli } from '../../support/cli.js';
-import { gradedCourseFiles, winningCode } from '../../support/graded-course.js';
-import { writeFiles } from '../../support/write-files.js';
+import { useBrowser } from '../../support/browser/browser.ts';
+import { readers, Student } from '../../support/browser/challenge.ts';
+import { serve, tempFolder } from '../../support/browser/files.ts';
+import { cli } from '../../support/cli.ts';
+import { gradedCourseFiles, winningCode } from '../../support/graded-course.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 const open = useBrowser();
 

@@ -4,9 +4,9 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { axeFindings, useBrowser } from '../../support/browser/browser.js';
-import { serve, startHost, startOpen, tempFolder } from '../../support/browser/files.js';
-import { loseReply, writeSmallSite } from '../../support/browser/small-site.js';
+import { axeFindings, useBrowser } from '../../support/browser/browser.ts';
+import { serve, startHost, startOpen, tempFolder } from '../../support/browser/files.ts';
+import { loseReply, writeSmallSite } from '../../support/browser/small-site.ts';
 
 const open = useBrowser();
 const lesson = 'duplicate-900.html';

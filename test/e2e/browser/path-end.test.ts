@@ -2,10 +2,10 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { axeFindings, useBrowser } from '../../support/browser/browser.js';
-import { readers, Student } from '../../support/browser/challenge.js';
-import { startOpen, tempFolder } from '../../support/browser/files.js';
-import { writeFiles } from '../../support/write-files.js';
+import { axeFindings, useBrowser } from '../../support/browser/browser.ts';
+import { readers, Student } from '../../support/browser/challenge.ts';
+import { startOpen, tempFolder } from '../../support/browser/files.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 const open = useBrowser();
 

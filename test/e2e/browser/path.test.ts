@@ -2,18 +2,18 @@
 
 import { loadavg } from 'node:os';
 import { expect, it } from 'vitest';
-import { assertDefined } from '../../../src/common/base/assert.js';
-import type { Language } from '../../../src/common/model/text.js';
-import { pathWordings } from '../../../src/course/messages/path-wordings.js';
-import { describeFoldedGoal } from '../../../src/course/report/challenge/conditions.js';
-import { splitGoal } from '../../../src/course/report/challenge/goal.js';
-import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
-import { loadFile } from '../../../src/simulator/load/load.js';
-import { readScenario } from '../../../src/simulator/load/scenario-files.js';
-import type { Challenge } from '../../../src/simulator/scenario/challenge.js';
-import { sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
-import { readers, Student } from '../../support/browser/challenge.js';
-import { servePlayground } from '../../support/browser/files.js';
+import { assertDefined } from '../../../src/common/base/assert.ts';
+import type { Language } from '../../../src/common/model/text.ts';
+import { pathWordings } from '../../../src/course/messages/path-wordings.ts';
+import { describeFoldedGoal } from '../../../src/course/report/challenge/conditions.ts';
+import { splitGoal } from '../../../src/course/report/challenge/goal.ts';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
+import { loadFile } from '../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../src/simulator/load/scenario-files.ts';
+import type { Challenge } from '../../../src/simulator/scenario/challenge.ts';
+import { sidewaysScroll, useBrowser } from '../../support/browser/browser.ts';
+import { readers, Student } from '../../support/browser/challenge.ts';
+import { servePlayground } from '../../support/browser/files.ts';
 
 const open = useBrowser();
 const path = assertDefined(bundledCourse().path, 'path');

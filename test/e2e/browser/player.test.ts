@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { renderHtml } from '../../../src/simulator/report/html/page.js';
-import { useBrowser } from '../../support/browser/browser.js';
-import { serve, tempFolder, traceOf, writePage } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
+import { renderHtml } from '../../../src/simulator/report/html/page.ts';
+import { useBrowser } from '../../support/browser/browser.ts';
+import { serve, tempFolder, traceOf, writePage } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
 
 const open = useBrowser();
 const lesson = ['commit-lost-in-network', '--variant', 'inbox', '--variant', 'unknown-advances'];

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { axeFindings, laptop, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
-import { servePlayground, traceOf, writePage } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
+import { axeFindings, laptop, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.ts';
+import { servePlayground, traceOf, writePage } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
 
 const open = useBrowser();
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();

@@ -4,12 +4,12 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { laptop, useBrowser } from '../../support/browser/browser.js';
-import { serve, tempFolder } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
-import { readStore } from '../../support/browser/storage.js';
-import { cli } from '../../support/cli.js';
-import { writeFiles } from '../../support/write-files.js';
+import { laptop, useBrowser } from '../../support/browser/browser.ts';
+import { serve, tempFolder } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
+import { readStore } from '../../support/browser/storage.ts';
+import { cli } from '../../support/cli.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 const open = useBrowser();
 

@@ -1,13 +1,13 @@
 // @module-tag slow
 
 import { expect, it } from 'vitest';
-import { loadSource } from '../../../src/course/playground/source.js';
-import { catalog } from '../../../src/simulator/catalog/catalog.js';
-import { listVariantNames } from '../../../src/simulator/suite/cases.js';
-import { useBrowser } from '../../support/browser/browser.js';
-import { cli } from '../../support/cli.js';
-import { plainEnv, report, serveEngine } from './engine-page.js';
-import { lessonTags } from './sample.js';
+import { loadSource } from '../../../src/course/playground/source.ts';
+import { catalog } from '../../../src/simulator/catalog/catalog.ts';
+import { listVariantNames } from '../../../src/simulator/suite/cases.ts';
+import { useBrowser } from '../../support/browser/browser.ts';
+import { cli } from '../../support/cli.ts';
+import { plainEnv, report, serveEngine } from './engine-page.ts';
+import { lessonTags } from './sample.ts';
 
 const open = useBrowser();
 const lessons = catalog().map(({ id }) => id);

@@ -3,13 +3,13 @@
 import { readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { writeSite } from '../../../src/course/commands/pages/site-folder.js';
-import { serviceWorkerAddress as script } from '../../../src/course/site/offline.js';
-import { courseSite } from '../../../src/course/site/site.js';
-import { courseLessons } from '../../../src/simulator/catalog/course.js';
-import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
-import { useBrowser } from '../../support/browser/browser.js';
-import { startHost, tempFolder } from '../../support/browser/files.js';
+import { writeSite } from '../../../src/course/commands/pages/site-folder.ts';
+import { serviceWorkerAddress as script } from '../../../src/course/site/offline.ts';
+import { courseSite } from '../../../src/course/site/site.ts';
+import { courseLessons } from '../../../src/simulator/catalog/course.ts';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
+import { useBrowser } from '../../support/browser/browser.ts';
+import { startHost, tempFolder } from '../../support/browser/files.ts';
 
 const open = useBrowser();
 const slowly = { timeout: 60_000 };

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { axeFindings, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
-import { readers, Student } from '../../support/browser/challenge.js';
-import { servePlayground } from '../../support/browser/files.js';
-import { bothUpdate, oneAfterTheOther, turns } from '../../support/schedule.js';
+import { axeFindings, sidewaysScroll, useBrowser } from '../../support/browser/browser.ts';
+import { readers, Student } from '../../support/browser/challenge.ts';
+import { servePlayground } from '../../support/browser/files.ts';
+import { bothUpdate, oneAfterTheOther, turns } from '../../support/schedule.ts';
 
 const open = useBrowser();
 const id = 'be-the-scheduler';

@@ -4,10 +4,10 @@
 
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { laptop, phone, useBrowser } from '../../support/browser/browser.js';
-import { writePage } from '../../support/browser/files.js';
-import { courseIds } from '../../support/bundled.js';
-import { lessonTags } from './sample.js';
+import { laptop, phone, useBrowser } from '../../support/browser/browser.ts';
+import { writePage } from '../../support/browser/files.ts';
+import { courseIds } from '../../support/bundled.ts';
+import { lessonTags } from './sample.ts';
 
 const open = useBrowser();
 const lessons = courseIds();

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { searchLabels } from '../../../src/page/playground/search/labels.js';
-import { packRun, unpackRun } from '../../../src/page/playground/state/link.js';
-import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
-import { servePlayground } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
-import { cli } from '../../support/cli.js';
-import { historyWorld } from '../../support/explore.js';
-import { consumer, idempotentInsert, jobQueue } from '../../support/explore-file.js';
+import { searchLabels } from '../../../src/page/playground/search/labels.ts';
+import { packRun, unpackRun } from '../../../src/page/playground/state/link.ts';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.ts';
+import { servePlayground } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
+import { cli } from '../../support/cli.ts';
+import { historyWorld } from '../../support/explore.ts';
+import { consumer, idempotentInsert, jobQueue } from '../../support/explore-file.ts';
 
 const open = useBrowser();
 

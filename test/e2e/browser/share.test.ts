@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { deflateSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { axeFindings, useBrowser } from '../../support/browser/browser.js';
-import { servePlayground, writePage } from '../../support/browser/files.js';
+import { axeFindings, useBrowser } from '../../support/browser/browser.ts';
+import { servePlayground, writePage } from '../../support/browser/files.ts';
 
 const open = useBrowser();
 const lessonText = readFileSync(new URL('../../../scenarios/duplicate-900.yaml', import.meta.url), 'utf8');

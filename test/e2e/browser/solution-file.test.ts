@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { axeFindings, useBrowser } from '../../support/browser/browser.js';
-import { readers, Student } from '../../support/browser/challenge.js';
-import { servePlayground } from '../../support/browser/files.js';
-import { cli } from '../../support/cli.js';
+import { axeFindings, useBrowser } from '../../support/browser/browser.ts';
+import { readers, Student } from '../../support/browser/challenge.ts';
+import { servePlayground } from '../../support/browser/files.ts';
+import { cli } from '../../support/cli.ts';
 
 const open = useBrowser();
 

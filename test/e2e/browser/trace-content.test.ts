@@ -2,10 +2,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import { renderHtml } from '../../../src/simulator/report/html/page.js';
-import { axeFindings, phone, useBrowser } from '../../support/browser/browser.js';
-import { tempFolder, traceOf, writePage } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
+import { renderHtml } from '../../../src/simulator/report/html/page.ts';
+import { axeFindings, phone, useBrowser } from '../../support/browser/browser.ts';
+import { tempFolder, traceOf, writePage } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
 
 const open = useBrowser();
 

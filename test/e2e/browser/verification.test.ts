@@ -2,14 +2,14 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import type { Language } from '../../../src/common/model/text.js';
-import { renderVerificationHtml } from '../../../src/verify/report/page/document.js';
-import type { ReportedVerification } from '../../../src/verify/report/verdict.js';
-import { axeFindings, laptop, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
-import { tempFolder } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
-import { ofFile } from '../../support/verify/result-fixtures.js';
-import { hostileRun, hostileText, wholeRun } from '../../support/verify/whole-run.js';
+import type { Language } from '../../../src/common/model/text.ts';
+import { renderVerificationHtml } from '../../../src/verify/report/page/document.ts';
+import type { ReportedVerification } from '../../../src/verify/report/verdict.ts';
+import { axeFindings, laptop, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.ts';
+import { tempFolder } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
+import { ofFile } from '../../support/verify/result-fixtures.ts';
+import { hostileRun, hostileText, wholeRun } from '../../support/verify/whole-run.ts';
 
 const open = useBrowser();
 

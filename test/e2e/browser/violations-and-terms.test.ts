@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { axeFindings, laptop, phone, useBrowser } from '../../support/browser/browser.js';
-import { tempFolder, traceOf, writePage } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
+import { axeFindings, laptop, phone, useBrowser } from '../../support/browser/browser.ts';
+import { tempFolder, traceOf, writePage } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
 
 const open = useBrowser();
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { useBrowser } from '../../support/browser/browser.js';
-import { startOpen } from '../../support/browser/files.js';
+import { useBrowser } from '../../support/browser/browser.ts';
+import { startOpen } from '../../support/browser/files.ts';
 
 const open = useBrowser();
 

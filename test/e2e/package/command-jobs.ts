@@ -2,14 +2,14 @@
 
 import { cpSync } from 'node:fs';
 import { expect } from 'vitest';
-import { gradedLessons, testCases } from '../../../src/simulator/catalog/check-lessons.js';
-import { RUN_FORMATS } from '../../../src/simulator/commands/run/run-flags.js';
-import { pathOf } from '../../compat/stored.js';
-import type { useBrowser } from '../../support/browser/browser.js';
-import { loseReply } from '../../support/browser/small-site.js';
-import { cli } from '../../support/cli.js';
-import { addressIn, clientOf } from '../../support/kafka/served.js';
-import type { User } from '../../support/user.js';
+import { gradedLessons, testCases } from '../../../src/simulator/catalog/check-lessons.ts';
+import { RUN_FORMATS } from '../../../src/simulator/commands/run/run-flags.ts';
+import { pathOf } from '../../compat/stored.ts';
+import type { useBrowser } from '../../support/browser/browser.ts';
+import { loseReply } from '../../support/browser/small-site.ts';
+import { cli } from '../../support/cli.ts';
+import { addressIn, clientOf } from '../../support/kafka/served.ts';
+import type { User } from '../../support/user.ts';
 
 type Job = (user: User, openPage: ReturnType<typeof useBrowser>) => Promise<void>;
 

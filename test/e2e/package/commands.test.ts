@@ -1,9 +1,9 @@
 import { expect, inject, test } from 'vitest';
-import { useBrowser } from '../../support/browser/browser.js';
-import { cli } from '../../support/cli.js';
-import { commandNames } from '../../support/command-names.js';
-import { User } from '../../support/user.js';
-import { commandJobs } from './command-jobs.js';
+import { useBrowser } from '../../support/browser/browser.ts';
+import { cli } from '../../support/cli.ts';
+import { commandNames } from '../../support/command-names.ts';
+import { User } from '../../support/user.ts';
+import { commandJobs } from './command-jobs.ts';
 
 const user = new User(inject('emptyProject'));
 const openPage = useBrowser();

@@ -4,10 +4,10 @@ import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { test } from 'vitest';
-import { inFolder } from '../../support/cli.js';
-import { root } from '../../support/pages.js';
-import { User } from '../../support/user.js';
-import { expectLessonAndSite } from './command-jobs.js';
+import { inFolder } from '../../support/cli.ts';
+import { root } from '../../support/pages.ts';
+import { User } from '../../support/user.ts';
+import { expectLessonAndSite } from './command-jobs.ts';
 
 test('the git URL installs a package that runs a lesson and writes a site', () =>
   inFolder(async (folder) => {

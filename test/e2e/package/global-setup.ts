@@ -2,8 +2,8 @@ import { cp, mkdir, mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
-import { installFlags, pack, runNpm, type Tarball } from '../../support/npm.js';
-import { root } from '../../support/pages.js';
+import { installFlags, pack, runNpm, type Tarball } from '../../support/npm.ts';
+import { root } from '../../support/pages.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {

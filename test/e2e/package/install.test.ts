@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, inject, test } from 'vitest';
-import { inFolder } from '../../support/cli.js';
-import { installFlags } from '../../support/npm.js';
-import { root } from '../../support/pages.js';
-import { User } from '../../support/user.js';
+import { inFolder } from '../../support/cli.ts';
+import { installFlags } from '../../support/npm.ts';
+import { root } from '../../support/pages.ts';
+import { User } from '../../support/user.ts';
 
 const startBroker = `import { startKafka } from 'inbox-sim/servers';
 const kafka = await startKafka();

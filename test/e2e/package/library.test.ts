@@ -4,8 +4,8 @@
 
 import { join } from 'node:path';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
-import { codeBlocks, readText, root } from '../../support/pages.js';
-import { User } from '../../support/user.js';
+import { codeBlocks, readText, root } from '../../support/pages.ts';
+import { User } from '../../support/user.ts';
 
 const user = new User(inject('exampleProject'));
 const examples = codeBlocks(readText('docs/reference/testing/library.md'), 'js');

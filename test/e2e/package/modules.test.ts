@@ -4,9 +4,9 @@
 
 import { cpSync } from 'node:fs';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
-import { installFlags } from '../../support/npm.js';
-import { codeBlocks, readText } from '../../support/pages.js';
-import { User } from '../../support/user.js';
+import { installFlags } from '../../support/npm.ts';
+import { codeBlocks, readText } from '../../support/pages.ts';
+import { User } from '../../support/user.ts';
 
 const commonPackages = 'pg@8.16.3 drizzle-orm@0.44.2 vitest@5';
 const libraries = 'kysely@0.28 knex@3 pg-boss@10 pino@9 winston@3 nanoid@5 uuid@9 kafkajs@2 esbuild@0.28';

@@ -5,8 +5,8 @@
 
 import { join } from 'node:path';
 import { beforeAll, expect, inject, test } from 'vitest';
-import { root } from '../../support/pages.js';
-import { User } from '../../support/user.js';
+import { root } from '../../support/pages.ts';
+import { User } from '../../support/user.ts';
 
 const user = new User(inject('emptyProject')).inFolder('serializers');
 const pathOf = (name: string) => join(root, 'test/support/services', name);

@@ -3,9 +3,9 @@
 // Tests `inbox-sim/servers` and `serve --format json` in the example project, with the tarball installed.
 
 import { beforeAll, describe, expect, inject, test, vi } from 'vitest';
-import { hasListener } from '../../../src/verify/launch/ports.js';
-import { codeBlocks, readText } from '../../support/pages.js';
-import { User } from '../../support/user.js';
+import { hasListener } from '../../../src/verify/launch/ports.ts';
+import { codeBlocks, readText } from '../../support/pages.ts';
+import { User } from '../../support/user.ts';
 
 const user = new User(inject('exampleProject'));
 const guide = codeBlocks(readText('docs/reference/servers/javascript.md'), 'ts');

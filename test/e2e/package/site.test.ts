@@ -2,13 +2,13 @@
 
 import type { Page } from 'playwright-core';
 import { expect, inject, test } from 'vitest';
-import { axeFindings, phone, sidewaysScroll, useBrowser, wide } from '../../support/browser/browser.js';
-import { readers, Student } from '../../support/browser/challenge.js';
-import { serve, traceOf } from '../../support/browser/files.js';
-import { Player } from '../../support/browser/player.js';
-import { courseIds } from '../../support/bundled.js';
-import { User } from '../../support/user.js';
-import { expectLessonAndSite } from './command-jobs.js';
+import { axeFindings, phone, sidewaysScroll, useBrowser, wide } from '../../support/browser/browser.ts';
+import { readers, Student } from '../../support/browser/challenge.ts';
+import { serve, traceOf } from '../../support/browser/files.ts';
+import { Player } from '../../support/browser/player.ts';
+import { courseIds } from '../../support/bundled.ts';
+import { User } from '../../support/user.ts';
+import { expectLessonAndSite } from './command-jobs.ts';
 
 const openPage = useBrowser();
 

@@ -6,14 +6,14 @@ import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 import { globSync } from 'tinyglobby';
 import { describe, expect, inject, test } from 'vitest';
-import { examples, goModuleFiles, serviceFiles } from '../../../src/cli/new/examples.js';
-import { type CliResult, ended } from '../../support/cli.js';
-import { springFiles } from '../../support/examples/spring-files.js';
-import { userEnv } from '../../support/npm.js';
-import { readRelativeLinks } from '../../support/pages.js';
-import { toForwardSlashes } from '../../support/paths.js';
-import { importsOf, isPackage, packageOf } from '../../support/sources/imports.js';
-import { readSources } from '../../support/sources/source.js';
+import { examples, goModuleFiles, serviceFiles } from '../../../src/cli/new/examples.ts';
+import { type CliResult, ended } from '../../support/cli.ts';
+import { springFiles } from '../../support/examples/spring-files.ts';
+import { userEnv } from '../../support/npm.ts';
+import { readRelativeLinks } from '../../support/pages.ts';
+import { toForwardSlashes } from '../../support/paths.ts';
+import { importsOf, isPackage, packageOf } from '../../support/sources/imports.ts';
+import { readSources } from '../../support/sources/source.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 

@@ -1,12 +1,12 @@
 // A smoke test for each template, which runs the commands that `new` prints.
 
 import { expect, inject, test } from 'vitest';
-import type { ExampleName, TemplateName } from '../../../src/cli/new/templates/template.js';
-import { failedComparison } from '../../support/examples/broken-rules.js';
-import { printedCommands, solveHomework } from '../../support/examples/project.js';
-import { codeBlocks, readText } from '../../support/pages.js';
-import { withSlowRows } from '../../support/slow.js';
-import { User } from '../../support/user.js';
+import type { ExampleName, TemplateName } from '../../../src/cli/new/templates/template.ts';
+import { failedComparison } from '../../support/examples/broken-rules.ts';
+import { printedCommands, solveHomework } from '../../support/examples/project.ts';
+import { codeBlocks, readText } from '../../support/pages.ts';
+import { withSlowRows } from '../../support/slow.ts';
+import { User } from '../../support/user.ts';
 
 type Job = (user: User, printed: string) => Promise<void>;
 

@@ -5,11 +5,11 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { parseServiceFile } from '../../../src/verify/api/load-service.js';
-import type { Service } from '../../../src/verify/service-file/service.js';
-import { scheduleFinding } from '../../../src/verify/verdict/symptoms.js';
-import { verdictsOf } from '../../support/verify/shop.js';
-import { timeout, useOwnServer } from './own-server.js';
+import { parseServiceFile } from '../../../src/verify/api/load-service.ts';
+import type { Service } from '../../../src/verify/service-file/service.ts';
+import { scheduleFinding } from '../../../src/verify/verdict/symptoms.ts';
+import { verdictsOf } from '../../support/verify/shop.ts';
+import { timeout, useOwnServer } from './own-server.ts';
 
 const path = fileURLToPath(new URL('../../support/services/avro/service.yaml', import.meta.url));
 

@@ -3,10 +3,10 @@
 // The services in test/support/services/cases/troubled.mjs.
 
 import { describe, expect, test } from 'vitest';
-import type { CannotVerify } from '../../../src/verify/model/setup-error.js';
-import type { Service } from '../../../src/verify/service-file/service.js';
-import { anyCall, caseOf } from '../../support/verify/shop.js';
-import { timeout, useOwnServer } from './own-server.js';
+import type { CannotVerify } from '../../../src/verify/model/setup-error.ts';
+import type { Service } from '../../../src/verify/service-file/service.ts';
+import { anyCall, caseOf } from '../../support/verify/shop.ts';
+import { timeout, useOwnServer } from './own-server.ts';
 
 const deadLetters = { kind: 'topic', name: 'in-dlq' };
 const options = { timeout, tags: ['slow', 'linux'] };

@@ -6,10 +6,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import type { ComparisonSummary } from '../../../src/verify/model/result.js';
-import type { Service } from '../../../src/verify/service-file/service.js';
-import { caseOf } from '../../support/verify/shop.js';
-import { timeout, useOwnServer } from './own-server.js';
+import type { ComparisonSummary } from '../../../src/verify/model/result.ts';
+import type { Service } from '../../../src/verify/service-file/service.ts';
+import { caseOf } from '../../support/verify/shop.ts';
+import { timeout, useOwnServer } from './own-server.ts';
 
 describe('a service', () => {
   const { verdicts, verify } = useOwnServer();

@@ -4,12 +4,12 @@
 
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { parseServiceFile } from '../../../src/verify/api/load-service.js';
-import { buildBugEntry } from '../../../src/verify/report/bug-entry.js';
-import { ReportView } from '../../../src/verify/report/view.js';
-import { groupIntoBugs } from '../../../src/verify/verdict/bugs.js';
-import { ofFile } from '../../support/verify/result-fixtures.js';
-import { timeout, useOwnServer } from './own-server.js';
+import { parseServiceFile } from '../../../src/verify/api/load-service.ts';
+import { buildBugEntry } from '../../../src/verify/report/bug-entry.ts';
+import { ReportView } from '../../../src/verify/report/view.ts';
+import { groupIntoBugs } from '../../../src/verify/verdict/bugs.ts';
+import { ofFile } from '../../support/verify/result-fixtures.ts';
+import { timeout, useOwnServer } from './own-server.ts';
 
 const path = fileURLToPath(new URL('../../support/services/causes/service.yaml', import.meta.url));
 const oneDatabase = { setup: ['./orders.sql', './outbox.sql', './payments.sql'] };

@@ -4,11 +4,11 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
-import type { Service } from '../../../src/verify/service-file/service.js';
-import { startServer } from '../../support/embedded-server.js';
-import { runTestVerification, shop, verdictsOf } from '../../support/verify/shop.js';
-import { timeout } from './own-server.js';
+import { type Databases, openDatabases } from '../../../src/verify/database/databases.ts';
+import type { Service } from '../../../src/verify/service-file/service.ts';
+import { startServer } from '../../support/embedded-server.ts';
+import { runTestVerification, shop, verdictsOf } from '../../support/verify/shop.ts';
+import { timeout } from './own-server.ts';
 
 function relay(words: string): Service {
   const service = shop('outbox', { recoveryTimeout: 3000 });

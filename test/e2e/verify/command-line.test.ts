@@ -2,10 +2,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { inFolder } from '../../support/cli.js';
-import { sharedServer } from '../../support/embedded-server.js';
-import { timeout } from './own-server.js';
-import { runProgram } from './run-program.js';
+import { inFolder } from '../../support/cli.ts';
+import { sharedServer } from '../../support/embedded-server.ts';
+import { timeout } from './own-server.ts';
+import { runProgram } from './run-program.ts';
 
 const shop = fileURLToPath(new URL('../../support/services/shop.mjs', import.meta.url));
 const records = '{"id":"e1","product":"tea","amount":2}\n';

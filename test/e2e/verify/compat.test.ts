@@ -4,11 +4,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { pathOf, stored } from '../../compat/stored.js';
-import { missingPaths } from '../../compat/typed-paths.js';
-import { inFolder, plain } from '../../support/cli.js';
-import { timeout } from './own-server.js';
-import { runProgram } from './run-program.js';
+import { pathOf, stored } from '../../compat/stored.ts';
+import { missingPaths } from '../../compat/typed-paths.ts';
+import { inFolder, plain } from '../../support/cli.ts';
+import { timeout } from './own-server.ts';
+import { runProgram } from './run-program.ts';
 
 describe.concurrent('the JSON of verify', { tags: 'posix' }, () => {
   for (const [name, mode, schedule, exitCode] of [

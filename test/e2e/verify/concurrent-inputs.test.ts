@@ -4,9 +4,9 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { verdictsOf } from '../../support/verify/shop.js';
-import { timeout, useOwnServer } from './own-server.js';
-import { pairedService, patient, records, requests } from './service-pairs.js';
+import { verdictsOf } from '../../support/verify/shop.ts';
+import { timeout, useOwnServer } from './own-server.ts';
+import { pairedService, patient, records, requests } from './service-pairs.ts';
 
 describe('a busy service', { tags: 'slow' }, () => {
   const { verdicts, verify } = useOwnServer();

@@ -3,8 +3,8 @@
 // Buggy consumers that only a busy schedule catches, and their fixed versions.
 
 import { describe, expect, test } from 'vitest';
-import { timeout, useOwnServer } from './own-server.js';
-import { pairedService, patient, records, testServicePairs } from './service-pairs.js';
+import { timeout, useOwnServer } from './own-server.ts';
+import { pairedService, patient, records, testServicePairs } from './service-pairs.ts';
 
 describe('a busy consumer', () => {
   const { verdicts } = useOwnServer();

@@ -3,13 +3,13 @@
 // Services whose dependencies say "not now" or "never", or answer too late, and services that get unusual records.
 
 import { describe, expect, test } from 'vitest';
-import { firstFaultPoint } from '../../../src/verify/model/schedule.js';
-import { isLowPriority } from '../../../src/verify/plan/selection.js';
-import type { Input, Service } from '../../../src/verify/service-file/service.js';
-import { outcomeName } from '../../../src/verify/verdict/severity.js';
-import { shop } from '../../support/verify/shop.js';
-import { timeout, useOwnServer } from './own-server.js';
-import { pairedService, patient, records, requests } from './service-pairs.js';
+import { firstFaultPoint } from '../../../src/verify/model/schedule.ts';
+import { isLowPriority } from '../../../src/verify/plan/selection.ts';
+import type { Input, Service } from '../../../src/verify/service-file/service.ts';
+import { outcomeName } from '../../../src/verify/verdict/severity.ts';
+import { shop } from '../../support/verify/shop.ts';
+import { timeout, useOwnServer } from './own-server.ts';
+import { pairedService, patient, records, requests } from './service-pairs.ts';
 
 const { env, stubs } = shop('call-');
 const withPeer = { env, stubs };

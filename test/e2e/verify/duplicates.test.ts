@@ -3,8 +3,8 @@
 // The services in test/support/services/cases that duplicate their side effects.
 
 import { describe, expect, test } from 'vitest';
-import { caseOf } from '../../support/verify/shop.js';
-import { timeout, useOwnServer } from './own-server.js';
+import { caseOf } from '../../support/verify/shop.ts';
+import { timeout, useOwnServer } from './own-server.ts';
 
 describe('a service', () => {
   const { verdicts } = useOwnServer();

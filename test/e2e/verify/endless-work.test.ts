@@ -4,9 +4,9 @@
 // Services whose bug shows only after a long time.
 
 import { describe, expect, test } from 'vitest';
-import type { CannotVerify } from '../../../src/verify/model/setup-error.js';
-import { timeout, useOwnServer } from './own-server.js';
-import { pairedService, patient, requests, testServicePairs } from './service-pairs.js';
+import type { CannotVerify } from '../../../src/verify/model/setup-error.ts';
+import { timeout, useOwnServer } from './own-server.ts';
+import { pairedService, patient, requests, testServicePairs } from './service-pairs.ts';
 
 describe.concurrent('a long downtime', { timeout }, () => {
   const { verdicts, verify } = useOwnServer();

@@ -3,8 +3,8 @@
 // Buggy endpoints and relays that only a busy schedule catches, and their fixed versions.
 
 import { describe, expect, test } from 'vitest';
-import { timeout, useOwnServer } from './own-server.js';
-import { pairedService, patient, requests, testServicePairs } from './service-pairs.js';
+import { timeout, useOwnServer } from './own-server.ts';
+import { pairedService, patient, requests, testServicePairs } from './service-pairs.ts';
 
 describe('a busy service with requests', { tags: 'slow' }, () => {
   const { verdicts } = useOwnServer();

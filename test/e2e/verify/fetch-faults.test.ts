@@ -3,10 +3,10 @@
 // Consumers that fail after a fetch error, after retention or in a long backlog.
 
 import { describe, expect, test } from 'vitest';
-import type { SendInput, Service } from '../../../src/verify/service-file/service.js';
-import { withSlowRows } from '../../support/slow.js';
-import { timeout, useOwnServer } from './own-server.js';
-import { pairedService, patient, records } from './service-pairs.js';
+import type { SendInput, Service } from '../../../src/verify/service-file/service.ts';
+import { withSlowRows } from '../../support/slow.ts';
+import { timeout, useOwnServer } from './own-server.ts';
+import { pairedService, patient, records } from './service-pairs.ts';
 
 function reader(mode: string, id = 'e2-${n}'): Service {
   const [first, second] = records as [SendInput, SendInput];

@@ -3,11 +3,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { cli, inFolder } from '../../support/cli.js';
-import { sharedServer } from '../../support/embedded-server.js';
-import { codeBlocks, proseOf, readText, root } from '../../support/pages.js';
-import { timeout } from './own-server.js';
-import { runProgram } from './run-program.js';
+import { cli, inFolder } from '../../support/cli.ts';
+import { sharedServer } from '../../support/embedded-server.ts';
+import { codeBlocks, proseOf, readText, root } from '../../support/pages.ts';
+import { timeout } from './own-server.ts';
+import { runProgram } from './run-program.ts';
 
 const pages = { en: readText('docs/guide/08-verify.md'), ru: readText('docs/ru/guide/08-verify.md') };
 

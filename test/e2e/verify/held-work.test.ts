@@ -3,10 +3,10 @@
 // Services that mishandle later inputs while an earlier one is held or parked, and their fixed versions.
 
 import { describe, expect, test } from 'vitest';
-import type { Input, Service } from '../../../src/verify/service-file/service.js';
-import { request, shop } from '../../support/verify/shop.js';
-import { timeout, useOwnServer } from './own-server.js';
-import { pairedService, patient, records, requests } from './service-pairs.js';
+import type { Input, Service } from '../../../src/verify/service-file/service.ts';
+import { request, shop } from '../../support/verify/shop.ts';
+import { timeout, useOwnServer } from './own-server.ts';
+import { pairedService, patient, records, requests } from './service-pairs.ts';
 
 const { env, stubs } = shop('call-');
 const withPeer = { env, stubs };

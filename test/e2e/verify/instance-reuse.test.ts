@@ -3,11 +3,11 @@
 // A schedule must have the same outcome on a reused instance as after a fresh start.
 
 import { beforeAll, describe, expect, test } from 'vitest';
-import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
-import type { Service } from '../../../src/verify/service-file/service.js';
-import { startServer } from '../../support/embedded-server.js';
-import { runTestVerification, shop, verdictsOf } from '../../support/verify/shop.js';
-import { timeout } from './own-server.js';
+import { type Databases, openDatabases } from '../../../src/verify/database/databases.ts';
+import type { Service } from '../../../src/verify/service-file/service.ts';
+import { startServer } from '../../support/embedded-server.ts';
+import { runTestVerification, shop, verdictsOf } from '../../support/verify/shop.ts';
+import { timeout } from './own-server.ts';
 
 describe('on a reused instance', { tags: 'slow' }, () => {
   let databases: Databases;

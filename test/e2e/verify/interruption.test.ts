@@ -7,9 +7,9 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test, vi } from 'vitest';
-import { bin, ended, inFolder } from '../../support/cli.js';
-import { sharedServer, startServer } from '../../support/embedded-server.js';
-import { timeout } from './own-server.js';
+import { bin, ended, inFolder } from '../../support/cli.ts';
+import { sharedServer, startServer } from '../../support/embedded-server.ts';
+import { timeout } from './own-server.ts';
 
 const shop = `"${process.execPath}" "${fileURLToPath(new URL('../../support/services/shop.mjs', import.meta.url))}"`;
 

@@ -1,9 +1,9 @@
 // @module-tag posix
 
 import { describe, expect, test } from 'vitest';
-import type { Service } from '../../../src/verify/service-file/service.js';
-import { request, shop, verdictsOf } from '../../support/verify/shop.js';
-import { timeout, useOwnServer } from './own-server.js';
+import type { Service } from '../../../src/verify/service-file/service.ts';
+import { request, shop, verdictsOf } from '../../support/verify/shop.ts';
+import { timeout, useOwnServer } from './own-server.ts';
 
 const text = `CREATE TABLE orders (customer text PRIMARY KEY, paid boolean DEFAULT false);
   CREATE TABLE jobs (id serial PRIMARY KEY, task text, args jsonb, status text DEFAULT 'new');

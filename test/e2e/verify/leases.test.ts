@@ -1,8 +1,8 @@
 // @module-tag posix
 
 import { describe, expect, test } from 'vitest';
-import { request, shop } from '../../support/verify/shop.js';
-import { timeout, useOwnServer } from './own-server.js';
+import { request, shop } from '../../support/verify/shop.ts';
+import { timeout, useOwnServer } from './own-server.ts';
 
 const columns = ['outbox.claimed_at'];
 

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ServiceError, verifyService } from 'inbox-sim';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { inFolder } from '../../support/cli.js';
-import { sharedServer } from '../../support/embedded-server.js';
-import { runWatched } from '../../support/watched-process.js';
-import { writeFiles } from '../../support/write-files.js';
-import { timeout } from './own-server.js';
+import { inFolder } from '../../support/cli.ts';
+import { sharedServer } from '../../support/embedded-server.ts';
+import { runWatched } from '../../support/watched-process.ts';
+import { writeFiles } from '../../support/write-files.ts';
+import { timeout } from './own-server.ts';
 
 const shop = fileURLToPath(new URL('../../support/services/shop.mjs', import.meta.url));
 /** The unused last argument lets `runWatched` find the process. */

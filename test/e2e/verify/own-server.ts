@@ -1,9 +1,9 @@
 import { beforeAll } from 'vitest';
-import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
-import type { PipelineOptions } from '../../../src/verify/model/result.js';
-import type { Service } from '../../../src/verify/service-file/service.js';
-import { startServer } from '../../support/embedded-server.js';
-import { runTestVerification, testBudget, verdictsOf } from '../../support/verify/shop.js';
+import { type Databases, openDatabases } from '../../../src/verify/database/databases.ts';
+import type { PipelineOptions } from '../../../src/verify/model/result.ts';
+import type { Service } from '../../../src/verify/service-file/service.ts';
+import { startServer } from '../../support/embedded-server.ts';
+import { runTestVerification, testBudget, verdictsOf } from '../../support/verify/shop.ts';
 
 /** The budget runs out first, so that the failure shows how far the verification got. */
 export const timeout = testBudget + 120_000;

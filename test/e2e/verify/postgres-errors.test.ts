@@ -3,10 +3,10 @@
 // End-to-end verification of services that depend on details of PostgreSQL behavior.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
-import { sharedServer } from '../../support/embedded-server.js';
-import { runTestVerification, shop, verdictsOf } from '../../support/verify/shop.js';
-import { timeout } from './own-server.js';
+import { type Databases, openDatabases } from '../../../src/verify/database/databases.ts';
+import { sharedServer } from '../../support/embedded-server.ts';
+import { runTestVerification, shop, verdictsOf } from '../../support/verify/shop.ts';
+import { timeout } from './own-server.ts';
 
 describe('with PostgreSQL', () => {
   let databases: Databases;

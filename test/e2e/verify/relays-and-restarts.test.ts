@@ -3,8 +3,8 @@
 // Services in test/support/services/cases that need a dedicated outcome or special handling.
 
 import { describe, expect, test } from 'vitest';
-import { caseOf, verdictsOf } from '../../support/verify/shop.js';
-import { timeout, useOwnServer } from './own-server.js';
+import { caseOf, verdictsOf } from '../../support/verify/shop.ts';
+import { timeout, useOwnServer } from './own-server.ts';
 
 describe('a service', { tags: 'slow' }, () => {
   const { verdicts, verify } = useOwnServer();

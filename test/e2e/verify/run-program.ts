@@ -1,6 +1,6 @@
 import type { SpawnOptions } from 'node:child_process';
-import { type CliResult, program } from '../../support/cli.js';
-import { testBudget } from '../../support/verify/shop.js';
+import { type CliResult, program } from '../../support/cli.ts';
+import { testBudget } from '../../support/verify/shop.ts';
 
 /** Like `program`, but kills a command that hangs and fails with its output, which a test timeout would not show. */
 export async function runProgram(args: readonly string[], options: SpawnOptions): Promise<CliResult> {

@@ -2,8 +2,8 @@
 
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { parseServiceFile } from '../../../src/verify/api/load-service.js';
-import { timeout, useOwnServer } from './own-server.js';
+import { parseServiceFile } from '../../../src/verify/api/load-service.ts';
+import { timeout, useOwnServer } from './own-server.ts';
 
 const path = fileURLToPath(new URL('service.yaml', import.meta.url));
 const shop = fileURLToPath(new URL('../../support/services/shop.mjs', import.meta.url));

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, type TestOptions, test } from 'vitest';
-import type { Input, Service } from '../../../src/verify/service-file/service.js';
-import { record, request, shop } from '../../support/verify/shop.js';
-import type { useOwnServer } from './own-server.js';
+import type { Input, Service } from '../../../src/verify/service-file/service.ts';
+import { record, request, shop } from '../../support/verify/shop.ts';
+import type { useOwnServer } from './own-server.ts';
 
 export const patient = { recoveryTimeout: 3000 };
 

@@ -7,12 +7,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
-import type { Input } from '../../../src/verify/service-file/service.js';
-import { sharedServer } from '../../support/embedded-server.js';
-import { withSlowRows } from '../../support/slow.js';
-import { record, runTestVerification, shop, verdictsOf } from '../../support/verify/shop.js';
-import { timeout } from './own-server.js';
+import { type Databases, openDatabases } from '../../../src/verify/database/databases.ts';
+import type { Input } from '../../../src/verify/service-file/service.ts';
+import { sharedServer } from '../../support/embedded-server.ts';
+import { withSlowRows } from '../../support/slow.ts';
+import { record, runTestVerification, shop, verdictsOf } from '../../support/verify/shop.ts';
+import { timeout } from './own-server.ts';
 
 let databases: Databases;
 beforeAll(async () => {

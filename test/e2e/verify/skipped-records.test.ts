@@ -3,11 +3,11 @@
 // A consumer that resumes past a record, and the correct designs that look similar.
 
 import { describe, expect, test } from 'vitest';
-import type { Schedule } from '../../../src/verify/model/schedule.js';
-import type { Service } from '../../../src/verify/service-file/service.js';
-import { verdictsOf } from '../../support/verify/shop.js';
-import { timeout, useOwnServer } from './own-server.js';
-import { pairedService, patient, records } from './service-pairs.js';
+import type { Schedule } from '../../../src/verify/model/schedule.ts';
+import type { Service } from '../../../src/verify/service-file/service.ts';
+import { verdictsOf } from '../../support/verify/shop.ts';
+import { timeout, useOwnServer } from './own-server.ts';
+import { pairedService, patient, records } from './service-pairs.ts';
 
 const text = `
   CREATE TABLE receipts (id text PRIMARY KEY, amount int);

@@ -3,11 +3,11 @@
 // Each service pauses where a busy machine could delay it. The pause must not change the verdict.
 
 import { describe, expect, test, vi } from 'vitest';
-import type { PipelineOptions } from '../../../src/verify/model/result.js';
-import { firstFaultPoint } from '../../../src/verify/model/schedule.js';
-import { shop } from '../../support/verify/shop.js';
-import { timeout, useOwnServer } from './own-server.js';
-import { pairedService, requests, testServicePairs } from './service-pairs.js';
+import type { PipelineOptions } from '../../../src/verify/model/result.ts';
+import { firstFaultPoint } from '../../../src/verify/model/schedule.ts';
+import { shop } from '../../support/verify/shop.ts';
+import { timeout, useOwnServer } from './own-server.ts';
+import { pairedService, requests, testServicePairs } from './service-pairs.ts';
 
 describe.concurrent('a slow service', { tags: 'slow', timeout }, () => {
   const { verdicts, verify } = useOwnServer();

@@ -3,10 +3,10 @@
 // Services whose design verify does not recognize, and stress schedules.
 
 import { describe, expect, test } from 'vitest';
-import { replayId } from '../../../src/verify/model/schedule.js';
-import { verdictsOf } from '../../support/verify/shop.js';
-import { useOwnServer } from './own-server.js';
-import { pairedService, patient, records, requests } from './service-pairs.js';
+import { replayId } from '../../../src/verify/model/schedule.ts';
+import { verdictsOf } from '../../support/verify/shop.ts';
+import { useOwnServer } from './own-server.ts';
+import { pairedService, patient, records, requests } from './service-pairs.ts';
 
 const timeout = 480_000;
 

@@ -3,10 +3,10 @@ import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, statSync, syml
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { bundledText, courseIds } from '../../support/bundled.js';
-import { bin, cli, ended, inFolder, program, shell } from '../../support/cli.js';
-import { smallWorld } from '../../support/play.js';
-import { withPosixRows } from '../../support/tagged-rows.js';
+import { bundledText, courseIds } from '../../support/bundled.ts';
+import { bin, cli, ended, inFolder, program, shell } from '../../support/cli.ts';
+import { smallWorld } from '../../support/play.ts';
+import { withPosixRows } from '../../support/tagged-rows.ts';
 
 const transcript = (name: string) =>
   readFileSync(new URL(`../simulator/report/transcripts/${name}`, import.meta.url), 'utf8');

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { createCommandLine } from '../../../src/cli/program.js';
-import { LANGUAGES } from '../../../src/common/model/text.js';
-import { cli } from '../../support/cli.js';
+import { createCommandLine } from '../../../src/cli/program.ts';
+import { LANGUAGES } from '../../../src/common/model/text.ts';
+import { cli } from '../../support/cli.ts';
 
 const commands = createCommandLine(() => {}).commands.map((command) => [command.name()]);
 const cyrillic = /\p{sc=Cyrillic}/u;

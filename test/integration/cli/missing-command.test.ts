@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { cli, inFolder } from '../../support/cli.js';
-import { writeFiles } from '../../support/write-files.js';
+import { cli, inFolder } from '../../support/cli.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 const files = {
   'own.yaml': 'id: my-lesson\nsteps: [{ say: Hello }]\n',

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type CliOptions, type CliResult, cli, inFolder, program } from '../../support/cli.js';
-import { withSlowRows } from '../../support/slow.js';
+import { type CliOptions, type CliResult, cli, inFolder, program } from '../../support/cli.ts';
+import { withSlowRows } from '../../support/slow.ts';
 
 /** The output of a command and the files that it creates. */
 async function outcome(run: (options: CliOptions) => Promise<CliResult>): Promise<unknown> {

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { bin, type CliResult, ended, inFolder, script } from '../../support/cli.js';
+import { bin, type CliResult, ended, inFolder, script } from '../../support/cli.ts';
 
 /** The beginning of a scenario without a database, which has a warning. */
 const head = `id: busy

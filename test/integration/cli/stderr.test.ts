@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { writeStderr } from '../../../src/cli/stderr.js';
-import { launchCommand } from '../../../src/common/api/launcher.js';
+import { writeStderr } from '../../../src/cli/stderr.ts';
+import { launchCommand } from '../../../src/common/api/launcher.ts';
 
 function print(text: string, isTTY = true): string[] {
   const write = vi.fn();

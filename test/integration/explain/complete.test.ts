@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { isPair, isScalar, isSeq, parseDocument, type Scalar, visit } from 'yaml';
-import type { Language } from '../../../src/common/model/text.js';
-import { complete } from '../../../src/explain/completion/complete.js';
-import { catalog } from '../../../src/simulator/catalog/catalog.js';
-import { readScenario } from '../../../src/simulator/load/scenario-files.js';
+import type { Language } from '../../../src/common/model/text.ts';
+import { complete } from '../../../src/explain/completion/complete.ts';
+import { catalog } from '../../../src/simulator/catalog/catalog.ts';
+import { readScenario } from '../../../src/simulator/load/scenario-files.ts';
 
 const setup = `
 databases:

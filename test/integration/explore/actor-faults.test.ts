@@ -1,19 +1,19 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { assertDefined } from '../../../src/common/base/assert.js';
-import { FAULT_KINDS, type FaultKind } from '../../../src/common/model/fault.js';
-import type { Exploration } from '../../../src/explore/exploration.js';
-import { prepareSetup } from '../../../src/explore/free-run/setup.js';
-import { exploreWordings } from '../../../src/explore/messages/explore-wordings.js';
-import { applyReplayToken, encodeReplayToken } from '../../../src/explore/replay.js';
-import { buildMatrix } from '../../../src/explore/report/matrix.js';
-import { verdictText } from '../../../src/explore/report/summary.js';
-import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
-import { runBranch } from '../../../src/simulator/engine/run.js';
-import { consumer, outbox, steps } from '../../support/actor-services.js';
-import { bundledText } from '../../support/bundled.js';
-import { explored } from '../../support/explore.js';
-import { loadValidScenario } from '../../support/play.js';
-import { openServer } from '../../support/server.js';
+import { assertDefined } from '../../../src/common/base/assert.ts';
+import { FAULT_KINDS, type FaultKind } from '../../../src/common/model/fault.ts';
+import type { Exploration } from '../../../src/explore/exploration.ts';
+import { prepareSetup } from '../../../src/explore/free-run/setup.ts';
+import { exploreWordings } from '../../../src/explore/messages/explore-wordings.ts';
+import { applyReplayToken, encodeReplayToken } from '../../../src/explore/replay.ts';
+import { buildMatrix } from '../../../src/explore/report/matrix.ts';
+import { verdictText } from '../../../src/explore/report/summary.ts';
+import type { DatabaseServer } from '../../../src/servers/postgres/database.ts';
+import { runBranch } from '../../../src/simulator/engine/run.ts';
+import { consumer, outbox, steps } from '../../support/actor-services.ts';
+import { bundledText } from '../../support/bundled.ts';
+import { explored } from '../../support/explore.ts';
+import { loadValidScenario } from '../../support/play.ts';
+import { openServer } from '../../support/server.ts';
 
 let server: DatabaseServer;
 beforeAll(() => {

@@ -1,15 +1,15 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { applyReplayToken, encodeReplayToken } from '../../../src/explore/replay.js';
-import { exploreStateless } from '../../../src/explore/stateless/explore-stateless.js';
-import { canDeferCommit } from '../../../src/simulator/engine/operations/autocommit-writes.js';
-import { runBranch } from '../../../src/simulator/engine/run.js';
-import { eventsOf } from '../../../src/simulator/trace/steps.js';
-import { actorRace, handlerRace, insertUnlessStored } from '../../support/autocommit.js';
-import { explored, historyWorld } from '../../support/explore.js';
-import { fakeProgram } from '../../support/fake-program.js';
-import { wrong } from '../../support/graded-handlers.js';
-import { loadValidScenario } from '../../support/play.js';
-import { openServer } from '../../support/server.js';
+import { applyReplayToken, encodeReplayToken } from '../../../src/explore/replay.ts';
+import { exploreStateless } from '../../../src/explore/stateless/explore-stateless.ts';
+import { canDeferCommit } from '../../../src/simulator/engine/operations/autocommit-writes.ts';
+import { runBranch } from '../../../src/simulator/engine/run.ts';
+import { eventsOf } from '../../../src/simulator/trace/steps.ts';
+import { actorRace, handlerRace, insertUnlessStored } from '../../support/autocommit.ts';
+import { explored, historyWorld } from '../../support/explore.ts';
+import { fakeProgram } from '../../support/fake-program.ts';
+import { wrong } from '../../support/graded-handlers.ts';
+import { loadValidScenario } from '../../support/play.ts';
+import { openServer } from '../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { defaultFaults } from '../../../src/common/model/fault.js';
-import type { Exploration } from '../../../src/explore/exploration.js';
-import type { FaultBound } from '../../../src/explore/search/bound.js';
-import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
-import { programs } from '../../../src/simulator/programs/registry.js';
-import { stepText } from '../../../src/simulator/report/listing/step-text.js';
-import { bundledText } from '../../support/bundled.js';
-import { explored } from '../../support/explore.js';
-import { openServer } from '../../support/server.js';
-import { withSlowRows } from '../../support/slow.js';
+import { defaultFaults } from '../../../src/common/model/fault.ts';
+import type { Exploration } from '../../../src/explore/exploration.ts';
+import type { FaultBound } from '../../../src/explore/search/bound.ts';
+import type { DatabaseServer } from '../../../src/servers/postgres/database.ts';
+import { programs } from '../../../src/simulator/programs/registry.ts';
+import { stepText } from '../../../src/simulator/report/listing/step-text.ts';
+import { bundledText } from '../../support/bundled.ts';
+import { explored } from '../../support/explore.ts';
+import { openServer } from '../../support/server.ts';
+import { withSlowRows } from '../../support/slow.ts';
 
 let server: DatabaseServer;
 beforeAll(() => {

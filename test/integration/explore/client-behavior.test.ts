@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { FAULT_KINDS, type SearchFault } from '../../../src/common/model/fault.js';
-import { applyReplayToken, encodeReplayToken } from '../../../src/explore/replay.js';
-import { CachingServer } from '../../../src/explore/reply-cache/caching-server.js';
-import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
-import { eventsOf } from '../../../src/simulator/trace/steps.js';
-import { handlerWith, producerWith, relayWith } from '../../support/client-scenarios.js';
-import { explored as exploredGraph, naively } from '../../support/exhaustive.js';
-import { explored } from '../../support/explore.js';
-import { loadValidScenario, operationLines, play } from '../../support/play.js';
-import { openServer } from '../../support/server.js';
+import { FAULT_KINDS, type SearchFault } from '../../../src/common/model/fault.ts';
+import { applyReplayToken, encodeReplayToken } from '../../../src/explore/replay.ts';
+import { CachingServer } from '../../../src/explore/reply-cache/caching-server.ts';
+import type { DatabaseServer } from '../../../src/servers/postgres/database.ts';
+import { eventsOf } from '../../../src/simulator/trace/steps.ts';
+import { handlerWith, producerWith, relayWith } from '../../support/client-scenarios.ts';
+import { explored as exploredGraph, naively } from '../../support/exhaustive.ts';
+import { explored } from '../../support/explore.ts';
+import { loadValidScenario, operationLines, play } from '../../support/play.ts';
+import { openServer } from '../../support/server.ts';
 
 let server: DatabaseServer;
 beforeAll(() => {

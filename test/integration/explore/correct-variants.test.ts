@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { FAULT_KINDS } from '../../../src/common/model/fault.js';
-import type { FaultBound } from '../../../src/explore/search/bound.js';
-import type { ScheduleCount } from '../../../src/explore/search/state-graph.js';
-import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
-import { inlinePrograms } from '../../../src/simulator/programs/inline/programs.js';
-import { programs } from '../../../src/simulator/programs/registry.js';
-import { explored } from '../../support/explore.js';
-import { openServer } from '../../support/server.js';
-import { withSlowRows } from '../../support/slow.js';
+import { FAULT_KINDS } from '../../../src/common/model/fault.ts';
+import type { FaultBound } from '../../../src/explore/search/bound.ts';
+import type { ScheduleCount } from '../../../src/explore/search/state-graph.ts';
+import type { DatabaseServer } from '../../../src/servers/postgres/database.ts';
+import { inlinePrograms } from '../../../src/simulator/programs/inline/programs.ts';
+import { programs } from '../../../src/simulator/programs/registry.ts';
+import { explored } from '../../support/explore.ts';
+import { openServer } from '../../support/server.ts';
+import { withSlowRows } from '../../support/slow.ts';
 
 let server: DatabaseServer;
 beforeAll(() => {

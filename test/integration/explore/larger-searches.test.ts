@@ -2,13 +2,13 @@
 // nothing.
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../src/common/base/random.js';
-import { mutateCode } from '../../../src/course/challenge/mutants/mutations.js';
-import { type ExploreOptions, exploreScenario, type Handler, ScenarioError } from '../../../src/index.js';
-import { serviceFile, serviceNames } from '../../support/entries/services.js';
-import { designs } from '../../support/modules/designs.js';
-import { search, violated } from '../../support/modules/scenarios.js';
-import { withWorkersAhead } from '../../support/modules/workers.js';
+import { seededRandom } from '../../../src/common/base/random.ts';
+import { mutateCode } from '../../../src/course/challenge/mutants/mutations.ts';
+import { type ExploreOptions, exploreScenario, type Handler, ScenarioError } from '../../../src/index.ts';
+import { serviceFile, serviceNames } from '../../support/entries/services.ts';
+import { designs } from '../../support/modules/designs.ts';
+import { search, violated } from '../../support/modules/scenarios.ts';
+import { withWorkersAhead } from '../../support/modules/workers.ts';
 
 const insert = 'INSERT INTO stored VALUES (:event_id) ON CONFLICT DO NOTHING';
 

@@ -1,16 +1,16 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { defaultFaults } from '../../../src/common/model/fault.js';
-import type { Exploration, Progress } from '../../../src/explore/exploration.js';
-import { evaluateExploration } from '../../../src/explore/report/verdict.js';
-import type { FaultBound } from '../../../src/explore/search/bound.js';
-import { createSeededChooser } from '../../../src/explore/search/seeded-chooser.js';
-import { exploreStateless } from '../../../src/explore/stateless/explore-stateless.js';
-import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
-import { stepText } from '../../../src/simulator/report/listing/step-text.js';
-import { explored } from '../../support/explore.js';
-import { loadValidScenario } from '../../support/play.js';
-import { openServer } from '../../support/server.js';
-import { withSlowRows } from '../../support/slow.js';
+import { defaultFaults } from '../../../src/common/model/fault.ts';
+import type { Exploration, Progress } from '../../../src/explore/exploration.ts';
+import { evaluateExploration } from '../../../src/explore/report/verdict.ts';
+import type { FaultBound } from '../../../src/explore/search/bound.ts';
+import { createSeededChooser } from '../../../src/explore/search/seeded-chooser.ts';
+import { exploreStateless } from '../../../src/explore/stateless/explore-stateless.ts';
+import type { DatabaseServer } from '../../../src/servers/postgres/database.ts';
+import { stepText } from '../../../src/simulator/report/listing/step-text.ts';
+import { explored } from '../../support/explore.ts';
+import { loadValidScenario } from '../../support/play.ts';
+import { openServer } from '../../support/server.ts';
+import { withSlowRows } from '../../support/slow.ts';
 import {
   autoCommit,
   clean,
@@ -24,7 +24,7 @@ import {
   takeOne,
   takeOneOrGoOn,
   zombie,
-} from '../../support/timed-scenarios.js';
+} from '../../support/timed-scenarios.ts';
 
 let server: DatabaseServer;
 beforeAll(() => {

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { cli } from '../../support/cli.js';
-import { withSlowRows } from '../../support/slow.js';
+import { cli } from '../../support/cli.ts';
+import { withSlowRows } from '../../support/slow.ts';
 
 const relay = fileURLToPath(new URL('xid8-relay.yaml', import.meta.url));
 

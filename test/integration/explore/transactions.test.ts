@@ -1,8 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
-import { FAULT_KINDS } from '../../../src/common/model/fault.js';
-import type { FaultBound } from '../../../src/explore/search/bound.js';
-import { bundledText } from '../../support/bundled.js';
-import { explored } from '../../support/explore.js';
+import { FAULT_KINDS } from '../../../src/common/model/fault.ts';
+import type { FaultBound } from '../../../src/explore/search/bound.ts';
+import { bundledText } from '../../support/bundled.ts';
+import { explored } from '../../support/explore.ts';
 import {
   copiedOnce,
   copySteps,
@@ -10,9 +10,9 @@ import {
   kafkaWorld,
   produce,
   rightCopier,
-} from '../../support/kafka-services.js';
-import { openServer } from '../../support/server.js';
-import { withSlowRows } from '../../support/slow.js';
+} from '../../support/kafka-services.ts';
+import { openServer } from '../../support/server.ts';
+import { withSlowRows } from '../../support/slow.ts';
 
 const server = openServer({ limits: { scenarioMilliseconds: 3_600_000 } });
 afterAll(() => server.close());

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exploreScenario } from '../../../src/index.js';
+import { exploreScenario } from '../../../src/index.ts';
 
 const insert = 'INSERT INTO payments VALUES (:id) ON CONFLICT DO NOTHING';
 

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import type { Poller } from '../../../src/index.js';
-import { held, search, violated } from '../../support/modules/scenarios.js';
-import { openOutbox, relayScenario } from './pollers.js';
+import type { Poller } from '../../../src/index.ts';
+import { held, search, violated } from '../../support/modules/scenarios.ts';
+import { openOutbox, relayScenario } from './pollers.ts';
 
 describe('a poller that never sleeps', { tags: 'slow' }, () => {
   const searchRelay = (relay: Poller) => search(relayScenario, { relay }, { faults: ['lost-reply'] });

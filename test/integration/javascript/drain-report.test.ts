@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exploreScenario, type Handler } from '../../../src/index.js';
+import { exploreScenario, type Handler } from '../../../src/index.ts';
 
 const yaml = `
 id: restart

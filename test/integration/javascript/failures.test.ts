@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
 import { expect, test } from 'vitest';
-import { exploreScenario, type Handler, type ProgramContext, runScenario, ScenarioError } from '../../../src/index.js';
-import { charges } from '../../support/modules/scenarios.js';
+import { exploreScenario, type Handler, type ProgramContext, runScenario, ScenarioError } from '../../../src/index.ts';
+import { charges } from '../../support/modules/scenarios.ts';
 
 const addSql = 'UPDATE accounts SET balance = balance + 1';
 const savedTimeout = setTimeout;

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { locateFunction } from '../../../src/javascript/inspection/function-source.js';
+import { locateFunction } from '../../../src/javascript/inspection/function-source.ts';
 
 test('a function is located in the file that defines it', () => {
   const own = () => {};

@@ -13,10 +13,10 @@ import tls from 'node:tls';
 import { promisify } from 'node:util';
 import threads from 'node:worker_threads';
 import { expect, test } from 'vitest';
-import { type Handler, runScenario } from '../../../src/index.js';
-import { guards } from '../../../src/javascript/sandbox/guards.js';
-import { inFolder } from '../../support/cli.js';
-import { charges } from '../../support/modules/scenarios.js';
+import { type Handler, runScenario } from '../../../src/index.ts';
+import { guards } from '../../../src/javascript/sandbox/guards.ts';
+import { inFolder } from '../../support/cli.ts';
+import { charges } from '../../support/modules/scenarios.ts';
 
 /** Saves the real functions, as a package does at import. The guards of an earlier test may still be in place. */
 function save<Exports extends object>(exports: Exports): Exports {

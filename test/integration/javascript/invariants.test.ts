@@ -9,8 +9,8 @@ import {
   type Poller,
   type ProgramContext,
   runScenario,
-} from '../../../src/index.js';
-import { held, search, violated } from '../../support/modules/scenarios.js';
+} from '../../../src/index.ts';
+import { held, search, violated } from '../../support/modules/scenarios.ts';
 
 const createScenario = (invariants: string) => `
 id: sink

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type pg from 'pg';
 import { describe, expect, test } from 'vitest';
-import { exploreScenario, type Poller, runScenario } from '../../../src/index.js';
-import { jobs, search, violated } from '../../support/modules/scenarios.js';
-import { withSlowRows } from '../../support/slow.js';
+import { exploreScenario, type Poller, runScenario } from '../../../src/index.ts';
+import { jobs, search, violated } from '../../support/modules/scenarios.ts';
+import { withSlowRows } from '../../support/slow.ts';
 
 const lease = "locked_until = now() + interval '30 seconds'";
 const claimSql = `UPDATE jobs SET ${lease} WHERE NOT done AND (locked_until IS NULL OR locked_until < now())`;

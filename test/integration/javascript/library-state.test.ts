@@ -1,10 +1,10 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Handler } from '../../../src/index.js';
-import { inFolder } from '../../support/cli.js';
-import { held, search, violated } from '../../support/modules/scenarios.js';
-import { writeFiles } from '../../support/write-files.js';
+import type { Handler } from '../../../src/index.ts';
+import { inFolder } from '../../support/cli.ts';
+import { held, search, violated } from '../../support/modules/scenarios.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 const yaml = `
 id: mail

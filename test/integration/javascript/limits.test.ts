@@ -2,9 +2,9 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { nodeHost } from '../../../src/common/platform/node/host.js';
-import { type ExploreOptions, exploreScenario, type Poller } from '../../../src/index.js';
-import { openOutbox, relayScenario as yaml } from './pollers.js';
+import { nodeHost } from '../../../src/common/platform/node/host.ts';
+import { type ExploreOptions, exploreScenario, type Poller } from '../../../src/index.ts';
+import { openOutbox, relayScenario as yaml } from './pollers.ts';
 
 afterEach(() => vi.restoreAllMocks());
 

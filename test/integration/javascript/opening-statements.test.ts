@@ -1,8 +1,8 @@
 import pg from 'pg';
 import { describe, expect, test } from 'vitest';
-import { exploreScenario, type Handler } from '../../../src/index.js';
-import { analyzeStatement } from '../../../src/javascript/postgres/statement-facts.js';
-import { search, violated } from '../../support/modules/scenarios.js';
+import { exploreScenario, type Handler } from '../../../src/index.ts';
+import { analyzeStatement } from '../../../src/javascript/postgres/statement-facts.ts';
+import { search, violated } from '../../support/modules/scenarios.ts';
 
 const yaml = `
 id: opening

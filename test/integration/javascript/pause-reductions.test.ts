@@ -1,17 +1,17 @@
 // Generated services, whose pauses are searched with the reductions and without them.
 
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { seededRandom } from '../../../src/common/base/random.js';
-import { deriveScenario } from '../../../src/explore/conditions/derive.js';
-import { pauseStep } from '../../../src/explore/conditions/pause-step.js';
-import { explore } from '../../../src/explore/explore.js';
-import { PauseTransitions } from '../../../src/explore/search/pause-transitions.js';
-import { InputHistory } from '../../../src/javascript/instance/input-history.js';
-import { withModules } from '../../../src/javascript/scope/loaded-module.js';
-import { loadEntries } from '../../../src/javascript/scope/named-entries.js';
-import { loadValidScenario } from '../../support/play.js';
-import { openServer } from '../../support/server.js';
-import { withWorker } from './postgres/services.js';
+import { seededRandom } from '../../../src/common/base/random.ts';
+import { deriveScenario } from '../../../src/explore/conditions/derive.ts';
+import { pauseStep } from '../../../src/explore/conditions/pause-step.ts';
+import { explore } from '../../../src/explore/explore.ts';
+import { PauseTransitions } from '../../../src/explore/search/pause-transitions.ts';
+import { InputHistory } from '../../../src/javascript/instance/input-history.ts';
+import { withModules } from '../../../src/javascript/scope/loaded-module.ts';
+import { loadEntries } from '../../../src/javascript/scope/named-entries.ts';
+import { loadValidScenario } from '../../support/play.ts';
+import { openServer } from '../../support/server.ts';
+import { withWorker } from './postgres/services.ts';
 
 const server = openServer({ limits: { scenarioMilliseconds: 600_000 } });
 afterAll(() => server.close());

@@ -1,16 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
-import { explore } from '../../../src/explore/explore.js';
-import type { FaultBound } from '../../../src/explore/search/bound.js';
-import { IdleStatements } from '../../../src/explore/search/idle-statements.js';
-import type { Poller } from '../../../src/index.js';
-import { InputHistory } from '../../../src/javascript/instance/input-history.js';
-import { withModules } from '../../../src/javascript/scope/loaded-module.js';
-import { explored } from '../../support/explore.js';
-import { loadValidScenario } from '../../support/play.js';
-import { openServer } from '../../support/server.js';
-import { withSlowRows } from '../../support/slow.js';
-import { buggyPollers, relayScenario } from './pollers.js';
+import { explore } from '../../../src/explore/explore.ts';
+import type { FaultBound } from '../../../src/explore/search/bound.ts';
+import { IdleStatements } from '../../../src/explore/search/idle-statements.ts';
+import type { Poller } from '../../../src/index.ts';
+import { InputHistory } from '../../../src/javascript/instance/input-history.ts';
+import { withModules } from '../../../src/javascript/scope/loaded-module.ts';
+import { explored } from '../../support/explore.ts';
+import { loadValidScenario } from '../../support/play.ts';
+import { openServer } from '../../support/server.ts';
+import { withSlowRows } from '../../support/slow.ts';
+import { buggyPollers, relayScenario } from './pollers.ts';
 
 const server = openServer({ limits: { scenarioMilliseconds: 600_000 } });
 afterAll(() => server.close());

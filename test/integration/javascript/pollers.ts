@@ -2,7 +2,7 @@
 // idle poll, a fault in one, the time, or the order of two timers.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Poller, ProgramContext } from '../../../src/index.js';
+import type { Poller, ProgramContext } from '../../../src/index.ts';
 
 export const relayScenario = `
 id: relay

@@ -3,10 +3,10 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { exploreScenario, runScenario } from '../../../src/index.js';
-import { cli } from '../../support/cli.js';
-import { outbox, relay } from './kafka/services.js';
-import { notes, runService, withService } from './network/service.js';
+import { exploreScenario, runScenario } from '../../../src/index.ts';
+import { cli } from '../../support/cli.ts';
+import { outbox, relay } from './kafka/services.ts';
+import { notes, runService, withService } from './network/service.ts';
 
 const failing = `${notes}invariants: [{ name: no-notes, sql: SELECT FROM notes, message: A note exists. }]\n`;
 const kafka = "new (require('kafkajs').Kafka)({ brokers: ['kafka.invalid:9092'], logLevel: 0 })";

@@ -3,7 +3,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { type ProgramContext, runScenario } from '../../../src/index.js';
+import { type ProgramContext, runScenario } from '../../../src/index.ts';
 
 const createScenario = (steps: string) => `
 id: probe

@@ -3,8 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Kysely, PostgresDialect } from 'kysely';
 import type { Pool, PoolClient } from 'pg';
 import { describe, expect, test } from 'vitest';
-import { type Endpoint, exploreScenario, type Handler, type IncomingRecord, type Poller } from '../../../src/index.js';
-import { charges, held, jobs, outbox, search, violated } from '../../support/modules/scenarios.js';
+import { type Endpoint, exploreScenario, type Handler, type IncomingRecord, type Poller } from '../../../src/index.ts';
+import { charges, held, jobs, outbox, search, violated } from '../../support/modules/scenarios.ts';
 
 interface Charge {
   readonly event_id: string;

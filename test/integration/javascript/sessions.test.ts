@@ -1,7 +1,7 @@
 import pg from 'pg';
 import { expect, test } from 'vitest';
-import { exploreScenario, type Handler } from '../../../src/index.js';
-import { charges, held, search } from '../../support/modules/scenarios.js';
+import { exploreScenario, type Handler } from '../../../src/index.ts';
+import { charges, held, search } from '../../support/modules/scenarios.ts';
 
 test('a client that listens gets typed replies in every schedule', { tags: 'slow' }, async () => {
   const replies = new Set<string>();

@@ -3,13 +3,13 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
-import type { FaultBound } from '../../../src/explore/search/bound.js';
-import type { Endpoint, Handler, Poller, Programs } from '../../../src/index.js';
-import { withModules } from '../../../src/javascript/scope/loaded-module.js';
-import { explored as exploreGraph, naively, noFaults } from '../../support/exhaustive.js';
-import { explored } from '../../support/explore.js';
-import { openServer } from '../../support/server.js';
-import { withSlowRows } from '../../support/slow.js';
+import type { FaultBound } from '../../../src/explore/search/bound.ts';
+import type { Endpoint, Handler, Poller, Programs } from '../../../src/index.ts';
+import { withModules } from '../../../src/javascript/scope/loaded-module.ts';
+import { explored as exploreGraph, naively, noFaults } from '../../support/exhaustive.ts';
+import { explored } from '../../support/explore.ts';
+import { openServer } from '../../support/server.ts';
+import { withSlowRows } from '../../support/slow.ts';
 
 const server = openServer({ limits: { scenarioMilliseconds: 600_000 } });
 afterAll(() => server.close());

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { exploreScenario, type Handler } from '../../../src/index.js';
-import { charges, search, violated } from '../../support/modules/scenarios.js';
-import { consumer } from './kafka/services.js';
+import { exploreScenario, type Handler } from '../../../src/index.ts';
+import { charges, search, violated } from '../../support/modules/scenarios.ts';
+import { consumer } from './kafka/services.ts';
 
 const twoRecords = charges.replace(/ {2}- counter-matches-events.*\n/, '');
 const twoPoisonRecords = twoRecords.replace('balance int', 'balance int CHECK (balance < 5)');

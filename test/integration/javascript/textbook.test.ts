@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { type ExploreOptions, exploreScenario } from '../../../src/index.js';
-import { withSlowRows } from '../../support/slow.js';
-import { textbookModules } from './textbook.js';
+import { type ExploreOptions, exploreScenario } from '../../../src/index.ts';
+import { withSlowRows } from '../../support/slow.ts';
+import { textbookModules } from './textbook.ts';
 
 const cases: readonly (readonly [wrong: string, right: string, survives: string[], ExploreOptions['faults']])[] = [
   ['no-inbox', 'inbox', ['duplicates'], []],

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type pg from 'pg';
-import type { Endpoint, Handler, Poller, ProgramContext, Programs } from '../../../src/index.js';
+import type { Endpoint, Handler, Poller, ProgramContext, Programs } from '../../../src/index.ts';
 
 type Order = { readonly event_id: string; readonly customer: string; readonly amount: number };
 type Work = (client: pg.PoolClient, order: Order) => Promise<unknown>;

@@ -1,8 +1,8 @@
 import pg from 'pg';
 import { describe, expect, test } from 'vitest';
-import { exploreScenario, type Handler } from '../../../src/index.js';
-import { charges, held, search, violated } from '../../support/modules/scenarios.js';
-import { notes, runService, withService } from './network/service.js';
+import { exploreScenario, type Handler } from '../../../src/index.ts';
+import { charges, held, search, violated } from '../../support/modules/scenarios.ts';
+import { notes, runService, withService } from './network/service.ts';
 
 const helpers = `
   const sleep = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { runScenario } from '../../../src/index.js';
-import { notes, runService } from './network/service.js';
+import { runScenario } from '../../../src/index.ts';
+import { notes, runService } from './network/service.ts';
 
 const withColumn = (column: string) => notes.replace('note text', `note text, tx ${column}`);
 

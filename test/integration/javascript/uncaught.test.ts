@@ -1,10 +1,10 @@
 import { dirname } from 'node:path';
 import pg from 'pg';
 import { describe, expect, test } from 'vitest';
-import { exploreScenario, type Handler, runScenario, ScenarioError } from '../../../src/index.js';
-import { cli, inFolder } from '../../support/cli.js';
-import { writeFiles } from '../../support/write-files.js';
-import { jobs, withWorker } from './postgres/services.js';
+import { exploreScenario, type Handler, runScenario, ScenarioError } from '../../../src/index.ts';
+import { cli, inFolder } from '../../support/cli.ts';
+import { writeFiles } from '../../support/write-files.ts';
+import { jobs, withWorker } from './postgres/services.ts';
 
 const yaml = `
 id: charges

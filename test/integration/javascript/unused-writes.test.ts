@@ -1,8 +1,8 @@
 import type { Pool } from 'pg';
 import { expect, test } from 'vitest';
-import { exploreScenario, type Handler } from '../../../src/index.js';
-import { findSourceWrites } from '../../../src/javascript/inspection/source-writes.js';
-import { charges } from '../../support/modules/scenarios.js';
+import { exploreScenario, type Handler } from '../../../src/index.ts';
+import { findSourceWrites } from '../../../src/javascript/inspection/source-writes.ts';
+import { charges } from '../../support/modules/scenarios.ts';
 
 const addSql = `WITH mark AS (INSERT INTO inbox VALUES ($1) ON CONFLICT DO NOTHING RETURNING 1)
   UPDATE accounts SET balance = balance + $2 WHERE EXISTS (SELECT FROM mark)`;

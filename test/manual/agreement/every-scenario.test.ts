@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { findContradictions, listScenarioFiles } from '../../support/agreement.js';
-import { openServer } from '../../support/server.js';
+import { findContradictions, listScenarioFiles } from '../../support/agreement.ts';
+import { openServer } from '../../support/server.ts';
 
 const server = openServer();
 

@@ -3,12 +3,12 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import type { ExampleName } from '../../../src/cli/new/templates/template.js';
-import { gradedLessons, testCases } from '../../../src/simulator/catalog/check-lessons.js';
-import { bugPatterns } from '../../../src/simulator/messages/bug-patterns.en.js';
-import { sharedServer } from '../../support/embedded-server.js';
-import { type BrokenRule, brokenRules, failedComparison } from '../../support/examples/broken-rules.js';
-import { edits } from '../../support/examples/edits.js';
+import type { ExampleName } from '../../../src/cli/new/templates/template.ts';
+import { gradedLessons, testCases } from '../../../src/simulator/catalog/check-lessons.ts';
+import { bugPatterns } from '../../../src/simulator/messages/bug-patterns.en.ts';
+import { sharedServer } from '../../support/embedded-server.ts';
+import { type BrokenRule, brokenRules, failedComparison } from '../../support/examples/broken-rules.ts';
+import { edits } from '../../support/examples/edits.ts';
 import {
   attemptInShell,
   buildProject,
@@ -19,8 +19,8 @@ import {
   printedCommands,
   runInShell,
   solveHomework,
-} from '../../support/examples/project.js';
-import { codeBlocks, readText } from '../../support/pages.js';
+} from '../../support/examples/project.ts';
+import { codeBlocks, readText } from '../../support/pages.ts';
 
 const { folder, languages, parts } = JSON.parse(process.env.INBOX_SIM_CLIENTS!) as {
   folder: string;

@@ -8,10 +8,10 @@ import {
   loseReplies,
   type Subject,
   shareAndResume,
-} from '../../support/kafka/clients/checks.js';
-import type { Refused } from '../../support/kafka/clients/client.js';
-import { type Library, libraries } from '../../support/kafka/clients/libraries.js';
-import { type Broker, Stage } from '../../support/kafka/clients/stage.js';
+} from '../../support/kafka/clients/checks.ts';
+import type { Refused } from '../../support/kafka/clients/client.ts';
+import { type Library, libraries } from '../../support/kafka/clients/libraries.ts';
+import { type Broker, Stage } from '../../support/kafka/clients/stage.ts';
 import {
   commitAbortAndFence,
   commitOnce,
@@ -19,8 +19,8 @@ import {
   readCompacted,
   rebalanceCooperatively,
   surviveElections,
-} from '../../support/kafka/clients/transaction-checks.js';
-import { tools } from './kafka-tools.js';
+} from '../../support/kafka/clients/transaction-checks.ts';
+import { tools } from './kafka-tools.ts';
 
 const { brokers, commands } = JSON.parse(process.env.INBOX_SIM_CLIENTS!) as {
   brokers: Broker[];

@@ -1,10 +1,10 @@
 // Kafka's command-line tools, kcat, and a program for an old kafka-go.
 import { spawn } from 'node:child_process';
 import { expect, onTestFinished } from 'vitest';
-import { ended } from '../../support/cli.js';
-import { commit, kafkajsCommand, record } from '../../support/kafka/clients/client.js';
-import { pollOptions } from '../../support/kafka/clients/running.js';
-import type { Stage } from '../../support/kafka/clients/stage.js';
+import { ended } from '../../support/cli.ts';
+import { commit, kafkajsCommand, record } from '../../support/kafka/clients/client.ts';
+import { pollOptions } from '../../support/kafka/clients/running.ts';
+import type { Stage } from '../../support/kafka/clients/stage.ts';
 
 type Check = (stage: Stage, command: readonly string[]) => Promise<void>;
 

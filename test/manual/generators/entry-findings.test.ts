@@ -2,8 +2,8 @@
 
 import { writeFileSync } from 'node:fs';
 import { test } from 'vitest';
-import { verifyService } from '../../../src/index.js';
-import { type Findings, findingsFile, hashSources, serviceFile, serviceNames } from '../../support/entries/services.js';
+import { verifyService } from '../../../src/index.ts';
+import { type Findings, findingsFile, hashSources, serviceFile, serviceNames } from '../../support/entries/services.ts';
 
 test.concurrent.for(serviceNames)('%s', async (name, { expect, signal }) => {
   const sources = hashSources(name);

@@ -5,7 +5,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { test } from 'vitest';
-import { verifyService } from '../../../src/index.js';
+import { verifyService } from '../../../src/index.ts';
 
 const cwd = join(import.meta.dirname, '../../weekly/corpus');
 const folders = globSync('labelled/*/wrong-*', { cwd, onlyDirectories: true, expandDirectories: false }).sort();

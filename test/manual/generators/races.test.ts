@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
 import { it } from 'vitest';
-import { sharedServer } from '../../support/embedded-server.js';
-import { type Handler, handlers, initialRowsSql, logRunSql, stateSql, tables } from '../../support/racing-handlers.js';
+import { sharedServer } from '../../support/embedded-server.ts';
+import { type Handler, handlers, initialRowsSql, logRunSql, stateSql, tables } from '../../support/racing-handlers.ts';
 
 const rounds = 200;
 const parallelHandlers = 8;

@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from 'vitest';
 import { kafkaClassPath, runJava } from '../../../scripts/kafka-jars.mjs';
-import { errorReply } from '../../../src/servers/wire/kafka/codec/error-reply.js';
-import { decodeReply, decodeRequest, type RequestHead } from '../../../src/servers/wire/kafka/codec/frames.js';
-import { apis } from '../../../src/servers/wire/kafka/codec/messages.js';
-import { decode, digestsOf, encode, type Sample, samplesOf } from '../../support/kafka/codec-samples.js';
+import { errorReply } from '../../../src/servers/wire/kafka/codec/error-reply.ts';
+import { decodeReply, decodeRequest, type RequestHead } from '../../../src/servers/wire/kafka/codec/frames.ts';
+import { apis } from '../../../src/servers/wire/kafka/codec/messages.ts';
+import { decode, digestsOf, encode, type Sample, samplesOf } from '../../support/kafka/codec-samples.ts';
 
 const classPath = kafkaClassPath();
 const recordings = '../../integration/servers/wire/kafka/codec/recorded';

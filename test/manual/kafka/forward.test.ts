@@ -7,10 +7,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { kafkaClassPath, smallJvm } from '../../../scripts/kafka-jars.mjs';
-import type { Address } from '../../../src/servers/wire/kafka/cluster.js';
-import { forwardedCluster } from '../../../src/servers/wire/kafka/forward/forwarded-cluster.js';
-import { forwardingSuite } from '../../support/kafka/forwarding-suite.js';
-import { errorsIn, forwardingPort, KafkaUser, recordsOf, settled } from '../../support/kafka/kafka-user.js';
+import type { Address } from '../../../src/servers/wire/kafka/cluster.ts';
+import { forwardedCluster } from '../../../src/servers/wire/kafka/forward/forwarded-cluster.ts';
+import { forwardingSuite } from '../../support/kafka/forwarding-suite.ts';
+import { errorsIn, forwardingPort, KafkaUser, recordsOf, settled } from '../../support/kafka/kafka-user.ts';
 
 let listeners: Record<'plain' | 'sasl' | 'tls', Address>;
 

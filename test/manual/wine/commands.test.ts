@@ -5,11 +5,11 @@ import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { createCommandLine } from '../../../src/cli/program.js';
-import { pathOf } from '../../compat/stored.js';
-import { cli } from '../../support/cli.js';
-import { writeFiles } from '../../support/write-files.js';
-import { installPackages, simpleShim, Wine } from './wine.js';
+import { createCommandLine } from '../../../src/cli/program.ts';
+import { pathOf } from '../../compat/stored.ts';
+import { cli } from '../../support/cli.ts';
+import { writeFiles } from '../../support/write-files.ts';
+import { installPackages, simpleShim, Wine } from './wine.ts';
 
 const wine = new Wine();
 const sim = 'node node_modules\\inbox-sim\\bin\\inbox-sim.js';

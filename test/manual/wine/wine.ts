@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify, stripVTControlCharacters } from 'node:util';
 import { spawn as spawnOnTerminal } from '@lydell/node-pty';
-import { pack } from '../../support/npm.js';
-import { writeFiles } from '../../support/write-files.js';
+import { pack } from '../../support/npm.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 const timeout = 5 * 60_000;
 const projectName = 'Мой проект';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { listPages, readText, root } from '../../support/pages.js';
-import { usedProducts } from '../conventions/rules.js';
+import { listPages, readText, root } from '../../support/pages.ts';
+import { usedProducts } from '../conventions/rules.ts';
 
 const products = Object.keys(usedProducts).filter((name) => name !== 'common');
 const readmes = products.map((name) => `src/${name}/README.md`);

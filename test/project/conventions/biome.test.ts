@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { inFolder } from '../../support/cli.js';
+import { inFolder } from '../../support/cli.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 

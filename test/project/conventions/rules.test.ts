@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { importsOf } from '../../support/sources/imports.js';
-import { readSources, sourceOf } from '../../support/sources/source.js';
+import { importsOf } from '../../support/sources/imports.ts';
+import { readSources, sourceOf } from '../../support/sources/source.ts';
 import {
   barrelRule,
   determinismRule,
@@ -18,7 +18,7 @@ import {
   storedRule,
   translationRule,
   vocabularyRule,
-} from './rules.js';
+} from './rules.ts';
 
 const sources = readSources(fileURLToPath(new URL('../../../src', import.meta.url)));
 

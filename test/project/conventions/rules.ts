@@ -1,5 +1,5 @@
-import { importsOf, isPackage, packageOf } from '../../support/sources/imports.js';
-import { lineOf, type Source } from '../../support/sources/source.js';
+import { importsOf, isPackage, packageOf } from '../../support/sources/imports.ts';
+import { lineOf, type Source } from '../../support/sources/source.ts';
 
 /** A project convention check. Each finding gives the location and says what to do instead. */
 export type Rule = (sources: readonly Source[]) => string[];

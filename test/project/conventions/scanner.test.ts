@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { importsOf } from '../../support/sources/imports.js';
-import { sourceOf } from '../../support/sources/source.js';
+import { importsOf } from '../../support/sources/imports.ts';
+import { sourceOf } from '../../support/sources/source.ts';
 
 describe('the scanner', () => {
   it('finds every form of import with its line and its file', () => {

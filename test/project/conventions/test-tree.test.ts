@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { readText, root } from '../../support/pages.js';
+import { readText, root } from '../../support/pages.ts';
 
 const files = globSync('test/**/*.{ts,mjs}', { cwd: root, ignore: '**/node_modules/**' }).sort();
 

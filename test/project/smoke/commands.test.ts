@@ -5,13 +5,13 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { bin, type CliOptions, cli, inFolder, program } from '../../support/cli.js';
-import { commandNames } from '../../support/command-names.js';
-import { sharedServer } from '../../support/embedded-server.js';
-import { clientOf, served } from '../../support/kafka/served.js';
-import { root } from '../../support/pages.js';
-import { withPosixRows } from '../../support/tagged-rows.js';
-import { SimulatedTerminal } from '../../support/terminal.js';
+import { bin, type CliOptions, cli, inFolder, program } from '../../support/cli.ts';
+import { commandNames } from '../../support/command-names.ts';
+import { sharedServer } from '../../support/embedded-server.ts';
+import { clientOf, served } from '../../support/kafka/served.ts';
+import { root } from '../../support/pages.ts';
+import { withPosixRows } from '../../support/tagged-rows.ts';
+import { SimulatedTerminal } from '../../support/terminal.ts';
 
 async function expectOutput(args: string | string[], pattern: RegExp, options: CliOptions = {}): Promise<void> {
   const { code, out, err } = await cli(typeof args === 'string' ? args.split(' ') : args, options);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { cli } from '../../support/cli.js';
-import { readText } from '../../support/pages.js';
+import { cli } from '../../support/cli.ts';
+import { readText } from '../../support/pages.ts';
 
 const [table = ''] = /^\| `npx inbox-sim run \.\.\.`.*?\n\n/ms.exec(readText('README.md')) ?? [];
 const lessons = table.match(/(?<=^\| `)[\w-]+(?=`)/gm) ?? [];

@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { expectAgreement } from '../../support/entries/comparison.js';
+import { expectAgreement } from '../../support/entries/comparison.ts';
 
 const tagsByService = {
   'relay-logs-failed-send': [],

@@ -5,8 +5,8 @@ import {
   findDisagreements,
   invariantByCode,
   searchOnlyReasons,
-} from '../../support/entries/comparison.js';
-import { readFindings, serviceFile, serviceNames } from '../../support/entries/services.js';
+} from '../../support/entries/comparison.ts';
+import { readFindings, serviceFile, serviceNames } from '../../support/entries/services.ts';
 
 describe.for(serviceNames)('the stored findings of %s', (name) => {
   test('match its current source', () => expectCurrentFindings(name));

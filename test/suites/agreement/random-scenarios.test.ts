@@ -3,7 +3,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { exploreScenario, runScenario } from '../../../src/index.js';
+import { exploreScenario, runScenario } from '../../../src/index.ts';
 
 const insert = 'INSERT INTO payments VALUES (:event_id)';
 const withInbox = `BEGIN\nINSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING\nif row\n${insert}\nend\nCOMMIT`;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { findContradictions } from '../../support/agreement.js';
-import { openServer } from '../../support/server.js';
-import { withSlowRows } from '../../support/slow.js';
+import { findContradictions } from '../../support/agreement.ts';
+import { openServer } from '../../support/server.ts';
+import { withSlowRows } from '../../support/slow.ts';
 
 const server = openServer();
 const files = [

@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { challengeTemplate } from '../../../src/cli/new/templates/challenge.js';
-import { cli, inFolder } from '../../support/cli.js';
-import { codeBlocks, readText } from '../../support/pages.js';
-import { writeFiles } from '../../support/write-files.js';
+import { challengeTemplate } from '../../../src/cli/new/templates/challenge.ts';
+import { cli, inFolder } from '../../support/cli.ts';
+import { codeBlocks, readText } from '../../support/pages.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 const page = readText('docs/guide/06-challenges.md');
 const excerpts = codeBlocks(page, 'yaml');

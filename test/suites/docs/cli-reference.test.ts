@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { root } from '../../support/pages.js';
-import { writeCliReference } from './cli-reference.js';
+import { root } from '../../support/pages.ts';
+import { writeCliReference } from './cli-reference.ts';
 
 test.each([
   ['docs/reference/cli.md', 'en'],

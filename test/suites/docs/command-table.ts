@@ -1,8 +1,8 @@
 // Writes the reference's table of inline commands. `key-tables.ts` puts it into the page.
 
-import type { Language, LocalText } from '../../../src/common/model/text.js';
-import { type CommandName, commands } from '../../../src/simulator/programs/inline/commands.js';
-import { code, type Row } from './markdown.js';
+import type { Language, LocalText } from '../../../src/common/model/text.ts';
+import { type CommandName, commands } from '../../../src/simulator/programs/inline/commands.ts';
+import { code, type Row } from './markdown.ts';
 
 /** What the reference adds to a command's meaning, in Markdown. The rows follow this order. */
 const details: Record<CommandName, LocalText | null> = {

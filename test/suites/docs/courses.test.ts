@@ -1,9 +1,9 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { cli, inFolder } from '../../support/cli.js';
-import { codeBlocks, readText } from '../../support/pages.js';
-import { writeFiles } from '../../support/write-files.js';
+import { cli, inFolder } from '../../support/cli.ts';
+import { codeBlocks, readText } from '../../support/pages.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 test('the guide works from an empty folder through to a site and a results table', { tags: 'slow' }, () =>
   inFolder(async (folder) => {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { cli } from '../../support/cli.js';
-import { root } from '../../support/pages.js';
+import { cli } from '../../support/cli.ts';
+import { root } from '../../support/pages.ts';
 
 test.each([
   ['docs/reference/courses', 'en'],

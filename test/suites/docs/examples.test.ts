@@ -2,11 +2,11 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { cli, inFolder, plain } from '../../support/cli.js';
-import { sharedServer } from '../../support/embedded-server.js';
-import { codeBlocks, commandsOf, readText, translations } from '../../support/pages.js';
-import { smallWorld } from '../../support/play.js';
-import { writeFiles } from '../../support/write-files.js';
+import { cli, inFolder, plain } from '../../support/cli.ts';
+import { sharedServer } from '../../support/embedded-server.ts';
+import { codeBlocks, commandsOf, readText, translations } from '../../support/pages.ts';
+import { smallWorld } from '../../support/play.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 async function expectToRun(command: string, cwd: string): Promise<void> {
   const args = command.replace(/^(?:CI=true )?(?:npx )?inbox-sim /, '').split(' ');

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { FAULT_KINDS } from '../../../src/common/model/fault.js';
-import { readText, root } from '../../support/pages.js';
-import { missingFromTables, pagesWithTables, withCurrentTables } from './key-tables.js';
+import { FAULT_KINDS } from '../../../src/common/model/fault.ts';
+import { readText, root } from '../../support/pages.ts';
+import { missingFromTables, pagesWithTables, withCurrentTables } from './key-tables.ts';
 
 test.each(pagesWithTables)(
   'the tables in %s match the grammar; `npm run test:update` regenerates them',

@@ -8,22 +8,22 @@
 //   <!-- commands of inline code -->      the commands of inline code
 
 import { posix } from 'node:path';
-import { assertDefined } from '../../../src/common/base/assert.js';
-import { formatDuration } from '../../../src/common/base/time.js';
-import { LANGUAGES, type Language } from '../../../src/common/model/text.js';
-import { type GrammarKey, grammarKeys } from '../../../src/explain/grammar-keys.js';
-import { allMeanings } from '../../../src/explain/meanings.js';
-import { explainWordings } from '../../../src/explain/terms.js';
-import { brokerSettings, topicSettings } from '../../../src/servers/kafka/config/broker-config.js';
-import { consumerSettings, producerSettings } from '../../../src/servers/kafka/config/client-config.js';
-import type { Setting, Settings } from '../../../src/servers/kafka/config/settings.js';
-import { formatOptionValue } from '../../../src/simulator/programs/option.js';
-import { programs } from '../../../src/simulator/programs/registry.js';
-import { serviceFileGrammar } from '../../../src/verify/service-file/grammar.js';
-import { anchorOf, headingsOf, manual, readText } from '../../support/pages.js';
-import { commandRows } from './command-table.js';
-import { code, markdownTable, type Row } from './markdown.js';
-import { needPhrases } from './setting-needs.js';
+import { assertDefined } from '../../../src/common/base/assert.ts';
+import { formatDuration } from '../../../src/common/base/time.ts';
+import { LANGUAGES, type Language } from '../../../src/common/model/text.ts';
+import { type GrammarKey, grammarKeys } from '../../../src/explain/grammar-keys.ts';
+import { allMeanings } from '../../../src/explain/meanings.ts';
+import { explainWordings } from '../../../src/explain/terms.ts';
+import { brokerSettings, topicSettings } from '../../../src/servers/kafka/config/broker-config.ts';
+import { consumerSettings, producerSettings } from '../../../src/servers/kafka/config/client-config.ts';
+import type { Setting, Settings } from '../../../src/servers/kafka/config/settings.ts';
+import { formatOptionValue } from '../../../src/simulator/programs/option.ts';
+import { programs } from '../../../src/simulator/programs/registry.ts';
+import { serviceFileGrammar } from '../../../src/verify/service-file/grammar.ts';
+import { anchorOf, headingsOf, manual, readText } from '../../support/pages.ts';
+import { commandRows } from './command-table.ts';
+import { code, markdownTable, type Row } from './markdown.ts';
+import { needPhrases } from './setting-needs.ts';
 
 interface Table {
   readonly page: string;

@@ -1,10 +1,10 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { moduleTemplate } from '../../../src/cli/new/templates/module.js';
-import { cli, inFolder } from '../../support/cli.js';
-import { codeBlocks, readText, root } from '../../support/pages.js';
-import { writeFiles } from '../../support/write-files.js';
+import { moduleTemplate } from '../../../src/cli/new/templates/module.ts';
+import { cli, inFolder } from '../../support/cli.ts';
+import { codeBlocks, readText, root } from '../../support/pages.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 const guide = readText('docs/guide/09-modules.md');
 const reference = readText('docs/reference/testing/modules.md');

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readText, root } from '../../support/pages.js';
+import { readText, root } from '../../support/pages.ts';
 
 const bench = 'test/manual/bench/README.md';
 

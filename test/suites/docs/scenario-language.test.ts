@@ -2,12 +2,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { type Document, isSeq, parse, parseDocument, stringify } from 'yaml';
-import { isEffectWarning } from '../../../src/common/model/diagnostic.js';
-import { loadScenario } from '../../../src/simulator/scenario/load.js';
-import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
-import { cli, inFolder } from '../../support/cli.js';
-import { codeBlocks, listPages, readText } from '../../support/pages.js';
-import { openServer } from '../../support/server.js';
+import { isEffectWarning } from '../../../src/common/model/diagnostic.ts';
+import { loadScenario } from '../../../src/simulator/scenario/load.ts';
+import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.ts';
+import { cli, inFolder } from '../../support/cli.ts';
+import { codeBlocks, listPages, readText } from '../../support/pages.ts';
+import { openServer } from '../../support/server.ts';
 
 const challenges = 'docs/reference/scenarios/challenges.md';
 const blocksIn = (page: string) => codeBlocks(readText(page), 'yaml');

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { ruleForKey } from '../../../src/serve/commands/legend.js';
-import { serve } from '../../../src/serve/messages/serve.en.js';
-import { ruleText } from '../../../src/serve/report/rule-text.js';
-import { parseRule } from '../../../src/serve/rule-parser.js';
-import { maxBatchItems } from '../../../src/servers/wire/kafka/codec/batches.js';
-import { maxRequestItems } from '../../../src/servers/wire/kafka/codec/frames.js';
-import { forwardLimits } from '../../../src/servers/wire/kafka/forward/forward-limits.js';
-import { portLimits } from '../../../src/servers/wire/kafka/port-limits.js';
-import { loadScenario } from '../../../src/simulator/scenario/load.js';
-import { codeBlocks, readText } from '../../support/pages.js';
+import { ruleForKey } from '../../../src/serve/commands/legend.ts';
+import { serve } from '../../../src/serve/messages/serve.en.ts';
+import { ruleText } from '../../../src/serve/report/rule-text.ts';
+import { parseRule } from '../../../src/serve/rule-parser.ts';
+import { maxBatchItems } from '../../../src/servers/wire/kafka/codec/batches.ts';
+import { maxRequestItems } from '../../../src/servers/wire/kafka/codec/frames.ts';
+import { forwardLimits } from '../../../src/servers/wire/kafka/forward/forward-limits.ts';
+import { portLimits } from '../../../src/servers/wire/kafka/port-limits.ts';
+import { loadScenario } from '../../../src/simulator/scenario/load.ts';
+import { codeBlocks, readText } from '../../support/pages.ts';
 
 const guides = ['docs/guide/10-serve.md', 'docs/ru/guide/10-serve.md'];
 const references = ['docs/reference/servers/serve.md', 'docs/ru/reference/servers/serve.md'];

@@ -1,5 +1,5 @@
-import type { SettingNeed } from '../../../src/common/model/kafka-setting.js';
-import type { LocalText } from '../../../src/common/model/text.js';
+import type { SettingNeed } from '../../../src/common/model/kafka-setting.ts';
+import type { LocalText } from '../../../src/common/model/text.ts';
 
 /** The needs as the reference names them. Null where the setting's meaning makes the need obvious. */
 export const needPhrases: Readonly<Record<SettingNeed, LocalText | null>> = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { manual, readText } from '../../support/pages.js';
+import { manual, readText } from '../../support/pages.ts';
 
 test('no command in the manual has a single-quoted argument, which cmd would split', () => {
   const pages = ['README.md', 'README.ru.md', ...manual];

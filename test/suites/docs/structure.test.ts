@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { INVARIANTS } from '../../../src/common/model/names.js';
+import { INVARIANTS } from '../../../src/common/model/names.ts';
 import {
   anchorOf,
   codeBlocks,
@@ -16,7 +16,7 @@ import {
   root,
   russianPages,
   translations,
-} from '../../support/pages.js';
+} from '../../support/pages.ts';
 
 /** The index links to the other pages directly. These folders have their own, so their pages are two clicks away. */
 const foldersWithIndex = [

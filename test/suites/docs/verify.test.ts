@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { outageAttempts, timing } from '../../../src/verify/model/timing.js';
-import { cli, inFolder } from '../../support/cli.js';
-import { codeBlocks, readText } from '../../support/pages.js';
-import { writeFiles } from '../../support/write-files.js';
+import { outageAttempts, timing } from '../../../src/verify/model/timing.ts';
+import { cli, inFolder } from '../../support/cli.ts';
+import { codeBlocks, readText } from '../../support/pages.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 function stated(path: string, phrases: readonly string[]): number[] {
   const text = readText(path).replace(/\s+/g, ' ');

@@ -2,9 +2,9 @@
 // `must-win` and `must-lose`.
 
 import { expect, test } from 'vitest';
-import { bundledChallengeIds } from '../../support/bundled.js';
-import { cli, plain } from '../../support/cli.js';
-import { root } from '../../support/pages.js';
+import { bundledChallengeIds } from '../../support/bundled.ts';
+import { cli, plain } from '../../support/cli.ts';
+import { root } from '../../support/pages.ts';
 
 /** In CI, a missing snapshot is an error. */
 const options = { cwd: root, env: { ...plain, CI: 'true' } };

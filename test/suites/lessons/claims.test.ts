@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { bundledScenarios, bundledText } from '../../support/bundled.js';
+import { bundledScenarios, bundledText } from '../../support/bundled.ts';
 
 const scenarios = bundledScenarios();
 const page = readFileSync(new URL('../../../scenarios/CLAIMS.md', import.meta.url), 'utf8');

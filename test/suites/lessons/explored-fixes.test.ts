@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cli } from '../../support/cli.js';
+import { cli } from '../../support/cli.ts';
 
 test.for([
   ['payment-provider', 'one-charge-per-order'],

@@ -1,20 +1,20 @@
 import { fileURLToPath } from 'node:url';
 import { Ajv } from 'ajv';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { LANGUAGES } from '../../../src/common/model/text.js';
-import type { Run } from '../../../src/simulator/engine/run.js';
-import { overallVerdict } from '../../../src/simulator/engine/run.js';
-import { traceSchema } from '../../../src/simulator/json-trace/document-schema.js';
-import { traceDocument } from '../../../src/simulator/report/json-trace.js';
-import { renderText } from '../../../src/simulator/report/run-report/render.js';
-import { renderSnapshot } from '../../../src/simulator/stored/snapshot/snapshot.js';
-import { bundledChallengeIds } from '../../support/bundled.js';
-import { runCached } from '../../support/cached-run.js';
-import { isWider } from '../../support/line-width.js';
-import { expectPicturesToFit } from '../../support/picture.js';
-import { openServer } from '../../support/server.js';
-import { withSlowRows } from '../../support/slow.js';
-import { casesIn } from '../../support/suite.js';
+import { LANGUAGES } from '../../../src/common/model/text.ts';
+import type { Run } from '../../../src/simulator/engine/run.ts';
+import { overallVerdict } from '../../../src/simulator/engine/run.ts';
+import { traceSchema } from '../../../src/simulator/json-trace/document-schema.ts';
+import { traceDocument } from '../../../src/simulator/report/json-trace.ts';
+import { renderText } from '../../../src/simulator/report/run-report/render.ts';
+import { renderSnapshot } from '../../../src/simulator/stored/snapshot/snapshot.ts';
+import { bundledChallengeIds } from '../../support/bundled.ts';
+import { runCached } from '../../support/cached-run.ts';
+import { isWider } from '../../support/line-width.ts';
+import { expectPicturesToFit } from '../../support/picture.ts';
+import { openServer } from '../../support/server.ts';
+import { withSlowRows } from '../../support/slow.ts';
+import { casesIn } from '../../support/suite.ts';
 
 const validate = new Ajv({ allErrors: true, strict: false }).compile(traceSchema);
 

@@ -1,14 +1,14 @@
 import { afterAll, expect, test } from 'vitest';
-import { assertDefined } from '../../../src/common/base/assert.js';
-import { currentCourse } from '../../../src/simulator/catalog/current-course.js';
-import { findCodePosition } from '../../../src/simulator/engine/listings/trace-code.js';
-import { historyListings } from '../../../src/simulator/programs/history/listings.js';
-import { inventoryListings } from '../../../src/simulator/programs/inventory/listings.js';
-import { eventsOf } from '../../../src/simulator/trace/steps.js';
-import { bundledIds, bundledScenario } from '../../support/bundled.js';
-import { runCached } from '../../support/cached-run.js';
-import { openServer } from '../../support/server.js';
-import { lessonsWithoutCode, unlistedWork } from './unlisted-work.js';
+import { assertDefined } from '../../../src/common/base/assert.ts';
+import { currentCourse } from '../../../src/simulator/catalog/current-course.ts';
+import { findCodePosition } from '../../../src/simulator/engine/listings/trace-code.ts';
+import { historyListings } from '../../../src/simulator/programs/history/listings.ts';
+import { inventoryListings } from '../../../src/simulator/programs/inventory/listings.ts';
+import { eventsOf } from '../../../src/simulator/trace/steps.ts';
+import { bundledIds, bundledScenario } from '../../support/bundled.ts';
+import { runCached } from '../../support/cached-run.ts';
+import { openServer } from '../../support/server.ts';
+import { lessonsWithoutCode, unlistedWork } from './unlisted-work.ts';
 
 const server = openServer();
 afterAll(() => server.close());

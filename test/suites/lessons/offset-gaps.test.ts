@@ -1,12 +1,12 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { INVARIANTS } from '../../../src/common/model/names.js';
-import type { Run } from '../../../src/simulator/engine/run.js';
-import { InvariantMonitor } from '../../../src/simulator/invariants/registry.js';
-import { runCached } from '../../support/cached-run.js';
-import { openServer } from '../../support/server.js';
-import { withSlowRows } from '../../support/slow.js';
-import { SpreadOffsets } from '../../support/spread-offsets.js';
-import { casesIn, realFailures } from '../../support/suite.js';
+import { INVARIANTS } from '../../../src/common/model/names.ts';
+import type { Run } from '../../../src/simulator/engine/run.ts';
+import { InvariantMonitor } from '../../../src/simulator/invariants/registry.ts';
+import { runCached } from '../../support/cached-run.ts';
+import { openServer } from '../../support/server.ts';
+import { withSlowRows } from '../../support/slow.ts';
+import { SpreadOffsets } from '../../support/spread-offsets.ts';
+import { casesIn, realFailures } from '../../support/suite.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,13 +1,13 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { assertDefined } from '../../../src/common/base/assert.js';
-import { buildScreens } from '../../../src/page/player/screens.js';
-import { findFirstAppearances } from '../../../src/simulator/picture/first-appearances.js';
-import { brokerId } from '../../../src/simulator/picture/nodes.js';
-import { buildPicture } from '../../../src/simulator/report/picture/picture.js';
-import { renderText } from '../../../src/simulator/report/run-report/render.js';
-import { bundledIds, bundledScenario, bundledText } from '../../support/bundled.js';
-import { runCached } from '../../support/cached-run.js';
-import { openServer } from '../../support/server.js';
+import { assertDefined } from '../../../src/common/base/assert.ts';
+import { buildScreens } from '../../../src/page/player/screens.ts';
+import { findFirstAppearances } from '../../../src/simulator/picture/first-appearances.ts';
+import { brokerId } from '../../../src/simulator/picture/nodes.ts';
+import { buildPicture } from '../../../src/simulator/report/picture/picture.ts';
+import { renderText } from '../../../src/simulator/report/run-report/render.ts';
+import { bundledIds, bundledScenario, bundledText } from '../../support/bundled.ts';
+import { runCached } from '../../support/cached-run.ts';
+import { openServer } from '../../support/server.ts';
 
 const PATH = [
   'kafka-from-zero',

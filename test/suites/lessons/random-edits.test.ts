@@ -4,19 +4,19 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { seededRandom } from '../../../src/common/base/random.js';
-import type { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.js';
-import { ScenarioFailed } from '../../../src/simulator/engine/scenario-failed.js';
-import { StepRefused } from '../../../src/simulator/engine/step-runner.js';
-import { renderJson } from '../../../src/simulator/report/json-trace.js';
-import { renderText } from '../../../src/simulator/report/run-report/render.js';
-import { loadScenario } from '../../../src/simulator/scenario/load.js';
-import type { Scenario } from '../../../src/simulator/scenario/scenario.js';
-import { renderSnapshot } from '../../../src/simulator/stored/snapshot/snapshot.js';
-import { createCase } from '../../../src/simulator/suite/cases.js';
-import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
-import { loadValidScenario } from '../../support/play.js';
-import { openServer } from '../../support/server.js';
+import { seededRandom } from '../../../src/common/base/random.ts';
+import type { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.ts';
+import { ScenarioFailed } from '../../../src/simulator/engine/scenario-failed.ts';
+import { StepRefused } from '../../../src/simulator/engine/step-runner.ts';
+import { renderJson } from '../../../src/simulator/report/json-trace.ts';
+import { renderText } from '../../../src/simulator/report/run-report/render.ts';
+import { loadScenario } from '../../../src/simulator/scenario/load.ts';
+import type { Scenario } from '../../../src/simulator/scenario/scenario.ts';
+import { renderSnapshot } from '../../../src/simulator/stored/snapshot/snapshot.ts';
+import { createCase } from '../../../src/simulator/suite/cases.ts';
+import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.ts';
+import { loadValidScenario } from '../../support/play.ts';
+import { openServer } from '../../support/server.ts';
 
 type Definitions = Record<string, Record<string, unknown>>;
 

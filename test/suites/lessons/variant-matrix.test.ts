@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { limits } from '../../../src/common/base/limits.js';
-import { CachingServerPool } from '../../../src/explore/reply-cache/caching-server-pool.js';
-import { wordings } from '../../../src/simulator/messages/wordings.js';
-import { programs } from '../../../src/simulator/programs/registry.js';
-import { runFindings } from '../../../src/simulator/stored/problems/run-findings.js';
-import { bundledScenario, bundledScenarios } from '../../support/bundled.js';
-import { openServer } from '../../support/server.js';
-import { brokenByOperator, type ProgramMatrix, pageOf, playVariants } from './variant-matrix.js';
+import { limits } from '../../../src/common/base/limits.ts';
+import { CachingServerPool } from '../../../src/explore/reply-cache/caching-server-pool.ts';
+import { wordings } from '../../../src/simulator/messages/wordings.ts';
+import { programs } from '../../../src/simulator/programs/registry.ts';
+import { runFindings } from '../../../src/simulator/stored/problems/run-findings.ts';
+import { bundledScenario, bundledScenarios } from '../../support/bundled.ts';
+import { openServer } from '../../support/server.ts';
+import { brokenByOperator, type ProgramMatrix, pageOf, playVariants } from './variant-matrix.ts';
 
 const server = openServer({ limits: { scenarioMilliseconds: 3_600_000 } });
 afterAll(() => server.close());

@@ -1,8 +1,8 @@
-import type { CachingServerPool } from '../../../src/explore/reply-cache/caching-server-pool.js';
-import { type Run, runBranch } from '../../../src/simulator/engine/run.js';
-import type { Program, ProgramVariant } from '../../../src/simulator/programs/program.js';
-import { programs } from '../../../src/simulator/programs/registry.js';
-import type { Scenario } from '../../../src/simulator/scenario/scenario.js';
+import type { CachingServerPool } from '../../../src/explore/reply-cache/caching-server-pool.ts';
+import { type Run, runBranch } from '../../../src/simulator/engine/run.ts';
+import type { Program, ProgramVariant } from '../../../src/simulator/programs/program.ts';
+import { programs } from '../../../src/simulator/programs/registry.ts';
+import type { Scenario } from '../../../src/simulator/scenario/scenario.ts';
 
 /** The violated invariants by place. A place is a scenario, with its branch if it has branches. */
 type Violations = ReadonlyMap<string, readonly string[]>;

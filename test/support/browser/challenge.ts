@@ -1,8 +1,8 @@
 // Drives a challenge page as a student would.
 
 import type { Locator, Page } from 'playwright-core';
-import type { ChallengeMove } from '../../../src/simulator/scenario/challenge.js';
-import { readStore } from './storage.js';
+import type { ChallengeMove } from '../../../src/simulator/scenario/challenge.ts';
+import { readStore } from './storage.ts';
 
 export const readers = {
   laptop: { viewport: { width: 1366, height: 768 } },

@@ -10,13 +10,13 @@ import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
-import { startEngine } from '../../../src/cli/engine.js';
-import { playgroundAssets } from '../../../src/course/commands/pages/playground-assets.js';
-import { serveSite } from '../../../src/course/commands/pages/site-server.js';
-import { currentCourseSite } from '../../../src/course/site/course-site.js';
-import type { Site } from '../../../src/course/site/site.js';
-import type { TraceDocument } from '../../../src/simulator/json-trace/document.js';
-import { bin, cli, ended } from '../../support/cli.js';
+import { startEngine } from '../../../src/cli/engine.ts';
+import { playgroundAssets } from '../../../src/course/commands/pages/playground-assets.ts';
+import { serveSite } from '../../../src/course/commands/pages/site-server.ts';
+import { currentCourseSite } from '../../../src/course/site/course-site.ts';
+import type { Site } from '../../../src/course/site/site.ts';
+import type { TraceDocument } from '../../../src/simulator/json-trace/document.ts';
+import { bin, cli, ended } from '../../support/cli.ts';
 
 export function tempFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-pages-'));

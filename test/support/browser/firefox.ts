@@ -6,8 +6,8 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { delimiter, join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import { laptop } from './browser.js';
-import { tempFolder } from './files.js';
+import { laptop } from './browser.ts';
+import { tempFolder } from './files.ts';
 
 const timeout = 90_000;
 const controlKey = '\ue009';

@@ -2,9 +2,9 @@
 
 import type { FrameLocator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import type { TraceDocument } from '../../../src/simulator/json-trace/document.js';
-import { extractPictures } from '../../../src/simulator/json-trace/pictures.js';
-import { finalState, shownState } from './state.js';
+import type { TraceDocument } from '../../../src/simulator/json-trace/document.ts';
+import { extractPictures } from '../../../src/simulator/json-trace/pictures.ts';
+import { finalState, shownState } from './state.ts';
 
 const selectors = {
   place: '.place',

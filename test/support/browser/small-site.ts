@@ -1,11 +1,11 @@
 import type { Page } from 'playwright-core';
-import type { Language } from '../../../src/common/model/text.js';
-import { playgroundAssets } from '../../../src/course/commands/pages/playground-assets.js';
-import { writeSite } from '../../../src/course/commands/pages/site-folder.js';
-import { courseSite } from '../../../src/course/site/site.js';
-import { courseLessons } from '../../../src/simulator/catalog/course.js';
-import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
-import { courseFiles, traceOf } from './files.js';
+import type { Language } from '../../../src/common/model/text.ts';
+import { playgroundAssets } from '../../../src/course/commands/pages/playground-assets.ts';
+import { writeSite } from '../../../src/course/commands/pages/site-folder.ts';
+import { courseSite } from '../../../src/course/site/site.ts';
+import { courseLessons } from '../../../src/simulator/catalog/course.ts';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
+import { courseFiles, traceOf } from './files.ts';
 
 /** Writes a site of two lessons. Another `release` gives the playground's folder another name. */
 export async function writeSmallSite(folder: string, release = 1, lang: Language = 'en'): Promise<string> {

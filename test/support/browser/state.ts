@@ -1,7 +1,7 @@
 // The stored state as lines, once from the trace and once from the page, so that a failure is a readable diff.
 
 import type { Locator } from 'playwright-core';
-import type { FinalDocument } from '../../../src/simulator/json-trace/document.js';
+import type { FinalDocument } from '../../../src/simulator/json-trace/document.ts';
 
 export function finalState({ tables, log, groups, ledger }: FinalDocument): string[] {
   const renderAll = <T>(byName: Readonly<Record<string, T>>, lines: (name: string, value: T) => string[]) =>

@@ -1,5 +1,5 @@
-import type { BrowserStorage } from '../../../src/page/work/field-storage.js';
-import { WorkStore } from '../../../src/page/work/work-store.js';
+import type { BrowserStorage } from '../../../src/page/work/field-storage.ts';
+import { WorkStore } from '../../../src/page/work/work-store.ts';
 
 /** Opens a copy of what the page has stored. */
 export async function readStore(

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
-import type { SurvivesItem } from '../../../src/common/model/survives.js';
-import { ConditionChecker, type ConditionResult } from '../../../src/explore/conditions/checklist.js';
-import type { SubtestBound } from '../../../src/explore/conditions/subtest.js';
-import { explore } from '../../../src/explore/explore.js';
-import { resolveBound } from '../../../src/explore/search-scenario.js';
-import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
-import type { BaseScenario } from '../../../src/simulator/scenario/generate/scenario-yaml.js';
-import { loadValidScenario } from '../play.js';
+import type { SurvivesItem } from '../../../src/common/model/survives.ts';
+import { ConditionChecker, type ConditionResult } from '../../../src/explore/conditions/checklist.ts';
+import type { SubtestBound } from '../../../src/explore/conditions/subtest.ts';
+import { explore } from '../../../src/explore/explore.ts';
+import { resolveBound } from '../../../src/explore/search-scenario.ts';
+import type { DatabaseServer } from '../../../src/servers/postgres/database.ts';
+import type { BaseScenario } from '../../../src/simulator/scenario/generate/scenario-yaml.ts';
+import { loadValidScenario } from '../play.ts';
 
 export function readTextbook(name: string): string {
   return readFileSync(new URL(`textbook/${name}.yaml`, import.meta.url), 'utf8');

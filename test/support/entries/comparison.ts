@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, type TestContext } from 'vitest';
 import { parse } from 'yaml';
-import { type ExplorationResult, exploreScenario } from '../../../src/index.js';
-import { type Findings, hashSources, readFindings, serviceFile } from './services.js';
+import { type ExplorationResult, exploreScenario } from '../../../src/index.ts';
+import { type Findings, hashSources, readFindings, serviceFile } from './services.ts';
 
 /** Why only the search finds a violation, by invariant. */
 type Reasons = Readonly<Record<string, string>>;

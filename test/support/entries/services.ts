@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { VerificationResult } from '../../../src/index.js';
+import type { VerificationResult } from '../../../src/index.ts';
 
 type Bug = VerificationResult['bugs'][number];
 

@@ -1,4 +1,4 @@
-import type { ExampleName } from '../../../src/cli/new/templates/template.js';
+import type { ExampleName } from '../../../src/cli/new/templates/template.ts';
 
 type Replacement = readonly [from: string, to: string];
 

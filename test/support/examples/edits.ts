@@ -1,5 +1,5 @@
-import type { ExampleName } from '../../../src/cli/new/templates/template.js';
-import type { BugPatternKind } from '../../../src/simulator/bug-patterns/bug-patterns.js';
+import type { ExampleName } from '../../../src/cli/new/templates/template.ts';
+import type { BugPatternKind } from '../../../src/simulator/bug-patterns/bug-patterns.ts';
 
 /** A small change that puts a typical bug into an example. */
 export interface Edit {

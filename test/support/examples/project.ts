@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { examples } from '../../../src/cli/new/examples.js';
-import { splitAtHandler } from '../../../src/cli/new/templates/homework.js';
-import type { ExampleName } from '../../../src/cli/new/templates/template.js';
-import { type CliResult, ended, program } from '../../support/cli.js';
-import { readText } from '../pages.js';
-import { type BrokenRule, brokenRules } from './broken-rules.js';
-import { applyEdit, type Edit } from './edits.js';
+import { examples } from '../../../src/cli/new/examples.ts';
+import { splitAtHandler } from '../../../src/cli/new/templates/homework.ts';
+import type { ExampleName } from '../../../src/cli/new/templates/template.ts';
+import { type CliResult, ended, program } from '../../support/cli.ts';
+import { readText } from '../pages.ts';
+import { type BrokenRule, brokenRules } from './broken-rules.ts';
+import { applyEdit, type Edit } from './edits.ts';
 
 /** An example as a user has it after typing the commands that `inbox-sim new` prints. */
 export interface Project {

@@ -1,15 +1,15 @@
 import { createHash } from 'node:crypto';
-import { seededRandom } from '../../../src/common/base/random.js';
+import { seededRandom } from '../../../src/common/base/random.ts';
 import {
   decodeReply,
   decodeRequest,
   encodeReply,
   encodeRequest,
   type RequestHead,
-} from '../../../src/servers/wire/kafka/codec/frames.js';
-import { tables } from '../../../src/servers/wire/kafka/codec/generated/tables.js';
-import { apiNames, apis } from '../../../src/servers/wire/kafka/codec/messages.js';
-import { type Field, hasVersion } from '../../../src/servers/wire/kafka/codec/table.js';
+} from '../../../src/servers/wire/kafka/codec/frames.ts';
+import { tables } from '../../../src/servers/wire/kafka/codec/generated/tables.ts';
+import { apiNames, apis } from '../../../src/servers/wire/kafka/codec/messages.ts';
+import { type Field, hasVersion } from '../../../src/servers/wire/kafka/codec/table.ts';
 
 export type Random = ReturnType<typeof seededRandom>;
 

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
-import type { RecordBatch } from '../../../src/servers/kafka/protocol/record-batch.js';
-import { encodeBatches } from '../../../src/servers/wire/kafka/codec/batches.js';
-import { crc32c } from '../../../src/servers/wire/kafka/codec/crc32c.js';
+import type { RecordBatch } from '../../../src/servers/kafka/protocol/record-batch.ts';
+import { encodeBatches } from '../../../src/servers/wire/kafka/codec/batches.ts';
+import { crc32c } from '../../../src/servers/wire/kafka/codec/crc32c.ts';
 
 /** A batch with a change to its bytes, and the right length and CRC. */
 export function edited(original: RecordBatch, edit: (bytes: Buffer) => unknown): Uint8Array {

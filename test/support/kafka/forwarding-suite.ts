@@ -2,12 +2,12 @@
 // on two real brokers.
 
 import { expect, it, vi } from 'vitest';
-import { bytesToText } from '../../../src/servers/kafka/protocol/record-text.js';
-import type { Address } from '../../../src/servers/wire/kafka/cluster.js';
-import { decodeBatches } from '../../../src/servers/wire/kafka/codec/batches.js';
-import { type ApiName, apis, type Draft, type RequestBody } from '../../../src/servers/wire/kafka/codec/messages.js';
-import type { PortEvent } from '../../../src/servers/wire/kafka/port-event.js';
-import { errorsIn, forwardingPort, KafkaUser, recordsOf, settled } from './kafka-user.js';
+import { bytesToText } from '../../../src/servers/kafka/protocol/record-text.ts';
+import type { Address } from '../../../src/servers/wire/kafka/cluster.ts';
+import { decodeBatches } from '../../../src/servers/wire/kafka/codec/batches.ts';
+import { type ApiName, apis, type Draft, type RequestBody } from '../../../src/servers/wire/kafka/codec/messages.ts';
+import type { PortEvent } from '../../../src/servers/wire/kafka/port-event.ts';
+import { errorsIn, forwardingPort, KafkaUser, recordsOf, settled } from './kafka-user.ts';
 
 export interface TestCluster {
   readonly address: Address;

@@ -1,15 +1,15 @@
 import { expect, onTestFinished, vi } from 'vitest';
-import { type BatchIdentity, noProducer } from '../../../src/servers/kafka/protocol/record-batch.js';
-import { createBatch } from '../../../src/servers/kafka/protocol/record-text.js';
-import type { TransactionalProducer } from '../../../src/servers/kafka/protocol/transactions.js';
-import type { Address } from '../../../src/servers/wire/kafka/cluster.js';
-import { encodeBatches } from '../../../src/servers/wire/kafka/codec/batches.js';
-import { errorName } from '../../../src/servers/wire/kafka/codec/error-codes.js';
-import type { ApiName, Draft, ReplyBody, RequestBody } from '../../../src/servers/wire/kafka/codec/messages.js';
-import { forwardedCluster } from '../../../src/servers/wire/kafka/forward/forwarded-cluster.js';
-import { openKafkaPort } from '../../../src/servers/wire/kafka/port.js';
-import type { PortEvent } from '../../../src/servers/wire/kafka/port-event.js';
-import { rawClient } from './scripted-cluster.js';
+import { type BatchIdentity, noProducer } from '../../../src/servers/kafka/protocol/record-batch.ts';
+import { createBatch } from '../../../src/servers/kafka/protocol/record-text.ts';
+import type { TransactionalProducer } from '../../../src/servers/kafka/protocol/transactions.ts';
+import type { Address } from '../../../src/servers/wire/kafka/cluster.ts';
+import { encodeBatches } from '../../../src/servers/wire/kafka/codec/batches.ts';
+import { errorName } from '../../../src/servers/wire/kafka/codec/error-codes.ts';
+import type { ApiName, Draft, ReplyBody, RequestBody } from '../../../src/servers/wire/kafka/codec/messages.ts';
+import { forwardedCluster } from '../../../src/servers/wire/kafka/forward/forwarded-cluster.ts';
+import { openKafkaPort } from '../../../src/servers/wire/kafka/port.ts';
+import type { PortEvent } from '../../../src/servers/wire/kafka/port-event.ts';
+import { rawClient } from './scripted-cluster.ts';
 
 /** A proxy in front of the cluster at `address`. */
 export async function forwardingPort(address: Address) {

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import type { Rule } from './rules/lab.js';
+import type { Rule } from './rules/lab.ts';
 
 /** The codes of all rules that have rows in `test/support/kafka/rules`. */
 export async function rulesWithRows(): Promise<string[]> {

@@ -2,18 +2,18 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import { onTestFinished } from 'vitest';
-import type { Address, AnyReply, Cluster, PortHost } from '../../../src/servers/wire/kafka/cluster.js';
-import { decodeReply, encodeRequest, type WireRequest } from '../../../src/servers/wire/kafka/codec/frames.js';
+import type { Address, AnyReply, Cluster, PortHost } from '../../../src/servers/wire/kafka/cluster.ts';
+import { decodeReply, encodeRequest, type WireRequest } from '../../../src/servers/wire/kafka/codec/frames.ts';
 import {
   type ApiName,
   apiNames,
   apis,
   type Draft,
   type RequestBody,
-} from '../../../src/servers/wire/kafka/codec/messages.js';
-import { openKafkaPort } from '../../../src/servers/wire/kafka/port.js';
-import type { PortEvent } from '../../../src/servers/wire/kafka/port-event.js';
-import type { PortLimits } from '../../../src/servers/wire/kafka/port-limits.js';
+} from '../../../src/servers/wire/kafka/codec/messages.ts';
+import { openKafkaPort } from '../../../src/servers/wire/kafka/port.ts';
+import type { PortEvent } from '../../../src/servers/wire/kafka/port-event.ts';
+import type { PortLimits } from '../../../src/servers/wire/kafka/port-limits.ts';
 
 export const ordersId = 'AQAAAAAAAAAAAAAAAAAAAA';
 

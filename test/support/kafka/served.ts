@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
 import { onTestFinished } from 'vitest';
-import { createBatch } from '../../../src/servers/kafka/protocol/record-text.js';
-import type { Address } from '../../../src/servers/wire/kafka/cluster.js';
-import { encodeBatches } from '../../../src/servers/wire/kafka/codec/batches.js';
-import { errorName } from '../../../src/servers/wire/kafka/codec/error-codes.js';
-import { bin, ended, pathWithInboxSim } from '../cli.js';
-import { rawClient } from './scripted-cluster.js';
+import { createBatch } from '../../../src/servers/kafka/protocol/record-text.ts';
+import type { Address } from '../../../src/servers/wire/kafka/cluster.ts';
+import { encodeBatches } from '../../../src/servers/wire/kafka/codec/batches.ts';
+import { errorName } from '../../../src/servers/wire/kafka/codec/error-codes.ts';
+import { bin, ended, pathWithInboxSim } from '../cli.ts';
+import { rawClient } from './scripted-cluster.ts';
 
 export function addressIn(output: string): Address {
   return { host: '127.0.0.1', port: Number(/KAFKA_BROKERS=127\.0\.0\.1:(\d+)\n/.exec(output)?.[1]) };

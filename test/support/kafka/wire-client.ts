@@ -1,8 +1,8 @@
-import type { Broker } from '../../../src/servers/kafka/broker/broker.js';
-import type { Api, Body, Reply } from '../../../src/servers/kafka/protocol/api.js';
-import type { JoinGroupRequest } from '../../../src/servers/kafka/protocol/join-group.js';
-import { type BatchIdentity, noProducer, type RecordBatch } from '../../../src/servers/kafka/protocol/record-batch.js';
-import { textToBytes } from '../../../src/servers/kafka/protocol/record-text.js';
+import type { Broker } from '../../../src/servers/kafka/broker/broker.ts';
+import type { Api, Body, Reply } from '../../../src/servers/kafka/protocol/api.ts';
+import type { JoinGroupRequest } from '../../../src/servers/kafka/protocol/join-group.ts';
+import { type BatchIdentity, noProducer, type RecordBatch } from '../../../src/servers/kafka/protocol/record-batch.ts';
+import { textToBytes } from '../../../src/servers/kafka/protocol/record-text.ts';
 
 /** A client that knows only `handle`, as one behind a TCP port would. It works on partition 0 of the topic `t`. */
 export class WireClient {

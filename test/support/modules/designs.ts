@@ -1,6 +1,6 @@
 // Correct programs, with the invariants that their mutants can violate.
 
-import type { CodeRole } from '../../../src/simulator/programs/inline/commands.js';
+import type { CodeRole } from '../../../src/simulator/programs/inline/commands.ts';
 
 export interface Design {
   readonly role: CodeRole;

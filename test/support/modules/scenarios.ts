@@ -1,5 +1,5 @@
-import { type ExploreOptions, exploreScenario, type Programs, runScenario } from '../../../src/index.js';
-import { withListedConditions } from '../explore-file.js';
+import { type ExploreOptions, exploreScenario, type Programs, runScenario } from '../../../src/index.ts';
+import { withListedConditions } from '../explore-file.ts';
 
 /** Two payments for one account, in different partitions. */
 export const charges = `

@@ -1,13 +1,13 @@
 import { EventEmitter } from 'node:events';
 import { join } from 'node:path';
-import { locateCaller, locateError } from '../../../src/javascript/call-stack.js';
-import { loadEntry } from '../../../src/javascript/entry/load-entry.js';
-import type { LoadedEntry } from '../../../src/javascript/entry/loaded-entry.js';
-import type { Sandbox } from '../../../src/javascript/sandbox/sandbox.js';
-import { TimerQueue } from '../../../src/javascript/sandbox/timers.js';
-import { patchBuiltInModules, runTurn } from '../../../src/javascript/sandbox/turn.js';
-import { inFolder } from '../../support/cli.js';
-import { writeFiles } from '../../support/write-files.js';
+import { locateCaller, locateError } from '../../../src/javascript/call-stack.ts';
+import { loadEntry } from '../../../src/javascript/entry/load-entry.ts';
+import type { LoadedEntry } from '../../../src/javascript/entry/loaded-entry.ts';
+import type { Sandbox } from '../../../src/javascript/sandbox/sandbox.ts';
+import { TimerQueue } from '../../../src/javascript/sandbox/timers.ts';
+import { patchBuiltInModules, runTurn } from '../../../src/javascript/sandbox/turn.ts';
+import { inFolder } from '../../support/cli.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 export type Files = Parameters<typeof writeFiles>[1];
 

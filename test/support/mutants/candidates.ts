@@ -1,11 +1,11 @@
 // Lists the solutions that the matrix submits to one challenge.
 
-import { assertDefined } from '../../../src/common/base/assert.js';
-import type { PartTexts } from '../../../src/course/challenge/edited-challenge.js';
-import { listMutants } from '../../../src/course/challenge/mutants/mutants.js';
-import { solutionTexts } from '../../../src/course/challenge/soundness.js';
-import type { Challenge } from '../../../src/simulator/scenario/challenge.js';
-import type { Scenario } from '../../../src/simulator/scenario/scenario.js';
+import { assertDefined } from '../../../src/common/base/assert.ts';
+import type { PartTexts } from '../../../src/course/challenge/edited-challenge.ts';
+import { listMutants } from '../../../src/course/challenge/mutants/mutants.ts';
+import { solutionTexts } from '../../../src/course/challenge/soundness.ts';
+import type { Challenge } from '../../../src/simulator/scenario/challenge.ts';
+import type { Scenario } from '../../../src/simulator/scenario/scenario.ts';
 
 export interface Candidate {
   /** The id of the mutated part, or `borrowed` for code from another challenge. */

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { compoundStatements } from './compound.js';
+import { compoundStatements } from './compound.ts';
 import {
   deferrals,
   jobs,
@@ -11,7 +11,7 @@ import {
   sessionLocks,
   skews,
   takers,
-} from './statements.js';
+} from './statements.ts';
 
 /** One statement of one session. */
 interface Step {

@@ -1,4 +1,4 @@
-import { compoundSchema } from './compound.js';
+import { compoundSchema } from './compound.ts';
 
 /** The tables of both seeds in which sessions collide, a partial unique index, and deferred constraints. */
 export const plainSchema = `

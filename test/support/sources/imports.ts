@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { lineOf, type Source } from './source.js';
+import { lineOf, type Source } from './source.ts';
 
 export interface Import {
   /** As written: `../base/assert.js`, `yaml`, `node:fs`. */

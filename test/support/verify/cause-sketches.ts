@@ -1,10 +1,10 @@
-import type { CauseName } from '../../../src/verify/causes/causes.js';
-import { callEntry } from '../../../src/verify/compare/entries.js';
-import { mayBeIdempotencyKey } from '../../../src/verify/compare/roles/libraries.js';
-import { toCommitEffect } from '../../../src/verify/model/side-effect.js';
-import type { Call } from '../../../src/verify/model/state.js';
-import { changes, differs, does, rows, type Sketch, type Step } from './result-fixtures.js';
-import { sketches } from './sketches.js';
+import type { CauseName } from '../../../src/verify/causes/causes.ts';
+import { callEntry } from '../../../src/verify/compare/entries.ts';
+import { mayBeIdempotencyKey } from '../../../src/verify/compare/roles/libraries.ts';
+import { toCommitEffect } from '../../../src/verify/model/side-effect.ts';
+import type { Call } from '../../../src/verify/model/state.ts';
+import { changes, differs, does, rows, type Sketch, type Step } from './result-fixtures.ts';
+import { sketches } from './sketches.ts';
 
 const { work, offset, order, produce, call } = changes;
 const kill = does.service('killed', 'restarted');

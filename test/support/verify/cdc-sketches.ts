@@ -1,4 +1,4 @@
-import { changes, differs, does, rows, type Sketch } from './result-fixtures.js';
+import { changes, differs, does, rows, type Sketch } from './result-fixtures.ts';
 
 const { withOutbox, produce } = changes;
 const confirm = { kind: 'confirm', source: 'events' } as const;

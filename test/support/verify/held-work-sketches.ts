@@ -1,6 +1,6 @@
 // Findings for inputs that arrive while an earlier one is held or parked.
 
-import { changes, differs, does, rows, type Sketch } from './result-fixtures.js';
+import { changes, differs, does, rows, type Sketch } from './result-fixtures.ts';
 
 const { marked, offset, withOutbox, mark, call } = changes;
 const spaced = { way: 'spaced', inputs: [0, 1], copies: 1, interleaves: false } as const;

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import type { Service, ServiceProcess } from '../../../src/verify/service-file/service.js';
+import type { Service, ServiceProcess } from '../../../src/verify/service-file/service.ts';
 
 export const ports = { first: 25_500, last: 25_899 };
 

@@ -1,6 +1,6 @@
 // Findings for a backlog, a race, a server restart and a poison record.
 
-import { changes, differs, does, rows, type Sketch, type Step } from './result-fixtures.js';
+import { changes, differs, does, rows, type Sketch, type Step } from './result-fixtures.ts';
 
 const { work, marked, offset, order, withOutbox, mark, produce } = changes;
 const backlog = { way: 'backlog', inputs: [0, 1], copies: 1, interleaves: false } as const;

@@ -1,9 +1,9 @@
-import type { Baseline } from '../../../src/verify/baseline/baseline.js';
-import type { SideEffect } from '../../../src/verify/model/schedule.js';
-import { findDeferredWork } from '../../../src/verify/plan/deferred-work.js';
-import { findFaultPoints } from '../../../src/verify/plan/fault-points.js';
-import type { PlanningContext } from '../../../src/verify/plan/planning.js';
-import { request, shop } from './shop.js';
+import type { Baseline } from '../../../src/verify/baseline/baseline.ts';
+import type { SideEffect } from '../../../src/verify/model/schedule.ts';
+import { findDeferredWork } from '../../../src/verify/plan/deferred-work.ts';
+import { findFaultPoints } from '../../../src/verify/plan/fault-points.ts';
+import type { PlanningContext } from '../../../src/verify/plan/planning.ts';
+import { request, shop } from './shop.ts';
 
 const emptyState = { tables: [], calls: [] };
 

@@ -1,8 +1,8 @@
 // Encodes Protobuf with protobufjs's own encoder, and decodes it as the registry does.
 
 import protobuf from 'protobufjs';
-import { RecordCodec } from '../../../src/servers/wire/registry/record-codec.js';
-import { SchemaStore } from '../../../src/servers/wire/registry/store.js';
+import { RecordCodec } from '../../../src/servers/wire/registry/record-codec.ts';
+import { SchemaStore } from '../../../src/servers/wire/registry/store.ts';
 
 /** The records are of the first message in `declarations`. */
 export function protobufCodec(declarations: string) {

@@ -1,4 +1,4 @@
-import { changes, differs, does, rows, type Sketch } from './result-fixtures.js';
+import { changes, differs, does, rows, type Sketch } from './result-fixtures.ts';
 
 const target = { input: 1, topic: 'orders' };
 const sent = does.record(1).slice(0, 2);

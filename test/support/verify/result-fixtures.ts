@@ -1,16 +1,16 @@
 // Handwritten `verify` results.
 
-import type { RowChange } from '../../../src/common/model/sql.js';
-import { createBatch } from '../../../src/servers/kafka/protocol/record-text.js';
-import { internalClientId } from '../../../src/servers/wire/kafka/internal-client.js';
-import type { Difference, Item } from '../../../src/verify/compare/difference.js';
-import type { BaselineSummary, Finding, PoisonHandling, ScheduleResult } from '../../../src/verify/model/result.js';
-import type { Fault, FaultPoint, Schedule, SideEffect, Workload } from '../../../src/verify/model/schedule.js';
-import { toCommitEffect } from '../../../src/verify/model/side-effect.js';
-import type { State } from '../../../src/verify/model/state.js';
-import type { TimelineEvent, UntimedEvent } from '../../../src/verify/model/timeline.js';
-import type { Invocation, ReportSubject } from '../../../src/verify/report/view.js';
-import type { Input, Service } from '../../../src/verify/service-file/service.js';
+import type { RowChange } from '../../../src/common/model/sql.ts';
+import { createBatch } from '../../../src/servers/kafka/protocol/record-text.ts';
+import { internalClientId } from '../../../src/servers/wire/kafka/internal-client.ts';
+import type { Difference, Item } from '../../../src/verify/compare/difference.ts';
+import type { BaselineSummary, Finding, PoisonHandling, ScheduleResult } from '../../../src/verify/model/result.ts';
+import type { Fault, FaultPoint, Schedule, SideEffect, Workload } from '../../../src/verify/model/schedule.ts';
+import { toCommitEffect } from '../../../src/verify/model/side-effect.ts';
+import type { State } from '../../../src/verify/model/state.ts';
+import type { TimelineEvent, UntimedEvent } from '../../../src/verify/model/timeline.ts';
+import type { Invocation, ReportSubject } from '../../../src/verify/report/view.ts';
+import type { Input, Service } from '../../../src/verify/service-file/service.ts';
 
 const record = (value: string): Input => ({
   kind: 'send',

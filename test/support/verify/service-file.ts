@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { parseServiceFile } from '../../../src/verify/api/load-service.js';
-import type { LoadedService } from '../../../src/verify/service-file/load.js';
-import { inFolder } from '../../support/cli.js';
-import { toForwardSlashes } from '../../support/paths.js';
-import { writeFiles } from '../../support/write-files.js';
+import { parseServiceFile } from '../../../src/verify/api/load-service.ts';
+import type { LoadedService } from '../../../src/verify/service-file/load.ts';
+import { inFolder } from '../../support/cli.ts';
+import { toForwardSlashes } from '../../support/paths.ts';
+import { writeFiles } from '../../support/write-files.ts';
 
 const smallest = { processes: 'processes: {api: ./api}', input: 'input: [{http: {get: /}}]' };
 

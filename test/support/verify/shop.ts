@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
-import type { Databases } from '../../../src/verify/database/databases.js';
-import type { PipelineOptions, Verification } from '../../../src/verify/model/result.js';
-import type { Input, Route, Service } from '../../../src/verify/service-file/service.js';
-import { verify } from '../../../src/verify/verify.js';
+import type { Databases } from '../../../src/verify/database/databases.ts';
+import type { PipelineOptions, Verification } from '../../../src/verify/model/result.ts';
+import type { Input, Route, Service } from '../../../src/verify/service-file/service.ts';
+import { verify } from '../../../src/verify/verify.ts';
 
 const folder = fileURLToPath(new URL('../services', import.meta.url));
 

@@ -1,9 +1,9 @@
-import { toCommitEffect } from '../../../src/verify/model/side-effect.js';
-import { cdcSketches } from './cdc-sketches.js';
-import { heldWorkSketches } from './held-work-sketches.js';
-import { overlapSketches } from './overlap-sketches.js';
-import { readingSketches } from './reading-sketches.js';
-import { changes, differs, does, rows, type Sketch } from './result-fixtures.js';
+import { toCommitEffect } from '../../../src/verify/model/side-effect.ts';
+import { cdcSketches } from './cdc-sketches.ts';
+import { heldWorkSketches } from './held-work-sketches.ts';
+import { overlapSketches } from './overlap-sketches.ts';
+import { readingSketches } from './reading-sketches.ts';
+import { changes, differs, does, rows, type Sketch } from './result-fixtures.ts';
 
 const { work, marker, marked, claim, offset, order, withOutbox, mark, produce, call } = changes;
 const worker = { kind: 'commit', writes: [{ table: 'inbox', kind: 'update' }, ...work.writes] } as const;

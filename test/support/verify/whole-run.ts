@@ -5,7 +5,7 @@ import {
   emptyComparisonSummary,
   type Outcome,
   type ScheduleResult,
-} from '../../../src/verify/model/result.js';
+} from '../../../src/verify/model/result.ts';
 import {
   type Fault,
   type FaultPoint,
@@ -13,10 +13,10 @@ import {
   type SideEffectFault,
   serialWorkload,
   type Workload,
-} from '../../../src/verify/model/schedule.js';
-import type { ReportedVerification } from '../../../src/verify/report/verdict.js';
-import { changes, differs, faultPointsOf, made } from './result-fixtures.js';
-import { sketches } from './sketches.js';
+} from '../../../src/verify/model/schedule.ts';
+import type { ReportedVerification } from '../../../src/verify/report/verdict.ts';
+import { changes, differs, faultPointsOf, made } from './result-fixtures.ts';
+import { sketches } from './sketches.ts';
 
 const consumer = [changes.work, changes.offset];
 const numbered = [

@@ -4,11 +4,11 @@ import {
   scoreClass,
   scoreCourse,
   supersedes,
-} from '../../../src/course/gradebook/class-results.js';
-import { renderResultsCsv } from '../../../src/course/gradebook/csv.js';
-import { renderClassTable, renderOwnResults, renderResultsJson } from '../../../src/course/gradebook/tables.js';
-import type { Results } from '../../../src/course/results-file.js';
-import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
+} from '../../../src/course/gradebook/class-results.ts';
+import { renderResultsCsv } from '../../../src/course/gradebook/csv.ts';
+import { renderClassTable, renderOwnResults, renderResultsJson } from '../../../src/course/gradebook/tables.ts';
+import type { Results } from '../../../src/course/results-file.ts';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
 
 const course = bundledCourse();
 const challenges = ['pay-twice', 'save-boris', 'lose-an-order'];

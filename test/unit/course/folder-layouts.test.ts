@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { GradeReport } from '../../../src/course/gradebook/grade-reports.js';
-import { summarizeForRoster, summarizeGrades } from '../../../src/course/gradebook/grade-summary.js';
-import { buildGradebook } from '../../../src/course/gradebook/gradebook.js';
-import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
-import { classReport } from '../../support/class-report.js';
+import type { GradeReport } from '../../../src/course/gradebook/grade-reports.ts';
+import { summarizeForRoster, summarizeGrades } from '../../../src/course/gradebook/grade-summary.ts';
+import { buildGradebook } from '../../../src/course/gradebook/gradebook.ts';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
+import { classReport } from '../../support/class-report.ts';
 
 const course = bundledCourse();
 const fullNames = ['Anna Kim', 'Ivan Petrov', 'Olga Belova', 'Vera Li', 'Zoe Wu'];

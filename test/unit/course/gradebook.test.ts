@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { renderResultsCsv } from '../../../src/course/gradebook/csv.js';
-import { FileOwners } from '../../../src/course/gradebook/file-owners.js';
-import { type GradeReport, parseGradeReport } from '../../../src/course/gradebook/grade-reports.js';
-import { buildGradebook } from '../../../src/course/gradebook/gradebook.js';
-import { renderClassTable } from '../../../src/course/gradebook/tables.js';
-import { courseChallenges } from '../../../src/simulator/catalog/course.js';
-import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
-import { classReport } from '../../support/class-report.js';
+import { renderResultsCsv } from '../../../src/course/gradebook/csv.ts';
+import { FileOwners } from '../../../src/course/gradebook/file-owners.ts';
+import { type GradeReport, parseGradeReport } from '../../../src/course/gradebook/grade-reports.ts';
+import { buildGradebook } from '../../../src/course/gradebook/gradebook.ts';
+import { renderClassTable } from '../../../src/course/gradebook/tables.ts';
+import { courseChallenges } from '../../../src/simulator/catalog/course.ts';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
+import { classReport } from '../../support/class-report.ts';
 
 const course = bundledCourse();
 

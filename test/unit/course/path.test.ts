@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { loadCourse } from '../../../src/course/course-file/load.js';
-import { findPathPosition, totalMinutes } from '../../../src/course/path.js';
-import { renderCatalog, renderOverview } from '../../../src/course/report/lesson-list.js';
-import { renderRecap } from '../../../src/course/report/path-list.js';
-import { renderCourseIndex } from '../../../src/course/site/course-index.js';
+import { loadCourse } from '../../../src/course/course-file/load.ts';
+import { findPathPosition, totalMinutes } from '../../../src/course/path.ts';
+import { renderCatalog, renderOverview } from '../../../src/course/report/lesson-list.ts';
+import { renderRecap } from '../../../src/course/report/path-list.ts';
+import { renderCourseIndex } from '../../../src/course/site/course-index.ts';
 import {
   type CatalogEntry,
   type Course,
@@ -12,11 +12,11 @@ import {
   courseEntries,
   courseLessons,
   pathStops,
-} from '../../../src/simulator/catalog/course.js';
-import { nextInChapters, nextOnPath } from '../../../src/simulator/catalog/course-suggestions.js';
-import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
-import { diagnosticSentence } from '../../../src/simulator/report/errors/diagnostics.js';
-import { bundledChallengeIds } from '../../support/bundled.js';
+} from '../../../src/simulator/catalog/course.ts';
+import { nextInChapters, nextOnPath } from '../../../src/simulator/catalog/course-suggestions.ts';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
+import { diagnosticSentence } from '../../../src/simulator/report/errors/diagnostics.ts';
+import { bundledChallengeIds } from '../../support/bundled.ts';
 
 const both = (text: string) => ({ en: text, ru: text });
 const entry = (id: string): CatalogEntry => ({ id, title: both(id), teaches: both(id), variants: [], questions: [] });

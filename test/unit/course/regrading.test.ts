@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { type GradeReport, parseGradeReport } from '../../../src/course/gradebook/grade-reports.js';
-import { summarizeForRoster, summarizeGrades } from '../../../src/course/gradebook/grade-summary.js';
-import { buildGradebook } from '../../../src/course/gradebook/gradebook.js';
-import { bundledCourse } from '../../../src/simulator/catalog/current-course.js';
-import { classReport, classReportText, type ReportEntries } from '../../support/class-report.js';
+import { type GradeReport, parseGradeReport } from '../../../src/course/gradebook/grade-reports.ts';
+import { summarizeForRoster, summarizeGrades } from '../../../src/course/gradebook/grade-summary.ts';
+import { buildGradebook } from '../../../src/course/gradebook/gradebook.ts';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
+import { classReport, classReportText, type ReportEntries } from '../../support/class-report.ts';
 
 const course = bundledCourse();
 const anna = 'in/Anna Kim/a.yaml';

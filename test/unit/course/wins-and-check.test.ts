@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { changeProgress, openProgressFile, progressIn } from '../../../src/cli/progress.js';
-import { type CourseProgress, toProgress, withCheck, withDone, withWin } from '../../../src/course/progress.js';
-import { parseResultsFile, renderResultsFile } from '../../../src/course/results-file.js';
+import { changeProgress, openProgressFile, progressIn } from '../../../src/cli/progress.ts';
+import { type CourseProgress, toProgress, withCheck, withDone, withWin } from '../../../src/course/progress.ts';
+import { parseResultsFile, renderResultsFile } from '../../../src/course/results-file.ts';
 
 const both = { wins: ['save-boris'], check: { passed: 3, total: 20 } };
 const withBoth = <Progress extends CourseProgress>(progress: Progress) =>

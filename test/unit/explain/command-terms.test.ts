@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { commandExamples } from '../../../src/explain/command-terms.js';
-import { findMeanings } from '../../../src/explain/meanings.js';
-import { type CommandName, commands, firstWordOf } from '../../../src/simulator/programs/inline/commands.js';
-import { diagnoseCode } from '../../../src/simulator/programs/inline/diagnosis/diagnose.js';
+import { commandExamples } from '../../../src/explain/command-terms.ts';
+import { findMeanings } from '../../../src/explain/meanings.ts';
+import { type CommandName, commands, firstWordOf } from '../../../src/simulator/programs/inline/commands.ts';
+import { diagnoseCode } from '../../../src/simulator/programs/inline/diagnosis/diagnose.ts';
 
 test.each(Object.entries(commands))('every form of %s is explained, with a valid example', (name, command) => {
   const example = commandExamples[name as CommandName];

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { ACTOR_STEPS, STEP_MODIFIERS, WORLD_STEPS } from '../../../src/common/model/names.js';
-import { LANGUAGES } from '../../../src/common/model/text.js';
-import { courseSchema } from '../../../src/course/course-file/schema.js';
-import { renderTerms } from '../../../src/explain/explain.js';
-import { allMeanings, findMeanings } from '../../../src/explain/meanings.js';
-import { stepExamples } from '../../../src/explain/step-examples.js';
-import { explainWordings } from '../../../src/explain/terms.js';
-import { brokerSettings, topicSettings } from '../../../src/servers/kafka/config/broker-config.js';
-import { consumerSettings, producerSettings } from '../../../src/servers/kafka/config/client-config.js';
-import { allOperations } from '../../../src/simulator/programs/operations.js';
-import { loadScenario } from '../../../src/simulator/scenario/load.js';
-import { scenarioSchema } from '../../../src/simulator/scenario/schema.js';
-import { serviceSchema } from '../../../src/verify/service-file/schema.js';
-import { cli } from '../../support/cli.js';
-import { scenarioAround } from '../../support/example.js';
+import { ACTOR_STEPS, STEP_MODIFIERS, WORLD_STEPS } from '../../../src/common/model/names.ts';
+import { LANGUAGES } from '../../../src/common/model/text.ts';
+import { courseSchema } from '../../../src/course/course-file/schema.ts';
+import { renderTerms } from '../../../src/explain/explain.ts';
+import { allMeanings, findMeanings } from '../../../src/explain/meanings.ts';
+import { stepExamples } from '../../../src/explain/step-examples.ts';
+import { explainWordings } from '../../../src/explain/terms.ts';
+import { brokerSettings, topicSettings } from '../../../src/servers/kafka/config/broker-config.ts';
+import { consumerSettings, producerSettings } from '../../../src/servers/kafka/config/client-config.ts';
+import { allOperations } from '../../../src/simulator/programs/operations.ts';
+import { loadScenario } from '../../../src/simulator/scenario/load.ts';
+import { scenarioSchema } from '../../../src/simulator/scenario/schema.ts';
+import { serviceSchema } from '../../../src/verify/service-file/schema.ts';
+import { cli } from '../../support/cli.ts';
+import { scenarioAround } from '../../support/example.ts';
 
 function wordsOfSchema(): string[] {
   const words: string[] = [];

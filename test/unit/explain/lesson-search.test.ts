@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { collectLessonTexts, searchLessons } from '../../../src/explain/lesson-search.js';
-import { bundledLessonTexts } from '../../../src/explain/lesson-texts.js';
-import { loadValidScenario } from '../../support/play.js';
+import { collectLessonTexts, searchLessons } from '../../../src/explain/lesson-search.ts';
+import { bundledLessonTexts } from '../../../src/explain/lesson-texts.ts';
+import { loadValidScenario } from '../../support/play.ts';
 
 const lessons = [
   { id: 'once', texts: ['One', 'A rebalance follows.'] },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { LANGUAGES } from '../../../src/common/model/text.js';
-import { renderTerms } from '../../../src/explain/explain.js';
-import { findTerms } from '../../../src/explain/terms.js';
+import { LANGUAGES } from '../../../src/common/model/text.ts';
+import { renderTerms } from '../../../src/explain/explain.ts';
+import { findTerms } from '../../../src/explain/terms.ts';
 
 test.each([
   ['OutcomeApplied', 'applied'],

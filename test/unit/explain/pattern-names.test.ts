@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { LANGUAGES } from '../../../src/common/model/text.js';
-import { collectLessonTexts } from '../../../src/explain/lesson-search.js';
-import { findMeanings } from '../../../src/explain/meanings.js';
-import { bundledScenario } from '../../support/bundled.js';
-import { cli } from '../../support/cli.js';
+import { LANGUAGES } from '../../../src/common/model/text.ts';
+import { collectLessonTexts } from '../../../src/explain/lesson-search.ts';
+import { findMeanings } from '../../../src/explain/meanings.ts';
+import { bundledScenario } from '../../support/bundled.ts';
+import { cli } from '../../support/cli.ts';
 
 describe.each([
   ['at-least-once delivery', 'хотя бы один раз', 'at-least-once'],

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { LANGUAGES } from '../../../src/common/model/text.js';
-import { allMeanings, findMeanings } from '../../../src/explain/meanings.js';
-import { verify as en } from '../../../src/verify/messages/verify.en.js';
-import { verify as ru } from '../../../src/verify/messages/verify.ru.js';
-import { bundledIds } from '../../support/bundled.js';
-import { cli } from '../../support/cli.js';
+import { LANGUAGES } from '../../../src/common/model/text.ts';
+import { allMeanings, findMeanings } from '../../../src/explain/meanings.ts';
+import { verify as en } from '../../../src/verify/messages/verify.en.ts';
+import { verify as ru } from '../../../src/verify/messages/verify.ru.ts';
+import { bundledIds } from '../../support/bundled.ts';
+import { cli } from '../../support/cli.ts';
 
 describe.each(LANGUAGES)('in %s', (language) => {
   const found = (typed: string) => findMeanings(typed, language).map(({ kind, name }) => `${kind} ${name}`);

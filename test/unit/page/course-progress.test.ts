@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { courseSuggestions, findQuestionKey, nextLink } from '../../../src/page/course/lesson-page.js';
-import { courseQuestions } from '../../../src/simulator/catalog/questions.js';
+import { courseSuggestions, findQuestionKey, nextLink } from '../../../src/page/course/lesson-page.ts';
+import { courseQuestions } from '../../../src/simulator/catalog/questions.ts';
 
 const both = (text: string) => ({ en: text, ru: text });
 const quiz = { answers: ['0', '1'].map(both), right: 1, because: both('So.') };

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { platform } from '../../../src/common/platform/node/platform.js';
-import { deflate, inflate } from '../../../src/page/playground/worker/deflate.js';
+import { platform } from '../../../src/common/platform/node/platform.ts';
+import { deflate, inflate } from '../../../src/page/playground/worker/deflate.ts';
 
 const long = Array.from({ length: 5000 }, (_, index) => `я${index ** 3}😀`).join('');
 

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { deflateSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { classifyHost, frameCode } from '../../../src/page/playground/share/addresses.js';
-import { type LinkedRun, packRun, TOO_LONG, unpackRun } from '../../../src/page/playground/state/link.js';
+import { classifyHost, frameCode } from '../../../src/page/playground/share/addresses.ts';
+import { type LinkedRun, packRun, TOO_LONG, unpackRun } from '../../../src/page/playground/state/link.ts';
 
 const plain = { variant: null, branch: null, edits: [] };
 const run: LinkedRun = {

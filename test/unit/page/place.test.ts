@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { messageLegs } from '../../../src/page/diagram/legs.js';
-import { cellIndex, measureReservedSpace, windowStart } from '../../../src/page/diagram/reserved-space.js';
-import { computeRoute } from '../../../src/page/diagram/route.js';
-import { describeColumns, fitColumns } from '../../../src/page/diagram/table-columns.js';
-import { buildTableLines, selectVisibleLines } from '../../../src/page/diagram/table-lines.js';
-import type { Message, Picture, PictureChange, PictureRowChange } from '../../../src/simulator/picture/picture.js';
-import { getOrAddTable, sceneAt } from '../../../src/simulator/picture/scene.js';
-import { classifyLegs as timelineLegsOf } from '../../../src/simulator/report/timeline/legs.js';
+import { messageLegs } from '../../../src/page/diagram/legs.ts';
+import { cellIndex, measureReservedSpace, windowStart } from '../../../src/page/diagram/reserved-space.ts';
+import { computeRoute } from '../../../src/page/diagram/route.ts';
+import { describeColumns, fitColumns } from '../../../src/page/diagram/table-columns.ts';
+import { buildTableLines, selectVisibleLines } from '../../../src/page/diagram/table-lines.ts';
+import type { Message, Picture, PictureChange, PictureRowChange } from '../../../src/simulator/picture/picture.ts';
+import { getOrAddTable, sceneAt } from '../../../src/simulator/picture/scene.ts';
+import { classifyLegs as timelineLegsOf } from '../../../src/simulator/report/timeline/legs.ts';
 
 const text = { en: '', ru: '' };
 const log = { topic: 'orders', partition: 0 };

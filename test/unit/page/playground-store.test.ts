@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import type { PlaygroundRunResult } from '../../../src/course/playground/play.js';
-import type { Edit, RunSpec } from '../../../src/course/playground/run-spec.js';
-import type { UrlState } from '../../../src/page/player/use-address.js';
-import { findDraftTitle } from '../../../src/page/playground/state/draft-title.js';
-import { type Draft, Drafts } from '../../../src/page/playground/state/drafts.js';
-import { textOf } from '../../../src/page/playground/state/run-set.js';
-import { PlaygroundStore } from '../../../src/page/playground/state/store.js';
-import type { Tab } from '../../../src/page/playground/state/tab.js';
-import type { PageCourse } from '../../../src/simulator/json-trace/page-data.js';
+import type { PlaygroundRunResult } from '../../../src/course/playground/play.ts';
+import type { Edit, RunSpec } from '../../../src/course/playground/run-spec.ts';
+import type { UrlState } from '../../../src/page/player/use-address.ts';
+import { findDraftTitle } from '../../../src/page/playground/state/draft-title.ts';
+import { type Draft, Drafts } from '../../../src/page/playground/state/drafts.ts';
+import { textOf } from '../../../src/page/playground/state/run-set.ts';
+import { PlaygroundStore } from '../../../src/page/playground/state/store.ts';
+import type { Tab } from '../../../src/page/playground/state/tab.ts';
+import type { PageCourse } from '../../../src/simulator/json-trace/page-data.ts';
 
 const lesson: RunSpec = { source: { lesson: 'demo' }, variant: null, branch: 'one', edits: [] };
 const edits: Edit[] = [{ kind: 'wait', at: 'end' }];

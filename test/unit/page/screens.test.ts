@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { alignRuns, sharedLength } from '../../../src/page/player/align.js';
-import { buildScreens, firstDifferenceScreen, jumpTarget } from '../../../src/page/player/screens.js';
-import type { Moment } from '../../../src/simulator/picture/picture.js';
+import { alignRuns, sharedLength } from '../../../src/page/player/align.ts';
+import { buildScreens, firstDifferenceScreen, jumpTarget } from '../../../src/page/player/screens.ts';
+import type { Moment } from '../../../src/simulator/picture/picture.ts';
 
 const both = (text: string) => ({ en: text, ru: text });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findTranslations } from '../../../src/page/playground/write/translations.js';
+import { findTranslations } from '../../../src/page/playground/write/translations.ts';
 
 const long = 'слово '.repeat(12).trim();
 const folded = (text: string, lang: 'en' | 'ru') =>

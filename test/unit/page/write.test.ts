@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { matchingScreen } from '../../../src/page/playground/write/place.js';
-import { changedPart, dashColumn, indentAfter } from '../../../src/page/playground/write/text-edits.js';
+import { matchingScreen } from '../../../src/page/playground/write/place.ts';
+import { changedPart, dashColumn, indentAfter } from '../../../src/page/playground/write/text-edits.ts';
 
 const run = (steps: number[], lines: number[]) => ({ moments: steps.map((step) => ({ step })), lines });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Fault, Schedule } from '../../../src/verify/model/schedule.js';
-import type { ScheduleRun } from '../../../src/verify/run/run-schedule.js';
-import { BlockedConfirmations } from '../../../src/verify/verdict/blocked-confirmations.js';
+import type { Fault, Schedule } from '../../../src/verify/model/schedule.ts';
+import type { ScheduleRun } from '../../../src/verify/run/run-schedule.ts';
+import { BlockedConfirmations } from '../../../src/verify/verdict/blocked-confirmations.ts';
 
 const blocked = { end: 'same', poisonHandling: { name: 'blocks' } } as ScheduleRun;
 const badInput = (id: string, fault: Fault) =>

@@ -1,11 +1,11 @@
 // The waits of the baseline, on a machine where each poll comes 300 ms after the previous one.
 
 import { expect, test } from 'vitest';
-import { waitForCheckpoint } from '../../../src/verify/baseline/wait-until-idle.js';
-import { Harness } from '../../../src/verify/harness/harness.js';
-import type { Journal } from '../../../src/verify/harness/journal.js';
-import { startService } from '../../../src/verify/harness/start-service.js';
-import { shop } from '../../support/verify/shop.js';
+import { waitForCheckpoint } from '../../../src/verify/baseline/wait-until-idle.ts';
+import { Harness } from '../../../src/verify/harness/harness.ts';
+import type { Journal } from '../../../src/verify/harness/journal.ts';
+import { startService } from '../../../src/verify/harness/start-service.ts';
+import { shop } from '../../support/verify/shop.ts';
 
 /** A harness without servers or processes. `onPoll` acts as the service. */
 function slowHarness(onPoll: (journal: Journal, now: number) => void, { readyAt = 0, isRunnable = false } = {}) {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import type { Baseline } from '../../../src/verify/baseline/baseline.js';
-import { errorKind } from '../../../src/verify/kinds/error.js';
-import { statementKind } from '../../../src/verify/kinds/statement.js';
-import type { Schedule } from '../../../src/verify/model/schedule.js';
-import { findEssentialErrors } from '../../../src/verify/plan/essential-errors.js';
-import { findFaultPoints } from '../../../src/verify/plan/fault-points.js';
-import type { PlanningContext } from '../../../src/verify/plan/planning.js';
-import { selectQuickSchedules } from '../../../src/verify/plan/quick.js';
-import { record, shop } from '../../support/verify/shop.js';
+import type { Baseline } from '../../../src/verify/baseline/baseline.ts';
+import { errorKind } from '../../../src/verify/kinds/error.ts';
+import { statementKind } from '../../../src/verify/kinds/statement.ts';
+import type { Schedule } from '../../../src/verify/model/schedule.ts';
+import { findEssentialErrors } from '../../../src/verify/plan/essential-errors.ts';
+import { findFaultPoints } from '../../../src/verify/plan/fault-points.ts';
+import type { PlanningContext } from '../../../src/verify/plan/planning.ts';
+import { selectQuickSchedules } from '../../../src/verify/plan/quick.ts';
+import { record, shop } from '../../support/verify/shop.ts';
 
 /** Records steps such as `fetch TOPIC`, `insert TABLE` and `ack GROUP TOPIC` as the journal does. */
 function createCheckpoint(steps: string, offset: number) {

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { holdKind } from '../../../src/verify/kinds/hold.js';
-import { killKind } from '../../../src/verify/kinds/kill.js';
-import { lostReplyKind } from '../../../src/verify/kinds/lost-reply.js';
-import { outageKind } from '../../../src/verify/kinds/outage.js';
-import { type FaultPoint, firstFaultPoint, type SideEffectFault } from '../../../src/verify/model/schedule.js';
-import { sideEffectKey } from '../../../src/verify/model/side-effect.js';
-import { findEssentialKills } from '../../../src/verify/plan/essential-kills.js';
-import { assignIds, type ScheduleDraft } from '../../../src/verify/plan/planning.js';
-import { selectQuickSchedules } from '../../../src/verify/plan/quick.js';
-import { createPlanning, toEffect } from '../../support/verify/planning.js';
+import { holdKind } from '../../../src/verify/kinds/hold.ts';
+import { killKind } from '../../../src/verify/kinds/kill.ts';
+import { lostReplyKind } from '../../../src/verify/kinds/lost-reply.ts';
+import { outageKind } from '../../../src/verify/kinds/outage.ts';
+import { type FaultPoint, firstFaultPoint, type SideEffectFault } from '../../../src/verify/model/schedule.ts';
+import { sideEffectKey } from '../../../src/verify/model/side-effect.ts';
+import { findEssentialKills } from '../../../src/verify/plan/essential-kills.ts';
+import { assignIds, type ScheduleDraft } from '../../../src/verify/plan/planning.ts';
+import { selectQuickSchedules } from '../../../src/verify/plan/quick.ts';
+import { createPlanning, toEffect } from '../../support/verify/planning.ts';
 
 const toKills = (text: string) =>
   text.split(', ').map((kill) => ({ kind: kill.slice(0, 4), change: toEffect(kill.slice(5)) }));

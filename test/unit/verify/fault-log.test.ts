@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { FaultLog } from '../../../src/verify/harness/fault-log.js';
-import type { ServiceInstance } from '../../../src/verify/launch/service-instance.js';
+import { FaultLog } from '../../../src/verify/harness/fault-log.ts';
+import type { ServiceInstance } from '../../../src/verify/launch/service-instance.ts';
 
 const usual = ['10:00:01 INFO handled e1 in 12ms', '10:00:02 WARN the cache is off'];
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Baseline } from '../../../src/verify/baseline/baseline.js';
-import { toCommitEffect } from '../../../src/verify/model/side-effect.js';
-import { interleaves } from '../../../src/verify/plan/footprint.js';
-import { request, shop } from '../../support/verify/shop.js';
-import { commit, createChecker, state, table } from './compare/states.js';
+import type { Baseline } from '../../../src/verify/baseline/baseline.ts';
+import { toCommitEffect } from '../../../src/verify/model/side-effect.ts';
+import { interleaves } from '../../../src/verify/plan/footprint.ts';
+import { request, shop } from '../../support/verify/shop.ts';
+import { commit, createChecker, state, table } from './compare/states.ts';
 
 const events = table('events: id key', ['a']);
 const balances = table('balances: account key', ['anna']);

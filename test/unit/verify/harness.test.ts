@@ -1,16 +1,16 @@
 import { expect, test, vi } from 'vitest';
-import { createBatch } from '../../../src/servers/kafka/protocol/record-text.js';
-import type { StateChecker } from '../../../src/verify/compare/state-checker.js';
-import { Harness } from '../../../src/verify/harness/harness.js';
-import type { KafkaView } from '../../../src/verify/harness/kafka-view.js';
-import { ServiceClock } from '../../../src/verify/harness/service-clock.js';
-import { mayLackRelay } from '../../../src/verify/harness/start-service.js';
-import { fetchKind } from '../../../src/verify/kinds/fetch.js';
-import { openLauncher } from '../../../src/verify/launch/launcher.js';
-import { realClock } from '../../../src/verify/model/clock.js';
-import type { InjectionContext } from '../../../src/verify/run/faults/injection.js';
-import { startPendingFetch } from '../../support/kafka/scripted-cluster.js';
-import { shop } from '../../support/verify/shop.js';
+import { createBatch } from '../../../src/servers/kafka/protocol/record-text.ts';
+import type { StateChecker } from '../../../src/verify/compare/state-checker.ts';
+import { Harness } from '../../../src/verify/harness/harness.ts';
+import type { KafkaView } from '../../../src/verify/harness/kafka-view.ts';
+import { ServiceClock } from '../../../src/verify/harness/service-clock.ts';
+import { mayLackRelay } from '../../../src/verify/harness/start-service.ts';
+import { fetchKind } from '../../../src/verify/kinds/fetch.ts';
+import { openLauncher } from '../../../src/verify/launch/launcher.ts';
+import { realClock } from '../../../src/verify/model/clock.ts';
+import type { InjectionContext } from '../../../src/verify/run/faults/injection.ts';
+import { startPendingFetch } from '../../support/kafka/scripted-cluster.ts';
+import { shop } from '../../support/verify/shop.ts';
 
 const timeout = 30_000;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Journal } from '../../../src/verify/harness/journal.js';
+import { Journal } from '../../../src/verify/harness/journal.ts';
 
 test('idle time counts only while polls run on time', () => {
   let now = 0;

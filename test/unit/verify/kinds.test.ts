@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { kindDefinitions } from '../../../src/verify/kinds/kinds.js';
-import { estimateNextBackoff } from '../../../src/verify/kinds/outage.js';
-import { cannotApply, tolerateIfOptional } from '../../../src/verify/kinds/requirements.js';
-import { type Evidence, notTested, tested } from '../../../src/verify/model/evidence.js';
-import type { Observations, RunRecord } from '../../../src/verify/model/observations.js';
-import type { Outcome } from '../../../src/verify/model/result.js';
+import { kindDefinitions } from '../../../src/verify/kinds/kinds.ts';
+import { estimateNextBackoff } from '../../../src/verify/kinds/outage.ts';
+import { cannotApply, tolerateIfOptional } from '../../../src/verify/kinds/requirements.ts';
+import { type Evidence, notTested, tested } from '../../../src/verify/model/evidence.ts';
+import type { Observations, RunRecord } from '../../../src/verify/model/observations.ts';
+import type { Outcome } from '../../../src/verify/model/result.ts';
 import {
   type Schedule,
   type SideEffect,
   scheduleKinds,
   serialWorkload,
   type Workload,
-} from '../../../src/verify/model/schedule.js';
-import type { TimelineEvent } from '../../../src/verify/model/timeline.js';
+} from '../../../src/verify/model/schedule.ts';
+import type { TimelineEvent } from '../../../src/verify/model/timeline.ts';
 
 const mark: SideEffect = { kind: 'commit', writes: [{ table: 'outbox', kind: 'update' }] };
 const input: TimelineEvent = { at: 0, kind: 'input', index: 0, isRepeat: false };

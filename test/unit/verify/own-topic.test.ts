@@ -1,10 +1,10 @@
 // A service that reads a topic to which it also produces. The broker may answer a waiting fetch before the produce.
 
 import { expect, test } from 'vitest';
-import { deployKind } from '../../../src/verify/kinds/deploy.js';
-import { rebalanceKind } from '../../../src/verify/kinds/rebalance.js';
-import { firstFaultPoint } from '../../../src/verify/model/schedule.js';
-import { createPlanning, toEffect } from '../../support/verify/planning.js';
+import { deployKind } from '../../../src/verify/kinds/deploy.ts';
+import { rebalanceKind } from '../../../src/verify/kinds/rebalance.ts';
+import { firstFaultPoint } from '../../../src/verify/model/schedule.ts';
+import { createPlanning, toEffect } from '../../support/verify/planning.ts';
 
 function listBacklogTargets(steps: string) {
   const planning = createPlanning(steps, 1, ['anna', 'boris']);

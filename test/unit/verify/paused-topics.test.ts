@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Journal } from '../../../src/verify/harness/journal.js';
-import { missingSubscription } from '../../../src/verify/harness/subscriptions.js';
-import { type Checkpoint, findPausedTopics } from '../../../src/verify/model/checkpoint.js';
+import type { Journal } from '../../../src/verify/harness/journal.ts';
+import { missingSubscription } from '../../../src/verify/harness/subscriptions.ts';
+import { type Checkpoint, findPausedTopics } from '../../../src/verify/model/checkpoint.ts';
 
 test('a topic is paused if its record waits for a later input in both runs', () => {
   const read = { lagging: [] } as unknown as Checkpoint;

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import type { RowChange } from '../../../src/common/model/sql.js';
-import type { Baseline } from '../../../src/verify/baseline/baseline.js';
-import { firstFaultPoint, type Schedule } from '../../../src/verify/model/schedule.js';
-import { sideEffectKey, toCommitEffect } from '../../../src/verify/model/side-effect.js';
-import { planBacklogs } from '../../../src/verify/plan/backlogs.js';
-import { findDeferredWork } from '../../../src/verify/plan/deferred-work.js';
-import { findFaultPoints } from '../../../src/verify/plan/fault-points.js';
-import { assignIds, type PlanningContext, planAtEveryFaultPoint } from '../../../src/verify/plan/planning.js';
-import { planRaces } from '../../../src/verify/plan/races.js';
-import { planStatementFaults } from '../../../src/verify/plan/statements.js';
-import { request, shop } from '../../support/verify/shop.js';
-import { commit, event, state, table, trainChecker } from './compare/states.js';
+import type { RowChange } from '../../../src/common/model/sql.ts';
+import type { Baseline } from '../../../src/verify/baseline/baseline.ts';
+import { firstFaultPoint, type Schedule } from '../../../src/verify/model/schedule.ts';
+import { sideEffectKey, toCommitEffect } from '../../../src/verify/model/side-effect.ts';
+import { planBacklogs } from '../../../src/verify/plan/backlogs.ts';
+import { findDeferredWork } from '../../../src/verify/plan/deferred-work.ts';
+import { findFaultPoints } from '../../../src/verify/plan/fault-points.ts';
+import { assignIds, type PlanningContext, planAtEveryFaultPoint } from '../../../src/verify/plan/planning.ts';
+import { planRaces } from '../../../src/verify/plan/races.ts';
+import { planStatementFaults } from '../../../src/verify/plan/statements.ts';
+import { request, shop } from '../../support/verify/shop.ts';
+import { commit, event, state, table, trainChecker } from './compare/states.ts';
 
 // Each request fills an outbox whose event has only one of its columns, under another name. A leader renews its lease.
 const service = shop('outbox', { input: [request('anna'), request('boris')] });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Baseline } from '../../../src/verify/baseline/baseline.js';
-import { poisonKind } from '../../../src/verify/kinds/poison.js';
-import { hasBadInput } from '../../../src/verify/model/schedule.js';
-import type { PlanningContext } from '../../../src/verify/plan/planning.js';
-import { record, shop } from '../../support/verify/shop.js';
-import { state, table, trainChecker } from './compare/states.js';
+import type { Baseline } from '../../../src/verify/baseline/baseline.ts';
+import { poisonKind } from '../../../src/verify/kinds/poison.ts';
+import { hasBadInput } from '../../../src/verify/model/schedule.ts';
+import type { PlanningContext } from '../../../src/verify/plan/planning.ts';
+import { record, shop } from '../../support/verify/shop.ts';
+import { state, table, trainChecker } from './compare/states.ts';
 
 /** The service stores an order with a positive amount, and dead-letters any other. */
 function planPoison(orders: readonly (readonly [topic: string, amount: number])[]): string[] {

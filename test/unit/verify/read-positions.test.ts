@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { BrokerEvent } from '../../../src/servers/kafka/broker/broker-event.js';
-import { encodeAssignment } from '../../../src/servers/kafka/protocol/consumer-protocol.js';
-import { internalClientId } from '../../../src/servers/wire/kafka/internal-client.js';
-import { ReadPositions } from '../../../src/verify/harness/read-positions.js';
-import { findSkippedRecord } from '../../../src/verify/model/policy.js';
-import type { OffsetJump } from '../../../src/verify/model/resumption.js';
-import { shop } from '../../support/verify/shop.js';
+import type { BrokerEvent } from '../../../src/servers/kafka/broker/broker-event.ts';
+import { encodeAssignment } from '../../../src/servers/kafka/protocol/consumer-protocol.ts';
+import { internalClientId } from '../../../src/servers/wire/kafka/internal-client.ts';
+import { ReadPositions } from '../../../src/verify/harness/read-positions.ts';
+import { findSkippedRecord } from '../../../src/verify/model/policy.ts';
+import type { OffsetJump } from '../../../src/verify/model/resumption.ts';
+import { shop } from '../../support/verify/shop.ts';
 
 const place = { topic: 'in', partition: 0 };
 

@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test } from 'vitest';
-import type { BrokerEvent } from '../../../src/servers/kafka/broker/broker-event.js';
-import type { RegistryProblem } from '../../../src/servers/wire/registry/api.js';
-import type { SchemaFiles } from '../../../src/servers/wire/registry/schema-files.js';
-import { Registry } from '../../../src/verify/harness/registry.js';
-import type { SendInput } from '../../../src/verify/service-file/service.js';
-import { record, shop } from '../../support/verify/shop.js';
-import { table } from './compare/states.js';
+import type { BrokerEvent } from '../../../src/servers/kafka/broker/broker-event.ts';
+import type { RegistryProblem } from '../../../src/servers/wire/registry/api.ts';
+import type { SchemaFiles } from '../../../src/servers/wire/registry/schema-files.ts';
+import { Registry } from '../../../src/verify/harness/registry.ts';
+import type { SendInput } from '../../../src/verify/service-file/service.ts';
+import { record, shop } from '../../support/verify/shop.ts';
+import { table } from './compare/states.ts';
 
 const avro = (text: string): SchemaFiles => ({ type: 'AVRO', files: [{ name: 'a.avsc', text }] });
 const order = avro('{"type":"record","name":"Order","namespace":"shop","fields":[{"name":"n","type":"int"}]}');

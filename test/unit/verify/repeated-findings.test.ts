@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Finding, ScheduleResult } from '../../../src/verify/model/result.js';
-import type { KnownBug } from '../../../src/verify/service-file/service.js';
-import { RepeatedFindings } from '../../../src/verify/verdict/repeated-findings.js';
-import { shop } from '../../support/verify/shop.js';
+import type { Finding, ScheduleResult } from '../../../src/verify/model/result.ts';
+import type { KnownBug } from '../../../src/verify/service-file/service.ts';
+import { RepeatedFindings } from '../../../src/verify/verdict/repeated-findings.ts';
+import { shop } from '../../support/verify/shop.ts';
 
 afterEach(() => void vi.useRealTimers());
 

@@ -2,12 +2,12 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
 import { expect, test } from 'vitest';
-import { sendRequest } from '../../../src/verify/harness/http-input.js';
-import type { Reply } from '../../../src/verify/harness/reply.js';
-import type { ServiceInstance } from '../../../src/verify/launch/service-instance.js';
-import { type ExpectedState, succeeded } from '../../../src/verify/run/expected-state.js';
-import type { HttpInput } from '../../../src/verify/service-file/service.js';
-import { request } from '../../support/verify/shop.js';
+import { sendRequest } from '../../../src/verify/harness/http-input.ts';
+import type { Reply } from '../../../src/verify/harness/reply.ts';
+import type { ServiceInstance } from '../../../src/verify/launch/service-instance.ts';
+import { type ExpectedState, succeeded } from '../../../src/verify/run/expected-state.ts';
+import type { HttpInput } from '../../../src/verify/service-file/service.ts';
+import { request } from '../../support/verify/shop.ts';
 
 async function replyOf(status: number, body: string): Promise<Reply> {
   const server = createServer((_, response) => response.writeHead(status).end(body)).listen(0, '127.0.0.1');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RewriteLog } from '../../../src/verify/harness/rewrite-log.js';
+import { RewriteLog } from '../../../src/verify/harness/rewrite-log.ts';
 
 type Step = 'fault' | 'input' | readonly [id: string, from: string, to: string | null];
 

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { ArmedFaults } from '../../../src/servers/wire/armed-faults.js';
-import { type CallRule, openStub } from '../../../src/verify/harness/stub-server.js';
-import type { StubProblem } from '../../../src/verify/model/setup-error.js';
-import type { Call } from '../../../src/verify/model/state.js';
-import { loadAmong, serviceAround } from '../../support/verify/service-file.js';
+import { ArmedFaults } from '../../../src/servers/wire/armed-faults.ts';
+import { type CallRule, openStub } from '../../../src/verify/harness/stub-server.ts';
+import type { StubProblem } from '../../../src/verify/model/setup-error.ts';
+import type { Call } from '../../../src/verify/model/state.ts';
+import { loadAmong, serviceAround } from '../../support/verify/service-file.ts';
 
 /** Starts the stub that this YAML describes. */
 async function startStub(yaml: string) {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { PlanningContext } from '../../../src/verify/plan/planning.js';
-import { findUnmarkedRequests } from '../../../src/verify/plan/unmarked-requests.js';
-import type { Input } from '../../../src/verify/service-file/service.js';
-import { record, request } from '../../support/verify/shop.js';
-import { createChecker, state, table } from './compare/states.js';
+import type { PlanningContext } from '../../../src/verify/plan/planning.ts';
+import { findUnmarkedRequests } from '../../../src/verify/plan/unmarked-requests.ts';
+import type { Input } from '../../../src/verify/service-file/service.ts';
+import { record, request } from '../../support/verify/shop.ts';
+import { createChecker, state, table } from './compare/states.ts';
 
 const post = (path: string, body: object, changed: object = {}) =>
   ({ ...request('', path), body: JSON.stringify(body), ...changed }) as Input;

@@ -1,6 +1,6 @@
 // One service in two languages, which reads and writes Avro or Protobuf through the schema registry.
 
-import type { TestedService } from './services.js';
+import type { TestedService } from './services.ts';
 
 const source = 'test/weekly/corpus/avro';
 const sharedFiles = ['service.yaml', 'schema.sql', 'money.avsc', 'order.avsc', 'invoice.avsc'];

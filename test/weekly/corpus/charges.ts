@@ -1,7 +1,7 @@
 // One model-written, correct service on four libraries: a request enqueues a job, which charges the order at a bank.
 
-import { withKnownBug } from './job-queues.js';
-import type { TestedService } from './services.js';
+import { withKnownBug } from './job-queues.ts';
+import type { TestedService } from './services.ts';
 
 const charging = (run: string | null, files: string[], build: string): TestedService => ({
   source: 'test/weekly/corpus/charges',

@@ -1,6 +1,6 @@
 // One model-written service on four PostgreSQL job queues: correct, and with a job that swallows its send error.
 
-import type { TestedService } from './services.js';
+import type { TestedService } from './services.ts';
 
 const source = 'test/weekly/corpus/job-queues';
 

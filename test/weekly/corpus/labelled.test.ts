@@ -2,8 +2,8 @@
 // service is correct, and the first comment in its main.mjs says why.
 
 import { expect, test } from 'vitest';
-import { inboxSim } from '../../support/examples/project.js';
-import { selectFolders, selection } from './selection.js';
+import { inboxSim } from '../../support/examples/project.ts';
+import { selectFolders, selection } from './selection.ts';
 
 const { isBuildOnly, flags } = selection;
 

@@ -3,9 +3,9 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { inboxSim, runInShell } from '../../support/examples/project.js';
-import { selection } from './selection.js';
-import { services, sourcesOf } from './services.js';
+import { inboxSim, runInShell } from '../../support/examples/project.ts';
+import { selection } from './selection.ts';
+import { services, sourcesOf } from './services.ts';
 
 const { folder, names, repeat, isBuildOnly, flags } = selection;
 

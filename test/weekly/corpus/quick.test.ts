@@ -3,8 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, test } from 'vitest';
-import { buildReported, foundByChance, missed, numberOf, verdictOf } from './reported.js';
-import { selectFolders, selection } from './selection.js';
+import { buildReported, foundByChance, missed, numberOf, verdictOf } from './reported.ts';
+import { selectFolders, selection } from './selection.ts';
 
 interface Exposure {
   readonly bugs: readonly { severity: string; schedules: string[] }[];

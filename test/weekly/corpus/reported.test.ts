@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
-import { buildReported, foundByChance, missed, numberOf, verdictOf } from './reported.js';
-import { selectFolders, selection } from './selection.js';
+import { buildReported, foundByChance, missed, numberOf, verdictOf } from './reported.ts';
+import { selectFolders, selection } from './selection.ts';
 
 const folders = selectFolders('reported/[0-9]*');
 if (folders.length > 0) beforeAll(buildReported, 20 * 60_000);

@@ -2,8 +2,8 @@
 
 import { execSync } from 'node:child_process';
 import { join } from 'node:path';
-import { inboxSim } from '../../support/examples/project.js';
-import { selection } from './selection.js';
+import { inboxSim } from '../../support/examples/project.ts';
+import { selection } from './selection.ts';
 
 /**
  * verify does not identify these bugs, or stops with a setup error. docs/reference/verify/README.md lists their categories.

@@ -1,10 +1,10 @@
-import { serviceFiles } from '../../../src/cli/new/examples.js';
-import { applyEdit, type Edit } from '../../support/examples/edits.js';
-import { springFiles } from '../../support/examples/spring-files.js';
-import { readText } from '../../support/pages.js';
-import { avroServices } from './avro.js';
-import { charges } from './charges.js';
-import { jobQueues } from './job-queues.js';
+import { serviceFiles } from '../../../src/cli/new/examples.ts';
+import { applyEdit, type Edit } from '../../support/examples/edits.ts';
+import { springFiles } from '../../support/examples/spring-files.ts';
+import { readText } from '../../support/pages.ts';
+import { avroServices } from './avro.ts';
+import { charges } from './charges.ts';
+import { jobQueues } from './job-queues.ts';
 
 /** A service that uses real client libraries, and its expected verdict. */
 export interface TestedService {

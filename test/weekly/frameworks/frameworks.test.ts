@@ -4,9 +4,9 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { program } from '../../support/cli.js';
-import { installFlags, userEnv } from '../../support/npm.js';
-import { User } from '../../support/user.js';
+import { program } from '../../support/cli.ts';
+import { installFlags, userEnv } from '../../support/npm.ts';
+import { User } from '../../support/user.ts';
 
 /** Outside the checkout, so that a service cannot find the packages of inbox-sim. */
 const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-frameworks-'));

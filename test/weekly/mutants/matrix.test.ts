@@ -3,12 +3,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { gradeCode } from '../../../src/course/challenge/grade-code.js';
-import { type LoadedScenario, loadFile } from '../../../src/simulator/load/load.js';
-import { readScenario } from '../../../src/simulator/load/scenario-files.js';
-import { type Candidate, type CorrectMutants, listCandidates } from '../../support/mutants/candidates.js';
-import { root } from '../../support/pages.js';
-import { openServer } from '../../support/server.js';
+import { gradeCode } from '../../../src/course/challenge/grade-code.ts';
+import { type LoadedScenario, loadFile } from '../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../src/simulator/load/scenario-files.ts';
+import { type Candidate, type CorrectMutants, listCandidates } from '../../support/mutants/candidates.ts';
+import { root } from '../../support/pages.ts';
+import { openServer } from '../../support/server.ts';
 
 const correct: CorrectMutants[] = parse(
   readFileSync(new URL('../../support/mutants/correct.yaml', import.meta.url), 'utf8'),

@@ -1,4 +1,4 @@
-import { inLanguage, type Template, yamlId } from './template.js';
+import { inLanguage, type Template, yamlId } from './template.ts';
 
 type Translate = ReturnType<typeof inLanguage>;
 

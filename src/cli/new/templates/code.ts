@@ -1,4 +1,4 @@
-import { header, inLanguage, type Template } from './template.js';
+import { header, inLanguage, type Template } from './template.ts';
 
 /** An inline handler that stores a payment twice, and its fix in a second branch. */
 export const codeTemplate: Template = (id, language) => {

@@ -1,5 +1,5 @@
-import type { Language } from '../../../common/model/text.js';
-import { inLanguage, yamlId } from './template.js';
+import type { Language } from '../../../common/model/text.ts';
+import { inLanguage, yamlId } from './template.ts';
 
 export const firstLesson = 'lost-reply';
 

@@ -1,5 +1,5 @@
-import type { Language, LocalText } from '../../../common/model/text.js';
-import { type ExampleName, inLanguage } from './template.js';
+import type { Language, LocalText } from '../../../common/model/text.ts';
+import { type ExampleName, inLanguage } from './template.ts';
 
 const camelCaseMethods = ['begin', 'tryInbox', 'saveHistory', 'commit', 'rollback'] as const;
 

@@ -1,12 +1,12 @@
 // Homework is generated from the examples on demand, so the two cannot drift apart.
 
 import { posix } from 'node:path';
-import { Bug } from '../../../common/base/assert.js';
-import type { Language } from '../../../common/model/text.js';
-import { notWrittenPrefix } from '../../../course/commands/check/unwritten-handler.js';
-import { examples } from '../examples.js';
-import { exampleComments, taskLines } from './homework-texts.js';
-import type { ExampleName } from './template.js';
+import { Bug } from '../../../common/base/assert.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { notWrittenPrefix } from '../../../course/commands/check/unwritten-handler.ts';
+import { examples } from '../examples.ts';
+import { exampleComments, taskLines } from './homework-texts.ts';
+import type { ExampleName } from './template.ts';
 
 interface HandlerStub {
   /** A string whose first occurrence is in the handler's declaration. */

@@ -1,7 +1,7 @@
 // A vitest project whose handler has a bug: it writes the inbox row outside its transaction.
 
-import type { Language } from '../../../common/model/text.js';
-import { inLanguage } from './template.js';
+import type { Language } from '../../../common/model/text.ts';
+import { inLanguage } from './template.ts';
 
 export const handlerFile = 'billing.ts';
 

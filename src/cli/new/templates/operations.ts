@@ -1,4 +1,4 @@
-import { header, inLanguage, type Template } from './template.js';
+import { header, inLanguage, type Template } from './template.ts';
 
 /** Scripted actors publish an outbox row twice, because an ack is lost. */
 export const operationsTemplate: Template = (id, language) => {

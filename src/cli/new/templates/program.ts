@@ -1,4 +1,4 @@
-import { header, inLanguage, type Template } from './template.js';
+import { header, inLanguage, type Template } from './template.ts';
 
 /** The history consumer's COMMIT succeeds, but the reply is lost. */
 export const programTemplate: Template = (id, language) => {

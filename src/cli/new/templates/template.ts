@@ -1,4 +1,4 @@
-import type { Language, LocalText } from '../../../common/model/text.js';
+import type { Language, LocalText } from '../../../common/model/text.ts';
 
 export const SCENARIO_TEMPLATES = ['code', 'operations', 'program', 'challenge'] as const;
 /** `code` has inline code; `operations` scripts actors; `program` runs a built-in program; `challenge` is an exercise. */

@@ -1,6 +1,6 @@
 // These flags apply to the whole process, so only a process of our own may set them.
 
-import { setV8FlagsInThreads } from './platform.js';
+import { setV8FlagsInThreads } from './platform.ts';
 
 /**
  * How long a WebAssembly function runs as baseline code before V8 optimizes it (in V8's own unit; the default is 13

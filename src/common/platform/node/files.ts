@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { assertDefined } from '../../base/assert.js';
-import type { Files } from '../platform.js';
+import { assertDefined } from '../../base/assert.ts';
+import type { Files } from '../platform.ts';
 
 // This module is at different depths in the bundle and in the compiler's output.
 const packageRoot = assertDefined(findUp('package.json', dirname(fileURLToPath(import.meta.url))), 'package root');

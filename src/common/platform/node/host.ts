@@ -1,4 +1,4 @@
-import type { Host } from '../../base/host.js';
+import type { Host } from '../../base/host.ts';
 
 // Captured at load: a user's test may install fake timers, but the limits of PostgreSQL need real time.
 const { clearTimeout, setImmediate, setTimeout } = globalThis;

@@ -2,12 +2,12 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { assertDefined } from '../../base/assert.js';
-import type { ParentThread, Platform, Thread, ThreadListener } from '../platform.js';
-import { nodeFiles } from './files.js';
-import { nodeHost } from './host.js';
-import { preloadStringWidth, stringWidth } from './string-width.js';
-import { createHandover, takeOrCompile } from './wasm-handover.js';
+import { assertDefined } from '../../base/assert.ts';
+import type { ParentThread, Platform, Thread, ThreadListener } from '../platform.ts';
+import { nodeFiles } from './files.ts';
+import { nodeHost } from './host.ts';
+import { preloadStringWidth, stringWidth } from './string-width.ts';
+import { createHandover, takeOrCompile } from './wasm-handover.ts';
 
 // These modules load on first use, so that a command such as `list` does not pay for them.
 const require = createRequire(import.meta.url);

@@ -1,19 +1,19 @@
 // Chooses the edited solutions that the search for a culprit tries, and their order.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import { withScope } from '../../../simulator/diagnosis/scope.js';
-import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { Culprit } from '../../messages/challenge-culprit.js';
-import { listUncheckedHints } from '../diagnose-parts.js';
-import { findPartError, type PartTexts } from '../edited-challenge.js';
-import { splitCode, splitSchema } from '../mutants/lines.js';
-import { normalizeTypography } from '../typography.js';
-import { Distance } from './distance.js';
-import { applyEdit, type Edit, listEdits, minSimilarity } from './edits.js';
-import { locateEdit } from './locate.js';
-import { measureSimilarity, splitWords, toKey } from './words.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { withScope } from '../../../simulator/diagnosis/scope.ts';
+import type { ChallengePart } from '../../../simulator/scenario/challenge.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
+import type { Culprit } from '../../messages/challenge-culprit.ts';
+import { listUncheckedHints } from '../diagnose-parts.ts';
+import { findPartError, type PartTexts } from '../edited-challenge.ts';
+import { splitCode, splitSchema } from '../mutants/lines.ts';
+import { normalizeTypography } from '../typography.ts';
+import { Distance } from './distance.ts';
+import { applyEdit, type Edit, listEdits, minSimilarity } from './edits.ts';
+import { locateEdit } from './locate.ts';
+import { measureSimilarity, splitWords, toKey } from './words.ts';
 
 export interface Candidate {
   readonly part: ChallengePart;

@@ -1,7 +1,7 @@
 // What one process did in some runs, in terms that do not depend on how its code is written.
 
-import { declaredName, findDeclared, findInstanceSpec } from '../../../common/model/instance-name.js';
-import { type RowChange, uniqueViolation } from '../../../common/model/sql.js';
+import { declaredName, findDeclared, findInstanceSpec } from '../../../common/model/instance-name.ts';
+import { type RowChange, uniqueViolation } from '../../../common/model/sql.ts';
 import {
   type ExecutedLine,
   type Iteration,
@@ -9,11 +9,11 @@ import {
   listCodeProcesses,
   rowCount,
   traceIterations,
-} from '../../../explore/cause/iterations.js';
-import { findFailure, targetsTable } from '../../../explore/cause/writes.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { Action } from '../../messages/challenge-missing.js';
-import type { SubtestRun } from './screening.js';
+} from '../../../explore/cause/iterations.ts';
+import { findFailure, targetsTable } from '../../../explore/cause/writes.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
+import type { Action } from '../../messages/challenge-missing.ts';
+import type { SubtestRun } from './screening.ts';
 
 /** The actions of one line. Only a commit has several. */
 type Moment = readonly Action[];

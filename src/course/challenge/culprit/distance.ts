@@ -1,6 +1,6 @@
-import { align } from '../../../common/base/align.js';
-import type { Line } from '../mutants/lines.js';
-import { measureSimilarity, splitWords, type Word } from './words.js';
+import { align } from '../../../common/base/align.ts';
+import type { Line } from '../mutants/lines.ts';
+import { measureSimilarity, splitWords, type Word } from './words.ts';
 
 /** The costs are integers, so that equal distances compare as equal. */
 const lineCost = 100;

@@ -1,12 +1,12 @@
 // Lists the edits of one instruction that may fix a part of a solution.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { findBlockRole } from '../../../simulator/programs/inline/commands.js';
-import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
-import type { Line } from '../mutants/lines.js';
-import { startsSection } from '../mutants/mutations.js';
-import { listNewKeys, listVariants } from './variants.js';
-import { joinDifferences, listDifferences, locateWords, measureSimilarity, splitWords, type Word } from './words.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { findBlockRole } from '../../../simulator/programs/inline/commands.ts';
+import type { ChallengePart } from '../../../simulator/scenario/challenge.ts';
+import type { Line } from '../mutants/lines.ts';
+import { startsSection } from '../mutants/mutations.ts';
+import { listNewKeys, listVariants } from './variants.ts';
+import { joinDifferences, listDifferences, locateWords, measureSimilarity, splitWords, type Word } from './words.ts';
 
 /**
  * `at` and `to` are indexes of instructions. `borrow` is a change that takes words from the author's solution, and `key`

@@ -1,22 +1,22 @@
 // Connects a culprit to an explanation that names other lines, by repeating the failing run with the winning edit.
 
-import { recordName } from '../../../common/model/record.js';
-import { uniqueViolation } from '../../../common/model/sql.js';
+import { recordName } from '../../../common/model/record.ts';
+import { uniqueViolation } from '../../../common/model/sql.ts';
 import {
   type ExecutedLine,
   type Iteration,
   listCodeProcesses,
   rowCount,
   traceIterations,
-} from '../../../explore/cause/iterations.js';
-import { isQuery } from '../../../explore/cause/writes.js';
-import type { CachingServerPool } from '../../../explore/reply-cache/caching-server-pool.js';
-import type { Instruction } from '../../../simulator/programs/inline/code.js';
-import { type Culprit, type CulpritLink, type LineResult, listCulpritLines } from '../../messages/challenge-culprit.js';
-import type { PartTexts } from '../edited-challenge.js';
-import { findOwner } from './conduct.js';
-import type { FailingSchedule, SubtestRun } from './screening.js';
-import { toKey } from './words.js';
+} from '../../../explore/cause/iterations.ts';
+import { isQuery } from '../../../explore/cause/writes.ts';
+import type { CachingServerPool } from '../../../explore/reply-cache/caching-server-pool.ts';
+import type { Instruction } from '../../../simulator/programs/inline/code.ts';
+import { type Culprit, type CulpritLink, type LineResult, listCulpritLines } from '../../messages/challenge-culprit.ts';
+import type { PartTexts } from '../edited-challenge.ts';
+import { findOwner } from './conduct.ts';
+import type { FailingSchedule, SubtestRun } from './screening.ts';
+import { toKey } from './words.ts';
 
 /** Null if the explanation names no line either. */
 export async function linkToExplanation(

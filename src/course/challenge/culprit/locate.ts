@@ -1,10 +1,10 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Span } from '../../../servers/postgres/sql/lexer.js';
-import type { Culprit } from '../../messages/challenge-culprit.js';
-import { lineAt } from '../code-errors.js';
-import type { Line } from '../mutants/lines.js';
-import type { Edit } from './edits.js';
-import { joinDifferences, listDifferences, locateWords, splitWords } from './words.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Span } from '../../../servers/postgres/sql/lexer.ts';
+import type { Culprit } from '../../messages/challenge-culprit.ts';
+import { lineAt } from '../code-errors.ts';
+import type { Line } from '../mutants/lines.ts';
+import type { Edit } from './edits.ts';
+import { joinDifferences, listDifferences, locateWords, splitWords } from './words.ts';
 
 type Place = Omit<Culprit, 'part' | 'correctedLine'>;
 

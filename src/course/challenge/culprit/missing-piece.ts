@@ -1,17 +1,17 @@
 // Names one thing that the author's solution does and a losing one does not. It compares their runs, never their texts.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { findDeclared } from '../../../common/model/instance-name.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { findHarm, type Harm } from '../../../explore/cause/harm.js';
-import type { CachingServerPool } from '../../../explore/reply-cache/caching-server-pool.js';
-import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import { type Action, missingTexts } from '../../messages/challenge-missing.js';
-import type { PartTexts } from '../edited-challenge.js';
-import { solutionTexts } from '../soundness.js';
-import { Conduct, isSameAction } from './conduct.js';
-import { type FailingSchedule, runBranches } from './screening.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { findDeclared } from '../../../common/model/instance-name.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { findHarm, type Harm } from '../../../explore/cause/harm.ts';
+import type { CachingServerPool } from '../../../explore/reply-cache/caching-server-pool.ts';
+import type { FixChallenge } from '../../../simulator/scenario/challenge.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
+import { type Action, missingTexts } from '../../messages/challenge-missing.ts';
+import type { PartTexts } from '../edited-challenge.ts';
+import { solutionTexts } from '../soundness.ts';
+import { Conduct, isSameAction } from './conduct.ts';
+import { type FailingSchedule, runBranches } from './screening.ts';
 
 interface Comparison {
   readonly process: string;

@@ -1,9 +1,9 @@
 // Most edits change only a line of code. Loading their scenario from YAML again would cost more than running it.
 
-import { declaredName } from '../../../common/model/instance-name.js';
-import { listProcessInstructions } from '../../../simulator/programs/inline/programs.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { toBlock } from '../edited-challenge.js';
+import { declaredName } from '../../../common/model/instance-name.ts';
+import { listProcessInstructions } from '../../../simulator/programs/inline/programs.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
+import type { toBlock } from '../edited-challenge.ts';
 
 type Block = ReturnType<typeof toBlock>;
 

@@ -1,24 +1,24 @@
 // Rejects most candidates with a few single runs, which cost far less than grading.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { findDeclared, listDeclared } from '../../../common/model/instance-name.js';
-import { withBlocks, withKeys } from '../../../common/yaml/rewrite.js';
-import { listCodeProcesses, traceIterations } from '../../../explore/cause/iterations.js';
-import { hasFailed } from '../../../explore/conditions/single-run.js';
-import type { CachingServerPool } from '../../../explore/reply-cache/caching-server-pool.js';
-import { acceptingInvalidSql, type Run, runBranch } from '../../../simulator/engine/run.js';
-import { ScenarioFailed } from '../../../simulator/engine/scenario-failed.js';
-import type { World } from '../../../simulator/engine/world/world.js';
-import { type LoadedScenario, loadFile, parseFile } from '../../../simulator/load/load.js';
-import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
-import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import { isHiddenCode, listInvalidStatements, StudentCodeError } from '../code-errors.js';
-import { applyPartTexts, type PartTexts, toBlock } from '../edited-challenge.js';
-import type { GradingResult } from '../grading-result.js';
-import { findErrorStop } from '../undecided.js';
-import { ScenarioCache } from './scenario-cache.js';
-import { toKey } from './words.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { findDeclared, listDeclared } from '../../../common/model/instance-name.ts';
+import { withBlocks, withKeys } from '../../../common/yaml/rewrite.ts';
+import { listCodeProcesses, traceIterations } from '../../../explore/cause/iterations.ts';
+import { hasFailed } from '../../../explore/conditions/single-run.ts';
+import type { CachingServerPool } from '../../../explore/reply-cache/caching-server-pool.ts';
+import { acceptingInvalidSql, type Run, runBranch } from '../../../simulator/engine/run.ts';
+import { ScenarioFailed } from '../../../simulator/engine/scenario-failed.ts';
+import type { World } from '../../../simulator/engine/world/world.ts';
+import { type LoadedScenario, loadFile, parseFile } from '../../../simulator/load/load.ts';
+import type { ChallengePart } from '../../../simulator/scenario/challenge.ts';
+import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import { isHiddenCode, listInvalidStatements, StudentCodeError } from '../code-errors.ts';
+import { applyPartTexts, type PartTexts, toBlock } from '../edited-challenge.ts';
+import type { GradingResult } from '../grading-result.ts';
+import { findErrorStop } from '../undecided.ts';
+import { ScenarioCache } from './scenario-cache.ts';
+import { toKey } from './words.ts';
 
 export type Loss = GradingResult & { readonly kind: 'lost' };
 

@@ -2,27 +2,27 @@
 // does, it looks for something that the author's solution does and this one lacks.
 
 import { platform } from '#platform';
-import { limits } from '../../../common/base/limits.js';
-import { CachingServerPool } from '../../../explore/reply-cache/caching-server-pool.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import type { LoadedScenario } from '../../../simulator/load/load.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import { limits } from '../../../common/base/limits.ts';
+import { CachingServerPool } from '../../../explore/reply-cache/caching-server-pool.ts';
+import type { DatabaseServer } from '../../../servers/postgres/database.ts';
+import type { LoadedScenario } from '../../../simulator/load/load.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
 import {
   type Culprit,
   isGap,
   type LossAdvice,
   listCulpritLines,
   type PartLine,
-} from '../../messages/challenge-culprit.js';
-import type { PartTexts } from '../edited-challenge.js';
-import { gradeCode } from '../grade-code.js';
-import type { GradingOptions } from '../grading-record.js';
-import { normalizeTypography } from '../typography.js';
-import { type Candidate, listCandidates } from './candidates.js';
-import { linkToExplanation } from './link.js';
-import { findMissingPiece } from './missing-piece.js';
-import { BranchScreen, FailingSchedule, type Loss, listDeadStatements, runBranches } from './screening.js';
-import { toKey } from './words.js';
+} from '../../messages/challenge-culprit.ts';
+import type { PartTexts } from '../edited-challenge.ts';
+import { gradeCode } from '../grade-code.ts';
+import type { GradingOptions } from '../grading-record.ts';
+import { normalizeTypography } from '../typography.ts';
+import { type Candidate, listCandidates } from './candidates.ts';
+import { linkToExplanation } from './link.ts';
+import { findMissingPiece } from './missing-piece.ts';
+import { BranchScreen, FailingSchedule, type Loss, listDeadStatements, runBranches } from './screening.ts';
+import { toKey } from './words.ts';
 
 interface SearchOptions extends Pick<GradingOptions, 'signal' | 'openServer'> {
   /** Called often, with the number of the candidate that is being tried. */

@@ -1,10 +1,10 @@
 // Changes of one line that do not need a similar line in the author's solution.
 
-import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
-import { narrowKeys } from '../mutants/keys.js';
-import type { Line } from '../mutants/lines.js';
-import { errorSections, mutateLine, parameterPattern, startsSection } from '../mutants/mutations.js';
-import { splitWords } from './words.js';
+import type { ChallengePart } from '../../../simulator/scenario/challenge.ts';
+import { narrowKeys } from '../mutants/keys.ts';
+import type { Line } from '../mutants/lines.ts';
+import { errorSections, mutateLine, parameterPattern, startsSection } from '../mutants/mutations.ts';
+import { splitWords } from './words.ts';
 
 /** Matches `id = :id` in `WHERE id = :id`. */
 const filterPattern = /(?<=\b(?:WHERE|AND) )\w+ ?= ?:\w+/gi;

@@ -1,9 +1,9 @@
 // Compares statements word by word, without regard to case, spacing and comments.
 
-import { align, type Pair } from '../../../common/base/align.js';
-import { assertDefined } from '../../../common/base/assert.js';
-import { codeTokens } from '../../../servers/postgres/sql/code.js';
-import type { Span } from '../../../servers/postgres/sql/lexer.js';
+import { align, type Pair } from '../../../common/base/align.ts';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { codeTokens } from '../../../servers/postgres/sql/code.ts';
+import type { Span } from '../../../servers/postgres/sql/lexer.ts';
 
 /** A token, or a parameter with its colon. */
 export interface Word extends Span {

@@ -1,19 +1,19 @@
 // Runs the author's solution on a sequence, for `compare`.
 
 import { platform } from '#platform';
-import { withoutModules } from '../../../common/model/program-module.js';
-import { loadScript } from '../../../explore/conditions/single-run.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { runBranch } from '../../../simulator/engine/run.js';
-import { ScenarioFailed } from '../../../simulator/engine/scenario-failed.js';
-import { type LoadedScenario, loadFile } from '../../../simulator/load/load.js';
-import type { ComparedRows, InputDeclaration } from '../../../simulator/scenario/challenge-inputs.js';
-import { StudentCodeError } from '../code-errors.js';
-import { applyPartTexts } from '../edited-challenge.js';
-import { findRunStop } from '../undecided.js';
-import { readComparedRows } from './comparison.js';
-import { ScriptWriter, writeSteps } from './script.js';
-import { generateSequences, type Sequence } from './sequences.js';
+import { withoutModules } from '../../../common/model/program-module.ts';
+import { loadScript } from '../../../explore/conditions/single-run.ts';
+import type { DatabaseServer } from '../../../servers/postgres/database.ts';
+import { runBranch } from '../../../simulator/engine/run.ts';
+import { ScenarioFailed } from '../../../simulator/engine/scenario-failed.ts';
+import { type LoadedScenario, loadFile } from '../../../simulator/load/load.ts';
+import type { ComparedRows, InputDeclaration } from '../../../simulator/scenario/challenge-inputs.ts';
+import { StudentCodeError } from '../code-errors.ts';
+import { applyPartTexts } from '../edited-challenge.ts';
+import { findRunStop } from '../undecided.ts';
+import { readComparedRows } from './comparison.ts';
+import { ScriptWriter, writeSteps } from './script.ts';
+import { generateSequences, type Sequence } from './sequences.ts';
 
 /** The solutions of a class share these. */
 const knownResults = new WeakMap<LoadedScenario['file'], Map<string, ComparedRows>>();

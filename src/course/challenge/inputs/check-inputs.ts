@@ -1,21 +1,21 @@
 // Runs an external handler on the generated sequences of a challenge. Like the rest of `check`, it tests only invariants.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import type { ExternalHandler } from '../../../common/model/external-handler.js';
-import { loadScript } from '../../../explore/conditions/single-run.js';
-import { encodeReplayToken } from '../../../explore/replay.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { runBranch } from '../../../simulator/engine/run.js';
-import type { LoadedScenario } from '../../../simulator/load/load.js';
-import type { InputDeclaration } from '../../../simulator/scenario/challenge-inputs.js';
-import { adaptHandlers, withExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
-import { listInvariants } from '../../../simulator/scenario/scenario.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import type { Failure } from '../../check/grade.js';
-import { ScriptWriter, writeSteps } from './script.js';
-import { generateSequences, type Sequence } from './sequences.js';
-import { shrinkSequence } from './shrink.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import type { ExternalHandler } from '../../../common/model/external-handler.ts';
+import { loadScript } from '../../../explore/conditions/single-run.ts';
+import { encodeReplayToken } from '../../../explore/replay.ts';
+import type { DatabaseServer } from '../../../servers/postgres/database.ts';
+import { runBranch } from '../../../simulator/engine/run.ts';
+import type { LoadedScenario } from '../../../simulator/load/load.ts';
+import type { InputDeclaration } from '../../../simulator/scenario/challenge-inputs.ts';
+import { adaptHandlers, withExternalHandlers } from '../../../simulator/scenario/external-handlers.ts';
+import { listInvariants } from '../../../simulator/scenario/scenario.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import type { Failure } from '../../check/grade.ts';
+import { ScriptWriter, writeSteps } from './script.ts';
+import { generateSequences, type Sequence } from './sequences.ts';
+import { shrinkSequence } from './shrink.ts';
 
 export async function checkInputs(
   { file, scenario: challenge }: LoadedScenario,

@@ -1,14 +1,14 @@
 // Compares the tables and external calls at the end of a run with those of the author's solution.
 
-import type { SqlValue } from '../../../common/model/sql.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { quoteBlank } from '../../../common/text/visible.js';
-import type { ComparedRows, ComparedTable, Comparison } from '../../../simulator/scenario/challenge-inputs.js';
-import { columnType, isSameValue } from '../../../simulator/trace/values/value-type.js';
-import type { WorldState } from '../../../simulator/trace/world-state.js';
-import { SchemaMismatchError } from '../code-errors.js';
-import { challengeTexts, joinSentences } from '../texts.js';
-import { inputTexts } from './texts.js';
+import type { SqlValue } from '../../../common/model/sql.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { quoteBlank } from '../../../common/text/visible.ts';
+import type { ComparedRows, ComparedTable, Comparison } from '../../../simulator/scenario/challenge-inputs.ts';
+import { columnType, isSameValue } from '../../../simulator/trace/values/value-type.ts';
+import type { WorldState } from '../../../simulator/trace/world-state.ts';
+import { SchemaMismatchError } from '../code-errors.ts';
+import { challengeTexts, joinSentences } from '../texts.ts';
+import { inputTexts } from './texts.ts';
 
 type Values = readonly SqlValue[];
 

@@ -1,5 +1,5 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { seededRandom } from '../../../common/base/random.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { seededRandom } from '../../../common/base/random.ts';
 
 /** Makes seeded choices. A named choice returns every option once before it repeats any, so few draws cover them all. */
 export class Dealer {

@@ -1,8 +1,8 @@
 // The ids of one sequence differ as little as possible, so code that keeps only part of an id confuses two of them.
 
-import { limits } from '../../../common/base/limits.js';
-import type { InputKind } from '../../../simulator/scenario/challenge-inputs.js';
-import type { Dealer } from './dealer.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { InputKind } from '../../../simulator/scenario/challenge-inputs.ts';
+import type { Dealer } from './dealer.ts';
 
 const { idCharacters } = limits.inputs;
 

@@ -1,15 +1,15 @@
 // Writes a sequence as an ordinary scenario, so a loss can be repeated like any other.
 
-import { limits } from '../../../common/base/limits.js';
-import { formatDuration } from '../../../common/base/time.js';
-import { withJsonField } from '../../../common/model/json.js';
-import { withKeys } from '../../../common/yaml/rewrite.js';
-import { nameProducer } from '../../../explore/conditions/inputs.js';
-import { writeScript } from '../../../explore/conditions/single-run.js';
-import { programOf } from '../../../simulator/programs/registry.js';
-import { findFirstInput } from '../../../simulator/scenario/first-input.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import { type GeneratedInput, resolveFields, type Sequence } from './sequences.js';
+import { limits } from '../../../common/base/limits.ts';
+import { formatDuration } from '../../../common/base/time.ts';
+import { withJsonField } from '../../../common/model/json.ts';
+import { withKeys } from '../../../common/yaml/rewrite.ts';
+import { nameProducer } from '../../../explore/conditions/inputs.ts';
+import { writeScript } from '../../../explore/conditions/single-run.ts';
+import { programOf } from '../../../simulator/programs/registry.ts';
+import { findFirstInput } from '../../../simulator/scenario/first-input.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
+import { type GeneratedInput, resolveFields, type Sequence } from './sequences.ts';
 
 /** The steps of a sequence, as YAML. They do not depend on the solution. */
 export function writeSteps(sequence: Sequence, scenario: Scenario): string[] {

@@ -1,17 +1,17 @@
 // Generates the input sequences of a challenge. They depend only on its declaration, and must stay the same in later
 // releases, because a grade and the stored results of a copy without the solution depend on them.
 
-import { limits } from '../../../common/base/limits.js';
-import { parseJson } from '../../../common/model/json.js';
+import { limits } from '../../../common/base/limits.ts';
+import { parseJson } from '../../../common/model/json.ts';
 import {
   fieldReference,
   type InputDeclaration,
   type InputField,
   type InputKind,
   type InputValue,
-} from '../../../simulator/scenario/challenge-inputs.js';
-import { Dealer } from './dealer.js';
-import { chooseIdPrefix, generateIds } from './ids.js';
+} from '../../../simulator/scenario/challenge-inputs.ts';
+import { Dealer } from './dealer.ts';
+import { chooseIdPrefix, generateIds } from './ids.ts';
 
 export interface GeneratedInput {
   readonly kind: InputKind;

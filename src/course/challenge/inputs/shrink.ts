@@ -1,9 +1,9 @@
 // Reduces a failing sequence to the inputs that the failure needs. Every candidate still follows the declaration.
 
-import { limits } from '../../../common/base/limits.js';
-import type { InputKind } from '../../../simulator/scenario/challenge-inputs.js';
-import { chooseIdPrefix } from './ids.js';
-import type { GeneratedInput, Sequence } from './sequences.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { InputKind } from '../../../simulator/scenario/challenge-inputs.ts';
+import { chooseIdPrefix } from './ids.ts';
+import type { GeneratedInput, Sequence } from './sequences.ts';
 
 type FailureTest = (sequence: Sequence) => Promise<boolean>;
 

@@ -1,22 +1,22 @@
 // Runs a solution on the generated sequences of a challenge, and shortens the first one that fails.
 
-import { limits } from '../../../common/base/limits.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { worksForever } from '../../../explore/cause/loss.js';
-import { hasFailed, loadScript } from '../../../explore/conditions/single-run.js';
-import { acceptingInvalidSql } from '../../../simulator/engine/run.js';
-import type { LoadedScenario } from '../../../simulator/load/load.js';
-import { formatInput } from '../../../simulator/report/listing/generated-inputs.js';
-import type { InputDeclaration } from '../../../simulator/scenario/challenge-inputs.js';
-import type { CheckedRun, Grader, Setback } from '../grader.js';
-import { joinSentences } from '../texts.js';
-import { findRunStop } from '../undecided.js';
-import { AuthorsResults } from './authors-results.js';
-import { findDifference } from './comparison.js';
-import { ScriptWriter } from './script.js';
-import { generateSequences, resolveFields, type Sequence } from './sequences.js';
-import { shrinkSequence } from './shrink.js';
-import { inputTexts } from './texts.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { worksForever } from '../../../explore/cause/loss.ts';
+import { hasFailed, loadScript } from '../../../explore/conditions/single-run.ts';
+import { acceptingInvalidSql } from '../../../simulator/engine/run.ts';
+import type { LoadedScenario } from '../../../simulator/load/load.ts';
+import { formatInput } from '../../../simulator/report/listing/generated-inputs.ts';
+import type { InputDeclaration } from '../../../simulator/scenario/challenge-inputs.ts';
+import type { CheckedRun, Grader, Setback } from '../grader.ts';
+import { joinSentences } from '../texts.ts';
+import { findRunStop } from '../undecided.ts';
+import { AuthorsResults } from './authors-results.ts';
+import { findDifference } from './comparison.ts';
+import { ScriptWriter } from './script.ts';
+import { generateSequences, resolveFields, type Sequence } from './sequences.ts';
+import { shrinkSequence } from './shrink.ts';
+import { inputTexts } from './texts.ts';
 
 interface SequenceResult {
   readonly verdict: 'passed' | 'failed' | 'stopped';

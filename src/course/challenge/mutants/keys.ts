@@ -1,7 +1,7 @@
 // Narrows unique keys. A key that lacks a column takes different facts for duplicates.
 
-import { summarizeSql } from '../../../simulator/scenario/sql-summary.js';
-import { type Line, splitCode } from './lines.js';
+import { summarizeSql } from '../../../simulator/scenario/sql-summary.ts';
+import { type Line, splitCode } from './lines.ts';
 
 /** The parenthesized columns or expressions of a key in a line. */
 interface ColumnList {

@@ -1,9 +1,9 @@
 // Splits code and schemas into the units that a mutation changes.
 
-import { codeTokens, isString } from '../../../servers/postgres/sql/code.js';
-import type { Span } from '../../../servers/postgres/sql/lexer.js';
-import { splitStatements } from '../../../servers/postgres/sql/split.js';
-import { splitInstructions } from '../../../simulator/programs/inline/split.js';
+import { codeTokens, isString } from '../../../servers/postgres/sql/code.ts';
+import type { Span } from '../../../servers/postgres/sql/lexer.ts';
+import { splitStatements } from '../../../servers/postgres/sql/split.ts';
+import { splitInstructions } from '../../../simulator/programs/inline/split.ts';
 
 /** An instruction or a statement, on one line and without comments. */
 export interface Line {

@@ -1,16 +1,16 @@
 // Grades weakened versions of the author's solution, to find the wrong code that a challenge accepts.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { findDeclared } from '../../../common/model/instance-name.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import type { LoadedScenario } from '../../../simulator/load/load.js';
-import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import { findPartError, type PartTexts } from '../edited-challenge.js';
-import { type GradingResult, gradeCode } from '../grade-code.js';
-import { solutionTexts } from '../soundness.js';
-import { splitCode, splitSchema } from './lines.js';
-import { type Mutation, mutateCode, mutateCounters, mutateSchema } from './mutations.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { findDeclared } from '../../../common/model/instance-name.ts';
+import type { DatabaseServer } from '../../../servers/postgres/database.ts';
+import type { LoadedScenario } from '../../../simulator/load/load.ts';
+import type { ChallengePart } from '../../../simulator/scenario/challenge.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
+import { findPartError, type PartTexts } from '../edited-challenge.ts';
+import { type GradingResult, gradeCode } from '../grade-code.ts';
+import { solutionTexts } from '../soundness.ts';
+import { splitCode, splitSchema } from './lines.ts';
+import { type Mutation, mutateCode, mutateCounters, mutateSchema } from './mutations.ts';
 
 export interface Mutant extends Mutation {
   readonly part: ChallengePart;

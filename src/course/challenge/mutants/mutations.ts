@@ -1,9 +1,9 @@
 // Derives likely bugs from a correct text. A mutation's name is stable, because
 // test/support/mutants/correct.yaml refers to it.
 
-import { findBlockRole } from '../../../simulator/programs/inline/commands.js';
-import { type NarrowedKey, narrowKeys } from './keys.js';
-import { type Line, splitCode, splitSchema } from './lines.js';
+import { findBlockRole } from '../../../simulator/programs/inline/commands.ts';
+import { type NarrowedKey, narrowKeys } from './keys.ts';
+import { type Line, splitCode, splitSchema } from './lines.ts';
 
 interface Edit {
   readonly name: string;

@@ -1,5 +1,5 @@
-import type { LocalText } from '../../../common/model/text.js';
-import type { MutantTotals } from '../../../simulator/report/reporters/result.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { MutantTotals } from '../../../simulator/report/reporters/result.ts';
 
 export const mutantTexts = {
   progress: (name: string, graded: number, planned: number, won: number): LocalText => ({

@@ -1,8 +1,8 @@
-import type { Choice } from '../../../cli/terminal/prompter.js';
-import { type EditedRun, withEdit } from '../../../explore/stepping/edited-run.js';
-import type { OperationDone } from '../../../simulator/trace/event.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import { gradeMoves } from '../../challenge/grade-moves.js';
+import type { Choice } from '../../../cli/terminal/prompter.ts';
+import { type EditedRun, withEdit } from '../../../explore/stepping/edited-run.ts';
+import type { OperationDone } from '../../../simulator/trace/event.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import { gradeMoves } from '../../challenge/grade-moves.ts';
 import {
   type BreakChallenge,
   countFewestMoves,
@@ -11,17 +11,17 @@ import {
   moveToEdit,
   runWithoutMoves,
   scoreMoves,
-} from '../../challenge/moves.js';
-import { type InvalidSolution, locateMoveError, type SolutionFile } from '../../challenge/solution-file.js';
-import { formatBreakSolution } from '../../challenge/solution-format.js';
-import { describeMissedGoal, finalTableLines } from '../../report/challenge/ending.js';
-import { isSameUnit, labelWithRecord, operationLabel } from '../../report/challenge/operations.js';
-import { goalLines, partLines } from '../../report/challenge/parts.js';
-import { shortTimelineLines } from '../../report/challenge/short-timeline.js';
-import { FileMenu, type PendingLoad } from './file-menu.js';
-import type { Game, GameContext } from './game.js';
-import { Hints } from './hints.js';
-import type { Action } from './screen.js';
+} from '../../challenge/moves.ts';
+import { type InvalidSolution, locateMoveError, type SolutionFile } from '../../challenge/solution-file.ts';
+import { formatBreakSolution } from '../../challenge/solution-format.ts';
+import { describeMissedGoal, finalTableLines } from '../../report/challenge/ending.ts';
+import { isSameUnit, labelWithRecord, operationLabel } from '../../report/challenge/operations.ts';
+import { goalLines, partLines } from '../../report/challenge/parts.ts';
+import { shortTimelineLines } from '../../report/challenge/short-timeline.ts';
+import { FileMenu, type PendingLoad } from './file-menu.ts';
+import type { Game, GameContext } from './game.ts';
+import { Hints } from './hints.ts';
+import type { Action } from './screen.ts';
 
 /** A break challenge, in which the student injects faults into operations. */
 export class BreakGame implements Game {

@@ -1,13 +1,13 @@
-import type { Language, LocalText } from '../../../common/model/text.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import type { SuiteEntry } from '../../../simulator/commands/test/suite-files.js';
-import type { Run } from '../../../simulator/engine/run.js';
-import type { CaseResult, Finding } from '../../../simulator/report/reporters/result.js';
-import { applyPartTexts } from '../../challenge/edited-challenge.js';
-import { mutantTexts } from '../../challenge/mutants/texts.js';
-import { solutionTexts, validateChallenge } from '../../challenge/soundness.js';
-import { describeUncheckedTable, findUncheckedTables } from '../../challenge/unchecked-tables.js';
-import type { MutantTester } from './mutant-tester.js';
+import type { Language, LocalText } from '../../../common/model/text.ts';
+import type { DatabaseServer } from '../../../servers/postgres/database.ts';
+import type { SuiteEntry } from '../../../simulator/commands/test/suite-files.ts';
+import type { Run } from '../../../simulator/engine/run.ts';
+import type { CaseResult, Finding } from '../../../simulator/report/reporters/result.ts';
+import { applyPartTexts } from '../../challenge/edited-challenge.ts';
+import { mutantTexts } from '../../challenge/mutants/texts.ts';
+import { solutionTexts, validateChallenge } from '../../challenge/soundness.ts';
+import { describeUncheckedTable, findUncheckedTables } from '../../challenge/unchecked-tables.ts';
+import type { MutantTester } from './mutant-tester.ts';
 
 export interface CaseContext {
   readonly lang: Language;

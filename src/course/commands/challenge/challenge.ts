@@ -1,29 +1,29 @@
-import { exitCodes } from '../../../cli/exit-codes.js';
-import { LineInput } from '../../../cli/terminal/line-input.js';
-import { pagerPrompt } from '../../../cli/terminal/pager.js';
-import { PromptCancelled, unlessDismissed } from '../../../cli/terminal/prompt-cancelled.js';
-import { createPrompter, pipedPrompter } from '../../../cli/terminal/prompter.js';
-import { detectDisplay, isInCi } from '../../../cli/terminal/terminal.js';
-import { assertDefined } from '../../../common/base/assert.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { pathArgument, suggestCommand } from '../../../simulator/api/suggest-command.js';
-import { findPathSuccessor } from '../../../simulator/catalog/course.js';
-import { nextInCourse } from '../../../simulator/catalog/course-suggestions.js';
-import { currentCourse } from '../../../simulator/catalog/current-course.js';
-import { withReportOutput } from '../../../simulator/commands/report-output.js';
-import type { RunFlags } from '../../../simulator/commands/run/run-flags.js';
-import type { ScenarioCommand } from '../../../simulator/commands/scenario-command.js';
-import type { LoadedScenario } from '../../../simulator/load/load.js';
-import { Formatter } from '../../../simulator/report/formatter.js';
-import { recordWin } from '../lesson-record.js';
-import { isMenuChild } from '../menu-child.js';
-import { nextLabel } from '../menu-choices.js';
-import { BreakGame } from './break-game.js';
-import { openExtraServer } from './extra-servers.js';
-import { FixGame } from './fix-game.js';
-import { type Game, type GameContext, runToEnd } from './game.js';
-import { ScheduleGame } from './schedule-game.js';
-import { Screen } from './screen.js';
+import { exitCodes } from '../../../cli/exit-codes.ts';
+import { LineInput } from '../../../cli/terminal/line-input.ts';
+import { pagerPrompt } from '../../../cli/terminal/pager.ts';
+import { PromptCancelled, unlessDismissed } from '../../../cli/terminal/prompt-cancelled.ts';
+import { createPrompter, pipedPrompter } from '../../../cli/terminal/prompter.ts';
+import { detectDisplay, isInCi } from '../../../cli/terminal/terminal.ts';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { pathArgument, suggestCommand } from '../../../simulator/api/suggest-command.ts';
+import { findPathSuccessor } from '../../../simulator/catalog/course.ts';
+import { nextInCourse } from '../../../simulator/catalog/course-suggestions.ts';
+import { currentCourse } from '../../../simulator/catalog/current-course.ts';
+import { withReportOutput } from '../../../simulator/commands/report-output.ts';
+import type { RunFlags } from '../../../simulator/commands/run/run-flags.ts';
+import type { ScenarioCommand } from '../../../simulator/commands/scenario-command.ts';
+import type { LoadedScenario } from '../../../simulator/load/load.ts';
+import { Formatter } from '../../../simulator/report/formatter.ts';
+import { recordWin } from '../lesson-record.ts';
+import { isMenuChild } from '../menu-child.ts';
+import { nextLabel } from '../menu-choices.ts';
+import { BreakGame } from './break-game.ts';
+import { openExtraServer } from './extra-servers.ts';
+import { FixGame } from './fix-game.ts';
+import { type Game, type GameContext, runToEnd } from './game.ts';
+import { ScheduleGame } from './schedule-game.ts';
+import { Screen } from './screen.ts';
 
 type Command = ScenarioCommand<RunFlags>;
 
@@ -77,7 +77,7 @@ export async function playChallenge(command: Command, loaded: LoadedScenario): P
   });
   if (isMenuChild()) return goesOn ? code : exitCodes.inconclusive;
   if (!goesOn) return code;
-  const { menu } = await import('../menu.js');
+  const { menu } = await import('../menu.ts');
   return menu({ ...flags, progress: flags.progress !== false }, next);
 }
 

@@ -1,14 +1,14 @@
-import { ownsProcess } from '../../../cli/interrupt.js';
-import { hasStatusLine, StatusLine } from '../../../cli/terminal/status-line.js';
-import { reduceOptimization } from '../../../common/platform/node/compiler-flags.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { pathArgument } from '../../../simulator/api/suggest-command.js';
-import { canFindCulprit, findAdvice } from '../../challenge/culprit/search.js';
-import type { PartTexts } from '../../challenge/edited-challenge.js';
-import { culpritTexts, type LossAdvice, type Numbering } from '../../messages/challenge-culprit.js';
-import { adviceLines } from '../../report/challenge/culprit.js';
-import type { GameContext } from './game.js';
-import type { Loss } from './grading-report.js';
+import { ownsProcess } from '../../../cli/interrupt.ts';
+import { hasStatusLine, StatusLine } from '../../../cli/terminal/status-line.ts';
+import { reduceOptimization } from '../../../common/platform/node/compiler-flags.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { pathArgument } from '../../../simulator/api/suggest-command.ts';
+import { canFindCulprit, findAdvice } from '../../challenge/culprit/search.ts';
+import type { PartTexts } from '../../challenge/edited-challenge.ts';
+import { culpritTexts, type LossAdvice, type Numbering } from '../../messages/challenge-culprit.ts';
+import { adviceLines } from '../../report/challenge/culprit.ts';
+import type { GameContext } from './game.ts';
+import type { Loss } from './grading-report.ts';
 
 const savedRunName = 'failing-run.yaml';
 

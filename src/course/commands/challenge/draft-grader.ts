@@ -1,14 +1,14 @@
-import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
-import type { GradingResult } from '../../challenge/grade-code.js';
-import { solutionFileName } from '../../challenge/solution-format.js';
-import { type LossAdvice, listCulpritLines, listLinkedLines } from '../../messages/challenge-culprit.js';
-import { CulpritSearch } from './culprit-search.js';
-import type { Draft } from './draft.js';
-import { type LastGrading, recallFindings } from './editor/earlier-findings.js';
-import type { GameContext } from './game.js';
-import { gradeWithProgress } from './grading-progress.js';
-import { blamedLines, describeHints, type Loss, showGrading, summarizeSetback } from './grading-report.js';
-import type { Hints } from './hints.js';
+import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.ts';
+import type { GradingResult } from '../../challenge/grade-code.ts';
+import { solutionFileName } from '../../challenge/solution-format.ts';
+import { type LossAdvice, listCulpritLines, listLinkedLines } from '../../messages/challenge-culprit.ts';
+import { CulpritSearch } from './culprit-search.ts';
+import type { Draft } from './draft.ts';
+import { type LastGrading, recallFindings } from './editor/earlier-findings.ts';
+import type { GameContext } from './game.ts';
+import { gradeWithProgress } from './grading-progress.ts';
+import { blamedLines, describeHints, type Loss, showGrading, summarizeSetback } from './grading-report.ts';
+import type { Hints } from './hints.ts';
 
 /** Grades the student's draft, searches for the faulty line, and remembers what it found. */
 export class DraftGrader {

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
-import { statePath, tryStateChange, writeState } from '../../../cli/files/state-folder.js';
-import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
-import type { PartTexts } from '../../challenge/edited-challenge.js';
-import { isObject } from '../../progress.js';
+import { statePath, tryStateChange, writeState } from '../../../cli/files/state-folder.ts';
+import type { ChallengePart } from '../../../simulator/scenario/challenge.ts';
+import type { PartTexts } from '../../challenge/edited-challenge.ts';
+import { isObject } from '../../progress.ts';
 
 /**
  * Returns the draft's path. It includes a hash of the starter code, because two courses may share a challenge id and an

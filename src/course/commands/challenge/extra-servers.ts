@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
-import { limits } from '../../../common/base/limits.js';
-import { type EngineOptions, startPglite } from '../../../servers/engine.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { toEngineLimits } from '../../../servers/postgres/limit-options.js';
+import { limits } from '../../../common/base/limits.ts';
+import { type EngineOptions, startPglite } from '../../../servers/engine.ts';
+import type { DatabaseServer } from '../../../servers/postgres/database.ts';
+import { toEngineLimits } from '../../../servers/postgres/limit-options.ts';
 
 /** Starts another embedded PostgreSQL if a core is free for it, and the memory limit leaves room. */
 export function openExtraServer(flags: EngineOptions, serverCount: number): DatabaseServer | null {

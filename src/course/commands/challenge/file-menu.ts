@@ -1,21 +1,21 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { isFolder } from '../../../cli/files/file-names.js';
-import { openNamedOutput } from '../../../cli/files/named-output.js';
-import { detectProtection } from '../../../cli/files/protection.js';
-import { isYaml } from '../../../cli/files/yaml-name.js';
-import { resolveDestination, withWriteError } from '../../../cli/output.js';
-import type { Choice } from '../../../cli/terminal/prompter.js';
-import { limits } from '../../../common/base/limits.js';
-import { UsageError } from '../../../common/model/errors.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { scenarioInputPaths } from '../../../simulator/commands/scenario-inputs.js';
-import { describeSolutionError, type InvalidSolution, type SolutionFile } from '../../challenge/solution-file.js';
-import { solutionFileName } from '../../challenge/solution-format.js';
-import { readSolutionFile } from '../read-solution.js';
-import type { GameContext } from './game.js';
-import type { Action } from './screen.js';
+import { isFolder } from '../../../cli/files/file-names.ts';
+import { openNamedOutput } from '../../../cli/files/named-output.ts';
+import { detectProtection } from '../../../cli/files/protection.ts';
+import { isYaml } from '../../../cli/files/yaml-name.ts';
+import { resolveDestination, withWriteError } from '../../../cli/output.ts';
+import type { Choice } from '../../../cli/terminal/prompter.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { UsageError } from '../../../common/model/errors.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { scenarioInputPaths } from '../../../simulator/commands/scenario-inputs.ts';
+import { describeSolutionError, type InvalidSolution, type SolutionFile } from '../../challenge/solution-file.ts';
+import { solutionFileName } from '../../challenge/solution-format.ts';
+import { readSolutionFile } from '../read-solution.ts';
+import type { GameContext } from './game.ts';
+import type { Action } from './screen.ts';
 
 /** A valid file that has not replaced the student's work yet. */
 export interface PendingLoad {

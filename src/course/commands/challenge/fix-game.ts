@@ -1,20 +1,20 @@
-import type { Choice } from '../../../cli/terminal/prompter.js';
-import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
-import { discardsEdits } from '../../challenge/discarded-edits.js';
-import type { PartTexts } from '../../challenge/edited-challenge.js';
-import { formatFixSolution } from '../../challenge/solution-format.js';
-import { solutionTexts } from '../../challenge/soundness.js';
-import { Draft, draftPath } from './draft.js';
-import { DraftGrader } from './draft-grader.js';
-import { CodeEditor, type EditTask } from './editor/code-editor.js';
-import { configuredEditor, editInFile } from './editor/external-editor.js';
-import { LineEditor } from './editor/line-editor.js';
-import { FileMenu, type PendingLoad } from './file-menu.js';
-import { FixView } from './fix-view.js';
-import type { Game, GameContext } from './game.js';
-import { showViolations } from './grading-report.js';
-import { Hints } from './hints.js';
-import type { Action } from './screen.js';
+import type { Choice } from '../../../cli/terminal/prompter.ts';
+import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.ts';
+import { discardsEdits } from '../../challenge/discarded-edits.ts';
+import type { PartTexts } from '../../challenge/edited-challenge.ts';
+import { formatFixSolution } from '../../challenge/solution-format.ts';
+import { solutionTexts } from '../../challenge/soundness.ts';
+import { Draft, draftPath } from './draft.ts';
+import { DraftGrader } from './draft-grader.ts';
+import { CodeEditor, type EditTask } from './editor/code-editor.ts';
+import { configuredEditor, editInFile } from './editor/external-editor.ts';
+import { LineEditor } from './editor/line-editor.ts';
+import { FileMenu, type PendingLoad } from './file-menu.ts';
+import { FixView } from './fix-view.ts';
+import type { Game, GameContext } from './game.ts';
+import { showViolations } from './grading-report.ts';
+import { Hints } from './hints.ts';
+import type { Action } from './screen.ts';
 
 /** A fix challenge: the student edits the code, and the explorer searches for a schedule that breaks it. */
 export class FixGame implements Game {

@@ -1,11 +1,11 @@
-import { listDeclared } from '../../../common/model/instance-name.js';
-import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
-import { describeVocabulary } from '../../challenge/fields.js';
-import { describeFoldedGoal, describeGoal } from '../../report/challenge/conditions.js';
-import { meaningLines, reminderLines } from '../../report/challenge/keywords.js';
-import { goalLines, partLines, wrapGoal } from '../../report/challenge/parts.js';
-import type { Draft } from './draft.js';
-import type { GameContext } from './game.js';
+import { listDeclared } from '../../../common/model/instance-name.ts';
+import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.ts';
+import { describeVocabulary } from '../../challenge/fields.ts';
+import { describeFoldedGoal, describeGoal } from '../../report/challenge/conditions.ts';
+import { meaningLines, reminderLines } from '../../report/challenge/keywords.ts';
+import { goalLines, partLines, wrapGoal } from '../../report/challenge/parts.ts';
+import type { Draft } from './draft.ts';
+import type { GameContext } from './game.ts';
 
 /** Renders the goal, the parts and the help of a fix challenge. */
 export class FixView {

@@ -1,8 +1,8 @@
-import { unlessDismissed } from '../../../cli/terminal/prompt-cancelled.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import type { LoadedScenario } from '../../../simulator/load/load.js';
-import type { GradingOptions } from '../../challenge/grading-record.js';
-import type { Action, Screen } from './screen.js';
+import { unlessDismissed } from '../../../cli/terminal/prompt-cancelled.ts';
+import type { DatabaseServer } from '../../../servers/postgres/database.ts';
+import type { LoadedScenario } from '../../../simulator/load/load.ts';
+import type { GradingOptions } from '../../challenge/grading-record.ts';
+import type { Action, Screen } from './screen.ts';
 
 export interface GameContext {
   readonly loaded: LoadedScenario;

@@ -1,7 +1,7 @@
-import { hasStatusLine, StatusLine } from '../../../cli/terminal/status-line.js';
-import { type DiagnosedResult, gradeAndDiagnose } from '../../challenge/diagnose-verdict.js';
-import type { PartTexts } from '../../challenge/edited-challenge.js';
-import type { GameContext } from './game.js';
+import { hasStatusLine, StatusLine } from '../../../cli/terminal/status-line.ts';
+import { type DiagnosedResult, gradeAndDiagnose } from '../../challenge/diagnose-verdict.ts';
+import type { PartTexts } from '../../challenge/edited-challenge.ts';
+import type { GameContext } from './game.ts';
 
 /**
  * Grades the code, and shows progress on stderr: a redrawn line on a terminal, otherwise one every two

@@ -1,18 +1,18 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { runBranch } from '../../../simulator/engine/run.js';
-import { loadFile } from '../../../simulator/load/load.js';
-import type { Formatter } from '../../../simulator/report/formatter.js';
-import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
-import type { DiagnosedResult } from '../../challenge/diagnose-verdict.js';
-import { conditionTexts } from '../../messages/challenge-conditions.js';
-import { culpritTexts, type Numbering } from '../../messages/challenge-culprit.js';
-import { hintFrameLines } from '../../report/challenge/code-hint.js';
-import { finalTableLines } from '../../report/challenge/ending.js';
-import { numberedLines, partLines } from '../../report/challenge/parts.js';
-import { shortTimelineLines } from '../../report/challenge/short-timeline.js';
-import type { Draft } from './draft.js';
-import type { GameContext } from './game.js';
-import type { Screen } from './screen.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { runBranch } from '../../../simulator/engine/run.ts';
+import { loadFile } from '../../../simulator/load/load.ts';
+import type { Formatter } from '../../../simulator/report/formatter.ts';
+import type { FixChallenge } from '../../../simulator/scenario/challenge.ts';
+import type { DiagnosedResult } from '../../challenge/diagnose-verdict.ts';
+import { conditionTexts } from '../../messages/challenge-conditions.ts';
+import { culpritTexts, type Numbering } from '../../messages/challenge-culprit.ts';
+import { hintFrameLines } from '../../report/challenge/code-hint.ts';
+import { finalTableLines } from '../../report/challenge/ending.ts';
+import { numberedLines, partLines } from '../../report/challenge/parts.ts';
+import { shortTimelineLines } from '../../report/challenge/short-timeline.ts';
+import type { Draft } from './draft.ts';
+import type { GameContext } from './game.ts';
+import type { Screen } from './screen.ts';
 
 export type Loss = DiagnosedResult & { readonly kind: 'lost' };
 

@@ -1,7 +1,7 @@
-import type { Choice } from '../../../cli/terminal/prompter.js';
-import type { Challenge } from '../../../simulator/scenario/challenge.js';
-import { culpritTexts } from '../../messages/challenge-culprit.js';
-import type { Action, Screen } from './screen.js';
+import type { Choice } from '../../../cli/terminal/prompter.ts';
+import type { Challenge } from '../../../simulator/scenario/challenge.ts';
+import { culpritTexts } from '../../messages/challenge-culprit.ts';
+import type { Action, Screen } from './screen.ts';
 
 /** `р` is the same key in the Russian layout. It never opens the solution. */
 const hintKeys = ['h', 'р'];

@@ -1,16 +1,16 @@
-import { StatusLine } from '../../../cli/terminal/status-line.js';
-import { limits } from '../../../common/base/limits.js';
-import { formatDuration } from '../../../common/base/time.js';
-import type { Language } from '../../../common/model/text.js';
-import { escapeMultiline } from '../../../common/text/visible.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { defaultMutantCount, type MutantBudget } from '../../../simulator/commands/test/test-flags.js';
-import type { LoadedScenario } from '../../../simulator/load/load.js';
-import { wordings } from '../../../simulator/messages/wordings.js';
-import type { CaseResult, Finding, MutantTotals } from '../../../simulator/report/reporters/result.js';
-import { lineDifference } from '../../../simulator/stored/problems/line-difference.js';
-import { type GradedMutant, gradeMutants, listMutants } from '../../challenge/mutants/mutants.js';
-import { mutantTexts } from '../../challenge/mutants/texts.js';
+import { StatusLine } from '../../../cli/terminal/status-line.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { formatDuration } from '../../../common/base/time.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { escapeMultiline } from '../../../common/text/visible.ts';
+import type { DatabaseServer } from '../../../servers/postgres/database.ts';
+import { defaultMutantCount, type MutantBudget } from '../../../simulator/commands/test/test-flags.ts';
+import type { LoadedScenario } from '../../../simulator/load/load.ts';
+import { wordings } from '../../../simulator/messages/wordings.ts';
+import type { CaseResult, Finding, MutantTotals } from '../../../simulator/report/reporters/result.ts';
+import { lineDifference } from '../../../simulator/stored/problems/line-difference.ts';
+import { type GradedMutant, gradeMutants, listMutants } from '../../challenge/mutants/mutants.ts';
+import { mutantTexts } from '../../challenge/mutants/texts.ts';
 
 /** Grades the mutants of a suite's challenges, with one progress line for all workers. */
 export class MutantTester {

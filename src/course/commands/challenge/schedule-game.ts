@@ -1,22 +1,22 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { UsageError } from '../../../common/model/errors.js';
-import { type BoardProcess, canRun } from '../../../simulator/picture/schedule-board.js';
-import type { ScheduleChallenge } from '../../../simulator/scenario/challenge.js';
-import { gradeSchedule, type ScheduleAttempt, type ScheduleGrade } from '../../challenge/schedule.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { UsageError } from '../../../common/model/errors.ts';
+import { type BoardProcess, canRun } from '../../../simulator/picture/schedule-board.ts';
+import type { ScheduleChallenge } from '../../../simulator/scenario/challenge.ts';
+import { gradeSchedule, type ScheduleAttempt, type ScheduleGrade } from '../../challenge/schedule.ts';
 import {
   type InvalidSolution,
   locateMoveError,
   type SolutionFile,
   toUnreadableSolution,
-} from '../../challenge/solution-file.js';
-import { formatScheduleSolution } from '../../challenge/solution-format.js';
-import { describeNextTurn, scheduleWordings } from '../../messages/schedule-wordings.js';
-import { boardLines } from '../../report/challenge/board.js';
-import { goalLines, partLines } from '../../report/challenge/parts.js';
-import { FileMenu, type PendingLoad } from './file-menu.js';
-import type { Game, GameContext } from './game.js';
-import { Hints } from './hints.js';
-import type { Action } from './screen.js';
+} from '../../challenge/solution-file.ts';
+import { formatScheduleSolution } from '../../challenge/solution-format.ts';
+import { describeNextTurn, scheduleWordings } from '../../messages/schedule-wordings.ts';
+import { boardLines } from '../../report/challenge/board.ts';
+import { goalLines, partLines } from '../../report/challenge/parts.ts';
+import { FileMenu, type PendingLoad } from './file-menu.ts';
+import type { Game, GameContext } from './game.ts';
+import { Hints } from './hints.ts';
+import type { Action } from './screen.ts';
 
 /** A schedule challenge, in which the student chooses whose line runs next. */
 export class ScheduleGame implements Game {

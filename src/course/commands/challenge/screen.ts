@@ -1,14 +1,14 @@
-import type { Output } from '../../../cli/output.js';
-import { Pager } from '../../../cli/terminal/pager.js';
-import { PromptDismissed } from '../../../cli/terminal/prompt-cancelled.js';
-import { type Choice, menuLines, type TextPrompter } from '../../../cli/terminal/prompter.js';
-import { truncateToWidth } from '../../../common/text/layout.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { block, type Formatter } from '../../../simulator/report/formatter.js';
-import type { ChallengeWording } from '../../messages/challenge.en.js';
-import { challengeWordings } from '../../messages/challenge-wordings.js';
-import { highlight } from '../../report/challenge/highlight.js';
-import { paintSpans } from '../../report/challenge/parts.js';
+import type { Output } from '../../../cli/output.ts';
+import { Pager } from '../../../cli/terminal/pager.ts';
+import { PromptDismissed } from '../../../cli/terminal/prompt-cancelled.ts';
+import { type Choice, menuLines, type TextPrompter } from '../../../cli/terminal/prompter.ts';
+import { truncateToWidth } from '../../../common/text/layout.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { block, type Formatter } from '../../../simulator/report/formatter.ts';
+import type { ChallengeWording } from '../../messages/challenge.en.ts';
+import { challengeWordings } from '../../messages/challenge-wordings.ts';
+import { highlight } from '../../report/challenge/highlight.ts';
+import { paintSpans } from '../../report/challenge/parts.ts';
 
 /** A menu action. It returns true to end the game. */
 export type Action = () => Promise<boolean | undefined> | boolean | undefined;

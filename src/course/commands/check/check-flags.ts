@@ -1,15 +1,15 @@
 import type { Command } from 'commander';
-import { parseInteger } from '../../../cli/flag-parsers.js';
-import { exitCodesHelp } from '../../../cli/help.js';
-import { addEngineOptions, forceOption, languageOption } from '../../../cli/shared-options.js';
-import { limits } from '../../../common/base/limits.js';
-import type { LimitOptions } from '../../../servers/postgres/limit-options.js';
-import { programTimeoutOption } from '../../../simulator/commands/external-handler/program-options.js';
-import { parseReporter, parseWorkers, type TestFlags } from '../../../simulator/commands/test/test-flags.js';
-import { simulatorMessages } from '../../../simulator/messages/simulator-messages.js';
-import { SUITE_REPORTERS } from '../../../simulator/report/reporters/reporter.js';
-import { courseCommandMessages } from '../../messages/course-command-messages.js';
-import { courseMessages } from '../../messages/course-messages.js';
+import { parseInteger } from '../../../cli/flag-parsers.ts';
+import { exitCodesHelp } from '../../../cli/help.ts';
+import { addEngineOptions, forceOption, languageOption } from '../../../cli/shared-options.ts';
+import { limits } from '../../../common/base/limits.ts';
+import type { LimitOptions } from '../../../servers/postgres/limit-options.ts';
+import { programTimeoutOption } from '../../../simulator/commands/external-handler/program-options.ts';
+import { parseReporter, parseWorkers, type TestFlags } from '../../../simulator/commands/test/test-flags.ts';
+import { simulatorMessages } from '../../../simulator/messages/simulator-messages.ts';
+import { SUITE_REPORTERS } from '../../../simulator/report/reporters/reporter.ts';
+import { courseCommandMessages } from '../../messages/course-command-messages.ts';
+import { courseMessages } from '../../messages/course-messages.ts';
 
 export interface CheckFlags
   extends LimitOptions,

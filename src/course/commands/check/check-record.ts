@@ -1,12 +1,12 @@
-import { changeProgress, openProgressFile } from '../../../cli/progress.js';
-import { writeStderr } from '../../../cli/stderr.js';
-import { isInCi } from '../../../cli/terminal/terminal.js';
-import { suggestCommand } from '../../../simulator/api/suggest-command.js';
-import { currentCourse } from '../../../simulator/catalog/current-course.js';
-import type { CaseResult } from '../../../simulator/report/reporters/result.js';
-import { courseMessages } from '../../messages/course-messages.js';
-import { withCheck } from '../../progress.js';
-import type { CheckFlags } from './check-flags.js';
+import { changeProgress, openProgressFile } from '../../../cli/progress.ts';
+import { writeStderr } from '../../../cli/stderr.ts';
+import { isInCi } from '../../../cli/terminal/terminal.ts';
+import { suggestCommand } from '../../../simulator/api/suggest-command.ts';
+import { currentCourse } from '../../../simulator/catalog/current-course.ts';
+import type { CaseResult } from '../../../simulator/report/reporters/result.ts';
+import { courseMessages } from '../../messages/course-messages.ts';
+import { withCheck } from '../../progress.ts';
+import type { CheckFlags } from './check-flags.ts';
 
 /** Saves the result of a full `check` in the student's progress. */
 export function recordCheck(results: readonly CaseResult[], { progress, course, lang }: CheckFlags): void {

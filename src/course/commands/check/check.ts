@@ -1,19 +1,19 @@
 import { existsSync, statSync } from 'node:fs';
-import { startEngines } from '../../../cli/engine.js';
-import { expandWindowsWildcards } from '../../../cli/files/wildcards.js';
-import { isYaml } from '../../../cli/files/yaml-name.js';
-import { resolveLanguage } from '../../../cli/terminal/terminal.js';
-import { UsageError } from '../../../common/model/errors.js';
-import { adaptExample, quoteArgument, quoteHandlerCommand } from '../../../common/text/shell.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { findSimilarNames } from '../../../common/yaml/nearest.js';
-import { suggestCommand } from '../../../simulator/api/suggest-command.js';
-import { catalog } from '../../../simulator/catalog/catalog.js';
-import { gradedLessons, testCases } from '../../../simulator/catalog/check-lessons.js';
-import { customCourse, resolveLesson } from '../../../simulator/catalog/current-course.js';
-import { expandTargets } from '../../../simulator/commands/scenario-paths.js';
-import { courseCommandMessages } from '../../messages/course-command-messages.js';
-import type { CheckFlags } from './check-flags.js';
+import { startEngines } from '../../../cli/engine.ts';
+import { expandWindowsWildcards } from '../../../cli/files/wildcards.ts';
+import { isYaml } from '../../../cli/files/yaml-name.ts';
+import { resolveLanguage } from '../../../cli/terminal/terminal.ts';
+import { UsageError } from '../../../common/model/errors.ts';
+import { adaptExample, quoteArgument, quoteHandlerCommand } from '../../../common/text/shell.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { findSimilarNames } from '../../../common/yaml/nearest.ts';
+import { suggestCommand } from '../../../simulator/api/suggest-command.ts';
+import { catalog } from '../../../simulator/catalog/catalog.ts';
+import { gradedLessons, testCases } from '../../../simulator/catalog/check-lessons.ts';
+import { customCourse, resolveLesson } from '../../../simulator/catalog/current-course.ts';
+import { expandTargets } from '../../../simulator/commands/scenario-paths.ts';
+import { courseCommandMessages } from '../../messages/course-command-messages.ts';
+import type { CheckFlags } from './check-flags.ts';
 
 const bundledIds = [...gradedLessons, ...testCases];
 
@@ -27,7 +27,7 @@ export async function check(command: string, lessonArguments: readonly string[],
   const lessons = lessonArguments.length > 0 ? [...new Set(targets)] : await defaultLessons();
   const engines = startEngines(flags, Math.min(flags.workers, lessons.length));
   try {
-    const { checkLessons } = await import('./check-lessons.js');
+    const { checkLessons } = await import('./check-lessons.ts');
     return await checkLessons({ command, lessons, isWholeCourse: lessonArguments.length === 0, flags, lang }, engines);
   } finally {
     await Promise.allSettled(engines.map(async (engine) => (await engine).close()));
@@ -42,7 +42,7 @@ function isCommandMissing(command: string): boolean {
 
 async function defaultLessons(): Promise<readonly string[]> {
   const course = customCourse();
-  return course ? (await import('./course-lessons.js')).lessonsToCheck(course) : bundledIds;
+  return course ? (await import('./course-lessons.ts')).lessonsToCheck(course) : bundledIds;
 }
 
 /** Only the id of a custom course's lesson resolves to something else: its path. */

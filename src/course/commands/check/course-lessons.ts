@@ -1,13 +1,13 @@
-import { writeStderr } from '../../../cli/stderr.js';
-import { currentLanguage } from '../../../common/messages/language.js';
-import { UsageError } from '../../../common/model/errors.js';
-import { gradedLessons } from '../../../simulator/catalog/check-lessons.js';
-import { courseLessons } from '../../../simulator/catalog/course.js';
-import type { CustomCourse } from '../../../simulator/catalog/current-course.js';
-import { loadFile } from '../../../simulator/load/load.js';
-import { readScenario } from '../../../simulator/load/scenario-files.js';
-import { replacedProgram } from '../../../simulator/scenario/external-handlers.js';
-import { courseMessages } from '../../messages/course-messages.js';
+import { writeStderr } from '../../../cli/stderr.ts';
+import { currentLanguage } from '../../../common/messages/language.ts';
+import { UsageError } from '../../../common/model/errors.ts';
+import { gradedLessons } from '../../../simulator/catalog/check-lessons.ts';
+import { courseLessons } from '../../../simulator/catalog/course.ts';
+import type { CustomCourse } from '../../../simulator/catalog/current-course.ts';
+import { loadFile } from '../../../simulator/load/load.ts';
+import { readScenario } from '../../../simulator/load/scenario-files.ts';
+import { replacedProgram } from '../../../simulator/scenario/external-handlers.ts';
+import { courseMessages } from '../../messages/course-messages.ts';
 
 /**
  * Returns the lessons that `check --course` grades, with custom lessons as paths. An external handler can replace only

@@ -1,8 +1,8 @@
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import type { Finding } from '../../../simulator/report/reporters/result.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import type { LessonGrade } from '../../check/grade.js';
+import { cliMessages } from '../../../cli/messages/cli-messages.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import type { Finding } from '../../../simulator/report/reporters/result.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import type { LessonGrade } from '../../check/grade.ts';
 
 /**
  * A homework template answers `unknown` with this prefix and its file name. It is ASCII, so no console encoding can

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { splitShellWords } from '../../../common/text/shell-words.js';
+import { splitShellWords } from '../../../common/text/shell-words.ts';
 
 /** Starts the user's browser, and calls `onFailure` if that does not work. */
 export function openBrowser(address: string, onFailure: () => void): void {

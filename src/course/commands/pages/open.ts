@@ -1,25 +1,25 @@
 import { once } from 'node:events';
-import { startEngine } from '../../../cli/engine.js';
-import { exitCodes } from '../../../cli/exit-codes.js';
-import { writeStderr } from '../../../cli/stderr.js';
-import { currentLanguage } from '../../../common/messages/language.js';
-import { UsageError } from '../../../common/model/errors.js';
-import { courseEntries } from '../../../simulator/catalog/course.js';
-import { currentCourse } from '../../../simulator/catalog/current-course.js';
-import { loadAndWarn } from '../../../simulator/commands/load.js';
-import { withCommand } from '../../../simulator/commands/scenario-command.js';
-import { checkVariant } from '../../../simulator/load/variants.js';
-import { renderNotes, renderRunWarnings } from '../../../simulator/run/run-branches.js';
-import { declaredVariants, runVariants } from '../../../simulator/run/run-variants.js';
-import { courseCommandMessages } from '../../messages/course-command-messages.js';
-import { lessonUrl } from '../../site/course-markup.js';
-import { currentCourseSite, toPlaygroundScenario } from '../../site/course-site.js';
-import { playerSite, type Site, scenarioSite } from '../../site/site.js';
-import { readTraceFile } from '../../site/trace-file.js';
-import { openBrowser } from './browser.js';
-import { hasExplicitLanguage, type OpenFlags } from './page-flags.js';
-import { playgroundAssets } from './playground-assets.js';
-import { serveSite } from './site-server.js';
+import { startEngine } from '../../../cli/engine.ts';
+import { exitCodes } from '../../../cli/exit-codes.ts';
+import { writeStderr } from '../../../cli/stderr.ts';
+import { currentLanguage } from '../../../common/messages/language.ts';
+import { UsageError } from '../../../common/model/errors.ts';
+import { courseEntries } from '../../../simulator/catalog/course.ts';
+import { currentCourse } from '../../../simulator/catalog/current-course.ts';
+import { loadAndWarn } from '../../../simulator/commands/load.ts';
+import { withCommand } from '../../../simulator/commands/scenario-command.ts';
+import { checkVariant } from '../../../simulator/load/variants.ts';
+import { renderNotes, renderRunWarnings } from '../../../simulator/run/run-branches.ts';
+import { declaredVariants, runVariants } from '../../../simulator/run/run-variants.ts';
+import { courseCommandMessages } from '../../messages/course-command-messages.ts';
+import { lessonUrl } from '../../site/course-markup.ts';
+import { currentCourseSite, toPlaygroundScenario } from '../../site/course-site.ts';
+import { playerSite, type Site, scenarioSite } from '../../site/site.ts';
+import { readTraceFile } from '../../site/trace-file.ts';
+import { openBrowser } from './browser.ts';
+import { hasExplicitLanguage, type OpenFlags } from './page-flags.ts';
+import { playgroundAssets } from './playground-assets.ts';
+import { serveSite } from './site-server.ts';
 
 /** Serves the course, a scenario or a stored trace until a signal ends the process. */
 export async function open(target: string | undefined, flags: OpenFlags): Promise<number> {

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { globSync } from 'tinyglobby';
 import { platform } from '#platform';
-import { withoutTestSolutions } from '../../challenge/public-source.js';
+import { withoutTestSolutions } from '../../challenge/public-source.ts';
 
 const tarBlockBytes = 512;
 

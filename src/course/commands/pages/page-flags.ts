@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
-import type { ForceFlag } from '../../../cli/files/named-output.js';
-import { parseInteger } from '../../../cli/flag-parsers.js';
-import { addEngineOptions, languageOption } from '../../../cli/shared-options.js';
-import type { EngineOptions } from '../../../servers/engine.js';
-import { courseCommandMessages } from '../../messages/course-command-messages.js';
+import type { ForceFlag } from '../../../cli/files/named-output.ts';
+import { parseInteger } from '../../../cli/flag-parsers.ts';
+import { addEngineOptions, languageOption } from '../../../cli/shared-options.ts';
+import type { EngineOptions } from '../../../servers/engine.ts';
+import { courseCommandMessages } from '../../messages/course-command-messages.ts';
 
 export interface OpenFlags extends EngineOptions {
   readonly lang?: string;

@@ -8,10 +8,10 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { platform } from '#platform';
-import { extensionBundles } from '../../../servers/postgres/sql/extensions.js';
-import { bundledPath, catalog } from '../../../simulator/catalog/catalog.js';
-import { withoutTestSolutions } from '../../challenge/public-source.js';
-import type { PlaygroundAssets } from '../../site/site.js';
+import { extensionBundles } from '../../../servers/postgres/sql/extensions.ts';
+import { bundledPath, catalog } from '../../../simulator/catalog/catalog.ts';
+import { withoutTestSolutions } from '../../challenge/public-source.ts';
+import type { PlaygroundAssets } from '../../site/site.ts';
 
 const { packagePath } = platform.files;
 const pgliteFolder = dirname(createRequire(import.meta.url).resolve('@electric-sql/pglite'));

@@ -1,14 +1,14 @@
 import { lstatSync, mkdirSync, readdirSync, readFileSync, rmdirSync, unlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { ForceFlag } from '../../../cli/files/named-output.js';
-import { isReadOnly } from '../../../cli/files/protection.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
-import { fileOutput, withWriteError } from '../../../cli/output.js';
-import { UsageError } from '../../../common/model/errors.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { courseCommandMessages } from '../../messages/course-command-messages.js';
-import { tarballFileName } from '../../site/install-section.js';
-import type { Content, Site } from '../../site/site.js';
+import type { ForceFlag } from '../../../cli/files/named-output.ts';
+import { isReadOnly } from '../../../cli/files/protection.ts';
+import { cliMessages } from '../../../cli/messages/cli-messages.ts';
+import { fileOutput, withWriteError } from '../../../cli/output.ts';
+import { UsageError } from '../../../common/model/errors.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { courseCommandMessages } from '../../messages/course-command-messages.ts';
+import { tarballFileName } from '../../site/install-section.ts';
+import type { Content, Site } from '../../site/site.ts';
 
 /**
  * Appended to every generated text file. Do not reword it: later releases use it to recognize files from earlier ones.

@@ -2,12 +2,12 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type OutgoingHttpHeaders, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname } from 'node:path';
-import { writeStderr } from '../../../cli/stderr.js';
-import { bugText } from '../../../cli/version.js';
-import { fileErrorText } from '../../../common/messages/common-messages.js';
-import { SetupAborted, UsageError } from '../../../common/model/errors.js';
-import { courseCommandMessages } from '../../messages/course-command-messages.js';
-import { type Content, indexAddress, type Site } from '../../site/site.js';
+import { writeStderr } from '../../../cli/stderr.ts';
+import { bugText } from '../../../cli/version.ts';
+import { fileErrorText } from '../../../common/messages/common-messages.ts';
+import { SetupAborted, UsageError } from '../../../common/model/errors.ts';
+import { courseCommandMessages } from '../../messages/course-command-messages.ts';
+import { type Content, indexAddress, type Site } from '../../site/site.ts';
 
 /** The browser cache is per port, so reusing a port avoids downloading everything again. */
 const defaultPorts = [24_900, 24_901, 24_902, 0];

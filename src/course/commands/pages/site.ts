@@ -1,19 +1,19 @@
 import { join } from 'node:path';
-import { startEngine } from '../../../cli/engine.js';
-import { exitCodes } from '../../../cli/exit-codes.js';
-import { standardOutput } from '../../../cli/output.js';
-import { writeStderr } from '../../../cli/stderr.js';
-import { currentLanguage } from '../../../common/messages/language.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { courseEntries, courseLessons, isChallenge } from '../../../simulator/catalog/course.js';
-import { currentCourse, customCourse } from '../../../simulator/catalog/current-course.js';
-import { courseCommandMessages } from '../../messages/course-command-messages.js';
-import { currentCourseSite } from '../../site/course-site.js';
-import { indexAddress } from '../../site/site.js';
-import { buildTarball } from './packed-package.js';
-import { hasExplicitLanguage, type SiteFlags } from './page-flags.js';
-import { playgroundAssets } from './playground-assets.js';
-import { writeSite } from './site-folder.js';
+import { startEngine } from '../../../cli/engine.ts';
+import { exitCodes } from '../../../cli/exit-codes.ts';
+import { standardOutput } from '../../../cli/output.ts';
+import { writeStderr } from '../../../cli/stderr.ts';
+import { currentLanguage } from '../../../common/messages/language.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { courseEntries, courseLessons, isChallenge } from '../../../simulator/catalog/course.ts';
+import { currentCourse, customCourse } from '../../../simulator/catalog/current-course.ts';
+import { courseCommandMessages } from '../../messages/course-command-messages.ts';
+import { currentCourseSite } from '../../site/course-site.ts';
+import { indexAddress } from '../../site/site.ts';
+import { buildTarball } from './packed-package.ts';
+import { hasExplicitLanguage, type SiteFlags } from './page-flags.ts';
+import { playgroundAssets } from './playground-assets.ts';
+import { writeSite } from './site-folder.ts';
 
 /** Runs the whole course and writes its pages. Returns the exit code. */
 export async function site(folder: string, flags: SiteFlags): Promise<number> {

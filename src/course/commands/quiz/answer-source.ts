@@ -1,6 +1,6 @@
-import { LineInput } from '../../../cli/terminal/line-input.js';
-import { createPrompter } from '../../../cli/terminal/prompter.js';
-import { isInCi } from '../../../cli/terminal/terminal.js';
+import { LineInput } from '../../../cli/terminal/line-input.ts';
+import { createPrompter } from '../../../cli/terminal/prompter.ts';
+import { isInCi } from '../../../cli/terminal/terminal.ts';
 
 /** Supplies quiz answers, from a terminal prompt or from the lines of stdin. */
 export interface AnswerSource {

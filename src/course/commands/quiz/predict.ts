@@ -1,18 +1,18 @@
-import { exitCodes } from '../../../cli/exit-codes.js';
-import type { Output } from '../../../cli/output.js';
-import { writeStderr } from '../../../cli/stderr.js';
-import { Pager } from '../../../cli/terminal/pager.js';
-import { PromptCancelled } from '../../../cli/terminal/prompt-cancelled.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import type { Run } from '../../../simulator/engine/run.js';
-import { block } from '../../../simulator/report/formatter.js';
-import { buildLookahead } from '../../../simulator/report/narration/violation.js';
-import type { RunReport } from '../../../simulator/report/run-report/run-report.js';
-import type { TraceEvent } from '../../../simulator/trace/event.js';
-import { WorldState } from '../../../simulator/trace/world-state.js';
-import { buildQuiz, feedbackLines, type QuizQuestion } from '../../quiz/quiz.js';
-import type { LessonProgress } from '../lesson-record.js';
-import { type AnswerSource, openAnswerSource } from './answer-source.js';
+import { exitCodes } from '../../../cli/exit-codes.ts';
+import type { Output } from '../../../cli/output.ts';
+import { writeStderr } from '../../../cli/stderr.ts';
+import { Pager } from '../../../cli/terminal/pager.ts';
+import { PromptCancelled } from '../../../cli/terminal/prompt-cancelled.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import type { Run } from '../../../simulator/engine/run.ts';
+import { block } from '../../../simulator/report/formatter.ts';
+import { buildLookahead } from '../../../simulator/report/narration/violation.ts';
+import type { RunReport } from '../../../simulator/report/run-report/run-report.ts';
+import type { TraceEvent } from '../../../simulator/trace/event.ts';
+import { WorldState } from '../../../simulator/trace/world-state.ts';
+import { buildQuiz, feedbackLines, type QuizQuestion } from '../../quiz/quiz.ts';
+import type { LessonProgress } from '../lesson-record.ts';
+import { type AnswerSource, openAnswerSource } from './answer-source.ts';
 
 /** One question and its answer in the `--answers` file. */
 interface AnswerEntry {

@@ -1,14 +1,14 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { isFolder } from '../../../cli/files/file-names.js';
-import { expandWildcards } from '../../../cli/files/wildcards.js';
-import { isYaml } from '../../../cli/files/yaml-name.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
-import { UsageError } from '../../../common/model/errors.js';
-import type { Language } from '../../../common/model/text.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { solutionMessages } from '../../challenge/solution-texts.js';
-import { listSubmittedFiles } from '../submitted-files.js';
+import { isFolder } from '../../../cli/files/file-names.ts';
+import { expandWildcards } from '../../../cli/files/wildcards.ts';
+import { isYaml } from '../../../cli/files/yaml-name.ts';
+import { cliMessages } from '../../../cli/messages/cli-messages.ts';
+import { UsageError } from '../../../common/model/errors.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { solutionMessages } from '../../challenge/solution-texts.ts';
+import { listSubmittedFiles } from '../submitted-files.ts';
 
 export interface ClassFiles {
   readonly solutions: readonly string[];

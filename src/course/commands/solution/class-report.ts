@@ -1,13 +1,13 @@
-import type { Language } from '../../../common/model/text.js';
-import { type Cell, renderCsv, type Separator } from '../../../common/text/csv.js';
-import { toEscapedJson } from '../../../common/text/escaped-json.js';
-import { padEnd, truncateToWidth, widthOf } from '../../../common/text/layout.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { block, type Formatter } from '../../../simulator/report/formatter.js';
-import { describeSolutionError } from '../../challenge/solution-file.js';
-import { solutionMessages } from '../../challenge/solution-texts.js';
-import type { GradeRecord } from './grade.js';
-import type { ReportHeader } from './report-header.js';
+import type { Language } from '../../../common/model/text.ts';
+import { type Cell, renderCsv, type Separator } from '../../../common/text/csv.ts';
+import { toEscapedJson } from '../../../common/text/escaped-json.ts';
+import { padEnd, truncateToWidth, widthOf } from '../../../common/text/layout.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { block, type Formatter } from '../../../simulator/report/formatter.ts';
+import { describeSolutionError } from '../../challenge/solution-file.ts';
+import { solutionMessages } from '../../challenge/solution-texts.ts';
+import type { GradeRecord } from './grade.ts';
+import type { ReportHeader } from './report-header.ts';
 
 const RESULTS = ['won', 'lost', 'error', 'undecided'] as const;
 

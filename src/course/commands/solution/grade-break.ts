@@ -1,11 +1,11 @@
-import { scenarioToSave } from '../../../explore/stepping/manual-run.js';
-import { gradeMoves } from '../../challenge/grade-moves.js';
-import { type BreakChallenge, countFewestMoves, runWithoutMoves } from '../../challenge/moves.js';
-import { locateMoveError, type SolutionFile } from '../../challenge/solution-file.js';
-import { describeMissedGoal, finalTableLines } from '../../report/challenge/ending.js';
-import { shortTimelineLines } from '../../report/challenge/short-timeline.js';
-import type { GameContext } from '../challenge/game.js';
-import type { GradeOrErrors } from './grade.js';
+import { scenarioToSave } from '../../../explore/stepping/manual-run.ts';
+import { gradeMoves } from '../../challenge/grade-moves.ts';
+import { type BreakChallenge, countFewestMoves, runWithoutMoves } from '../../challenge/moves.ts';
+import { locateMoveError, type SolutionFile } from '../../challenge/solution-file.ts';
+import { describeMissedGoal, finalTableLines } from '../../report/challenge/ending.ts';
+import { shortTimelineLines } from '../../report/challenge/short-timeline.ts';
+import type { GameContext } from '../challenge/game.ts';
+import type { GradeOrErrors } from './grade.ts';
 
 export async function gradeBreakSolution(
   file: SolutionFile,

@@ -1,22 +1,22 @@
-import type { Output } from '../../../cli/output.js';
-import { createPrompter } from '../../../cli/terminal/prompter.js';
-import { detectDisplay } from '../../../cli/terminal/terminal.js';
-import { assertDefined } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import { suggestCommand } from '../../../simulator/api/suggest-command.js';
-import type { RunFlags } from '../../../simulator/commands/run/run-flags.js';
-import type { ScenarioCommand } from '../../../simulator/commands/scenario-command.js';
-import type { LoadedScenario } from '../../../simulator/load/load.js';
-import { Formatter } from '../../../simulator/report/formatter.js';
-import { emptySolution } from '../../challenge/solution-file.js';
-import { openExtraServer } from '../challenge/extra-servers.js';
-import type { GameContext } from '../challenge/game.js';
-import { Screen } from '../challenge/screen.js';
-import { readSolutionFile } from '../read-solution.js';
-import type { GradeOrErrors } from './grade.js';
-import { gradeBreakSolution } from './grade-break.js';
-import { type GradingRunner, gradeFixSolution } from './grade-fix.js';
-import { gradeScheduleSolution } from './grade-schedule.js';
+import type { Output } from '../../../cli/output.ts';
+import { createPrompter } from '../../../cli/terminal/prompter.ts';
+import { detectDisplay } from '../../../cli/terminal/terminal.ts';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { suggestCommand } from '../../../simulator/api/suggest-command.ts';
+import type { RunFlags } from '../../../simulator/commands/run/run-flags.ts';
+import type { ScenarioCommand } from '../../../simulator/commands/scenario-command.ts';
+import type { LoadedScenario } from '../../../simulator/load/load.ts';
+import { Formatter } from '../../../simulator/report/formatter.ts';
+import { emptySolution } from '../../challenge/solution-file.ts';
+import { openExtraServer } from '../challenge/extra-servers.ts';
+import type { GameContext } from '../challenge/game.ts';
+import { Screen } from '../challenge/screen.ts';
+import { readSolutionFile } from '../read-solution.ts';
+import type { GradeOrErrors } from './grade.ts';
+import { gradeBreakSolution } from './grade-break.ts';
+import { type GradingRunner, gradeFixSolution } from './grade-fix.ts';
+import { gradeScheduleSolution } from './grade-schedule.ts';
 
 /** The context of a game that never prompts or pauses. */
 export function createGradingContext(

@@ -1,14 +1,14 @@
-import type { Language } from '../../../common/model/text.js';
-import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
-import type { DiagnosedResult } from '../../challenge/diagnose-verdict.js';
-import type { PartTexts } from '../../challenge/edited-challenge.js';
-import { locateCodeError, locateHints, type SolutionFile } from '../../challenge/solution-file.js';
-import type { Culprit } from '../../messages/challenge-culprit.js';
-import { CulpritSearch } from '../challenge/culprit-search.js';
-import { Draft } from '../challenge/draft.js';
-import type { GameContext } from '../challenge/game.js';
-import { showGrading } from '../challenge/grading-report.js';
-import type { CulpritRecord, CulpritReport, Grade, GradeOrErrors } from './grade.js';
+import type { Language } from '../../../common/model/text.ts';
+import type { FixChallenge } from '../../../simulator/scenario/challenge.ts';
+import type { DiagnosedResult } from '../../challenge/diagnose-verdict.ts';
+import type { PartTexts } from '../../challenge/edited-challenge.ts';
+import { locateCodeError, locateHints, type SolutionFile } from '../../challenge/solution-file.ts';
+import type { Culprit } from '../../messages/challenge-culprit.ts';
+import { CulpritSearch } from '../challenge/culprit-search.ts';
+import { Draft } from '../challenge/draft.ts';
+import type { GameContext } from '../challenge/game.ts';
+import { showGrading } from '../challenge/grading-report.ts';
+import type { CulpritRecord, CulpritReport, Grade, GradeOrErrors } from './grade.ts';
 
 /** Grades the code, with the caller's progress display and time limit. */
 export type GradingRunner = (texts: PartTexts) => Promise<DiagnosedResult>;

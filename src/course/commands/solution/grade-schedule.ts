@@ -1,11 +1,11 @@
-import { scenarioToSave } from '../../../explore/stepping/manual-run.js';
-import type { ScheduleChallenge } from '../../../simulator/scenario/challenge.js';
-import { gradeSchedule, planTurns } from '../../challenge/schedule.js';
-import { locateMoveError, type SolutionFile } from '../../challenge/solution-file.js';
-import { scheduleWordings } from '../../messages/schedule-wordings.js';
-import { boardLines } from '../../report/challenge/board.js';
-import type { GameContext } from '../challenge/game.js';
-import type { GradeOrErrors } from './grade.js';
+import { scenarioToSave } from '../../../explore/stepping/manual-run.ts';
+import type { ScheduleChallenge } from '../../../simulator/scenario/challenge.ts';
+import { gradeSchedule, planTurns } from '../../challenge/schedule.ts';
+import { locateMoveError, type SolutionFile } from '../../challenge/solution-file.ts';
+import { scheduleWordings } from '../../messages/schedule-wordings.ts';
+import { boardLines } from '../../report/challenge/board.ts';
+import type { GameContext } from '../challenge/game.ts';
+import type { GradeOrErrors } from './grade.ts';
 
 export async function gradeScheduleSolution(
   file: SolutionFile,

@@ -1,7 +1,7 @@
-import type { Language } from '../../../common/model/text.js';
-import type { InvalidSolution, SolutionError } from '../../challenge/solution-file.js';
-import { solutionMessages } from '../../challenge/solution-texts.js';
-import type { Culprit } from '../../messages/challenge-culprit.js';
+import type { Language } from '../../../common/model/text.ts';
+import type { InvalidSolution, SolutionError } from '../../challenge/solution-file.ts';
+import { solutionMessages } from '../../challenge/solution-texts.ts';
+import type { Culprit } from '../../messages/challenge-culprit.ts';
 
 /** The result of a solution that could run. */
 export interface Grade {

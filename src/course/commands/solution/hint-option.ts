@@ -1,11 +1,11 @@
 // `--hint N` shows a challenge's hints in a report that cannot ask for them.
 
-import { UsageError } from '../../../common/model/errors.js';
-import type { Language } from '../../../common/model/text.js';
-import type { Challenge } from '../../../simulator/scenario/challenge.js';
-import { solutionMessages } from '../../challenge/solution-texts.js';
-import { renderHints } from '../challenge/hints.js';
-import type { Screen } from '../challenge/screen.js';
+import { UsageError } from '../../../common/model/errors.ts';
+import type { Language } from '../../../common/model/text.ts';
+import type { Challenge } from '../../../simulator/scenario/challenge.ts';
+import { solutionMessages } from '../../challenge/solution-texts.ts';
+import { renderHints } from '../challenge/hints.ts';
+import type { Screen } from '../challenge/screen.ts';
 
 /** Returns how many hints the flag asks for. @throws UsageError if the challenge has no such hint. */
 export function parseHintCount(text: string | undefined, { hints }: Challenge, lang: Language): number {

@@ -1,5 +1,5 @@
-import type { LoadedScenario } from '../../../simulator/load/load.js';
-import { computeChallengeVersion } from '../../challenge/challenge-version.js';
+import type { LoadedScenario } from '../../../simulator/load/load.ts';
+import { computeChallengeVersion } from '../../challenge/challenge-version.ts';
 
 /** The keys that every JSON report of `--solution` has after `format`. */
 export interface ReportHeader {

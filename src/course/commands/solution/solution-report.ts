@@ -1,14 +1,14 @@
-import { limits } from '../../../common/base/limits.js';
-import { toEscapedJson } from '../../../common/text/escaped-json.js';
-import { wrapValue } from '../../../common/text/layout.js';
-import { blankUnsafe, escapeControlChars } from '../../../common/text/visible.js';
-import type { LoadedScenario } from '../../../simulator/load/load.js';
-import type { InvalidSolution } from '../../challenge/solution-file.js';
-import { solutionMessages } from '../../challenge/solution-texts.js';
-import { hintFrameLines } from '../../report/challenge/code-hint.js';
-import type { Screen } from '../challenge/screen.js';
-import { type GradeOrErrors, toGradeRecord } from './grade.js';
-import type { ReportHeader } from './report-header.js';
+import { limits } from '../../../common/base/limits.ts';
+import { toEscapedJson } from '../../../common/text/escaped-json.ts';
+import { wrapValue } from '../../../common/text/layout.ts';
+import { blankUnsafe, escapeControlChars } from '../../../common/text/visible.ts';
+import type { LoadedScenario } from '../../../simulator/load/load.ts';
+import type { InvalidSolution } from '../../challenge/solution-file.ts';
+import { solutionMessages } from '../../challenge/solution-texts.ts';
+import { hintFrameLines } from '../../report/challenge/code-hint.ts';
+import type { Screen } from '../challenge/screen.ts';
+import { type GradeOrErrors, toGradeRecord } from './grade.ts';
+import type { ReportHeader } from './report-header.ts';
 
 /** Waits for the culprit of a loss. */
 export async function renderGradeJson(

@@ -1,18 +1,18 @@
 // Renders a schedule challenge: the code with a column for each process that runs it, and the tables.
 
-import { limits } from '../../../common/base/limits.js';
-import type { Row } from '../../../common/model/sql.js';
-import { padEnd, widthOf } from '../../../common/text/layout.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import { padEnd, widthOf } from '../../../common/text/layout.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
 import {
   type BoardProcess,
   type BoardTable,
   canRun,
   type ScheduleBoard,
-} from '../../../simulator/picture/schedule-board.js';
-import { Formatter } from '../../../simulator/report/formatter.js';
-import { scheduleWordings } from '../../messages/schedule-wordings.js';
-import { numberedLines } from './parts.js';
+} from '../../../simulator/picture/schedule-board.ts';
+import { Formatter } from '../../../simulator/report/formatter.ts';
+import { scheduleWordings } from '../../messages/schedule-wordings.ts';
+import { numberedLines } from './parts.ts';
 
 /** Fits the usual results, so that the code stays in place between turns. */
 const minColumnWidth = 10;

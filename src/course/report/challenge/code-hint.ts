@@ -1,10 +1,10 @@
-import { correctionLabel } from '../../../common/model/correction.js';
-import { wrapValue } from '../../../common/text/layout.js';
-import { blankUnsafe } from '../../../common/text/visible.js';
-import { type CodeHint, type HintPlace, locateHint } from '../../../simulator/programs/inline/diagnosis/hint.js';
-import { spanFrame } from '../../../simulator/report/errors/diagnostics.js';
-import { LineIndex } from '../../../simulator/report/errors/line-index.js';
-import type { Formatter } from '../../../simulator/report/formatter.js';
+import { correctionLabel } from '../../../common/model/correction.ts';
+import { wrapValue } from '../../../common/text/layout.ts';
+import { blankUnsafe } from '../../../common/text/visible.ts';
+import { type CodeHint, type HintPlace, locateHint } from '../../../simulator/programs/inline/diagnosis/hint.ts';
+import { spanFrame } from '../../../simulator/report/errors/diagnostics.ts';
+import { LineIndex } from '../../../simulator/report/errors/line-index.ts';
+import type { Formatter } from '../../../simulator/report/formatter.ts';
 
 /** Shows the hint's line of `text` with carets under the word, and then the corrected line. */
 export function hintFrameLines(

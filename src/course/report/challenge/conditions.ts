@@ -1,17 +1,17 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { isCrash, isDelay } from '../../../common/model/fault.js';
-import type { Condition } from '../../../common/model/survives.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { findTestedConditions } from '../../../explore/conditions/tested-conditions.js';
-import { feedbackWordings } from '../../../explore/messages/feedback-wordings.js';
-import { currentCourse } from '../../../simulator/catalog/current-course.js';
-import { listUntaughtConditions } from '../../../simulator/catalog/taught-conditions.js';
-import type { FoldedGoal } from '../../../simulator/json-trace/page-challenge.js';
-import { describeInputs } from '../../../simulator/report/listing/generated-inputs.js';
-import { localText } from '../../../simulator/report/picture/local-text.js';
-import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import { conditionNames, conditionTexts as texts } from '../../messages/challenge-conditions.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { isCrash, isDelay } from '../../../common/model/fault.ts';
+import type { Condition } from '../../../common/model/survives.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { findTestedConditions } from '../../../explore/conditions/tested-conditions.ts';
+import { feedbackWordings } from '../../../explore/messages/feedback-wordings.ts';
+import { currentCourse } from '../../../simulator/catalog/current-course.ts';
+import { listUntaughtConditions } from '../../../simulator/catalog/taught-conditions.ts';
+import type { FoldedGoal } from '../../../simulator/json-trace/page-challenge.ts';
+import { describeInputs } from '../../../simulator/report/listing/generated-inputs.ts';
+import { localText } from '../../../simulator/report/picture/local-text.ts';
+import type { FixChallenge } from '../../../simulator/scenario/challenge.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
+import { conditionNames, conditionTexts as texts } from '../../messages/challenge-conditions.ts';
 
 /** The author's goal and, for a fix challenge, the list of its faults and of all conditions that apply. */
 export function describeGoal(scenario: Scenario): LocalText {

@@ -1,4 +1,4 @@
-import type { Formatter } from '../../../simulator/report/formatter.js';
+import type { Formatter } from '../../../simulator/report/formatter.ts';
 import {
   type Culprit,
   culpritTexts,
@@ -8,9 +8,9 @@ import {
   type LossAdvice,
   listCulpritLines,
   type Numbering,
-} from '../../messages/challenge-culprit.js';
-import { hintFrameLines } from './code-hint.js';
-import { numberedLines } from './parts.js';
+} from '../../messages/challenge-culprit.ts';
+import { hintFrameLines } from './code-hint.ts';
+import { numberedLines } from './parts.ts';
 
 /** Shows the result of a search for the faulty line. `textOf` returns the student's text of a part. */
 export function adviceLines(

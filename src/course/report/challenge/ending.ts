@@ -1,13 +1,13 @@
 // The result of a challenge run: the final tables and a one-sentence summary of the impact.
 
-import { limits } from '../../../common/base/limits.js';
-import { padEnd, widthOf } from '../../../common/text/layout.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { describeImpact } from '../../../explore/cause/impact.js';
-import type { Run } from '../../../simulator/engine/run.js';
-import type { Formatter } from '../../../simulator/report/formatter.js';
-import { type NamedTable, namedTables } from '../../../simulator/report/run-report/tables.js';
-import { challengeWordings } from '../../messages/challenge-wordings.js';
+import { limits } from '../../../common/base/limits.ts';
+import { padEnd, widthOf } from '../../../common/text/layout.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { describeImpact } from '../../../explore/cause/impact.ts';
+import type { Run } from '../../../simulator/engine/run.ts';
+import type { Formatter } from '../../../simulator/report/formatter.ts';
+import { type NamedTable, namedTables } from '../../../simulator/report/run-report/tables.ts';
+import { challengeWordings } from '../../messages/challenge-wordings.ts';
 
 /** Renders the final tables, next to each other if they fit, to leave more room for the timeline. */
 export function finalTableLines({ world }: Run, format: Formatter): string[] {

@@ -1,7 +1,7 @@
 // Syntax highlighting for a challenge's code and schemas, shared by the terminal and the page.
 
-import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.js';
-import { hasCommandForm } from '../../../simulator/programs/inline/commands.js';
+import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import { hasCommandForm } from '../../../simulator/programs/inline/commands.ts';
 
 type SyntaxKind = 'plain' | 'keyword' | 'parameter' | 'literal' | 'comment';
 

@@ -1,8 +1,8 @@
 // Help on the commands and values that a student can use in inline code.
 
-import { describeCommands } from '../../../simulator/programs/inline/commands.js';
-import type { Formatter } from '../../../simulator/report/formatter.js';
-import { challengeWordings } from '../../messages/challenge-wordings.js';
+import { describeCommands } from '../../../simulator/programs/inline/commands.ts';
+import type { Formatter } from '../../../simulator/report/formatter.ts';
+import { challengeWordings } from '../../messages/challenge-wordings.ts';
 
 /** What a process's code can use, besides SQL and the commands that every help lists. */
 export interface CodeVocabulary {

@@ -1,11 +1,11 @@
 // Labels for the operations from which a student picks a fault target.
 
-import type { Formatter } from '../../../simulator/report/formatter.js';
-import { operationName, subjectText } from '../../../simulator/report/narration/reply.js';
-import { sqlText } from '../../../simulator/report/narration/sql.js';
-import type { OperationDone } from '../../../simulator/trace/event.js';
-import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
-import { challengeWordings } from '../../messages/challenge-wordings.js';
+import type { Formatter } from '../../../simulator/report/formatter.ts';
+import { operationName, subjectText } from '../../../simulator/report/narration/reply.ts';
+import { sqlText } from '../../../simulator/report/narration/sql.ts';
+import type { OperationDone } from '../../../simulator/trace/event.ts';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.ts';
+import { challengeWordings } from '../../messages/challenge-wordings.ts';
 
 export function operationLabel(operation: OperationDone, format: Formatter): string {
   const { operations } = challengeWordings[format.language].moves;

@@ -1,16 +1,16 @@
 // Renders a challenge's goal and source text without the surrounding YAML.
 
-import { findDeclared } from '../../../common/model/instance-name.js';
-import { wrapValue } from '../../../common/text/layout.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import type { CodeRole } from '../../../simulator/programs/inline/commands.js';
-import type { Formatter } from '../../../simulator/report/formatter.js';
-import type { Challenge, ChallengePart } from '../../../simulator/scenario/challenge.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import { challengeWordings } from '../../messages/challenge-wordings.js';
-import { describeGoal } from './conditions.js';
-import { splitGoal } from './goal.js';
-import { highlight, type SyntaxSpan } from './highlight.js';
+import { findDeclared } from '../../../common/model/instance-name.ts';
+import { wrapValue } from '../../../common/text/layout.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import type { CodeRole } from '../../../simulator/programs/inline/commands.ts';
+import type { Formatter } from '../../../simulator/report/formatter.ts';
+import type { Challenge, ChallengePart } from '../../../simulator/scenario/challenge.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
+import { challengeWordings } from '../../messages/challenge-wordings.ts';
+import { describeGoal } from './conditions.ts';
+import { splitGoal } from './goal.ts';
+import { highlight, type SyntaxSpan } from './highlight.ts';
 
 export function goalLines(
   scenario: Scenario,

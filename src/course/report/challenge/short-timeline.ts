@@ -1,19 +1,19 @@
 // A short timeline of a run: the sentences from its picture, except those about work that changes nothing.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { type Instant, scenarioStart } from '../../../common/base/time.js';
-import { faultTexts } from '../../../common/model/fault-descriptions.js';
-import { parseRowCount } from '../../../common/model/sql.js';
-import { durationText } from '../../../common/text/duration.js';
-import type { Run } from '../../../simulator/engine/run.js';
-import type { Moment } from '../../../simulator/picture/picture.js';
-import type { Formatter } from '../../../simulator/report/formatter.js';
-import { isImmediateSuccess, operationName } from '../../../simulator/report/narration/reply.js';
-import { buildPicture } from '../../../simulator/report/picture/picture.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { OperationDone } from '../../../simulator/trace/event.js';
-import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
-import { challengeWordings } from '../../messages/challenge-wordings.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { type Instant, scenarioStart } from '../../../common/base/time.ts';
+import { faultTexts } from '../../../common/model/fault-descriptions.ts';
+import { parseRowCount } from '../../../common/model/sql.ts';
+import { durationText } from '../../../common/text/duration.ts';
+import type { Run } from '../../../simulator/engine/run.ts';
+import type { Moment } from '../../../simulator/picture/picture.ts';
+import type { Formatter } from '../../../simulator/report/formatter.ts';
+import { isImmediateSuccess, operationName } from '../../../simulator/report/narration/reply.ts';
+import { buildPicture } from '../../../simulator/report/picture/picture.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
+import type { OperationDone } from '../../../simulator/trace/event.ts';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.ts';
+import { challengeWordings } from '../../messages/challenge-wordings.ts';
 
 interface TimelineEntry {
   readonly moment: Moment;

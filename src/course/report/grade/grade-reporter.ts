@@ -1,15 +1,15 @@
-import { limits } from '../../../common/base/limits.js';
-import type { Language } from '../../../common/model/text.js';
-import { wrapDiffLine, wrapHanging, wrapParagraph } from '../../../common/text/layout.js';
-import { createPalette, type Palette } from '../../../common/text/paint.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { wordings } from '../../../simulator/messages/wordings.js';
-import type { TextOptions } from '../../../simulator/report/formatter.js';
-import { signs, statusColor } from '../../../simulator/report/reporters/default.js';
-import { type SuiteReporter, type SuiteSummary, worstStatus } from '../../../simulator/report/reporters/reporter.js';
-import { gradeMessages } from './grade-messages.js';
-import type { LessonResult } from './lesson-result.js';
-import { describeSearch } from './search-lines.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { wrapDiffLine, wrapHanging, wrapParagraph } from '../../../common/text/layout.ts';
+import { createPalette, type Palette } from '../../../common/text/paint.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { wordings } from '../../../simulator/messages/wordings.ts';
+import type { TextOptions } from '../../../simulator/report/formatter.ts';
+import { signs, statusColor } from '../../../simulator/report/reporters/default.ts';
+import { type SuiteReporter, type SuiteSummary, worstStatus } from '../../../simulator/report/reporters/reporter.ts';
+import { gradeMessages } from './grade-messages.ts';
+import type { LessonResult } from './lesson-result.ts';
+import { describeSearch } from './search-lines.ts';
 
 interface Layout {
   readonly lang: Language;

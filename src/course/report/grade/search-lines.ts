@@ -1,16 +1,16 @@
 // Describes the searches that `check` runs on a fix challenge.
 
-import { limits } from '../../../common/base/limits.js';
-import { faultTexts } from '../../../common/model/fault-descriptions.js';
-import type { Language } from '../../../common/model/text.js';
-import { excerpt } from '../../../common/text/excerpt.js';
-import { wordings } from '../../../simulator/messages/wordings.js';
-import { renderList } from '../../../simulator/report/findings/external-handler.js';
-import { sqlText } from '../../../simulator/report/narration/sql.js';
-import type { SearchResult } from '../../../simulator/report/reporters/search-result.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import type { ChallengeSearches, Failure } from '../../check/grade.js';
-import { gradeMessages } from './grade-messages.js';
+import { limits } from '../../../common/base/limits.ts';
+import { faultTexts } from '../../../common/model/fault-descriptions.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { excerpt } from '../../../common/text/excerpt.ts';
+import { wordings } from '../../../simulator/messages/wordings.ts';
+import { renderList } from '../../../simulator/report/findings/external-handler.ts';
+import { sqlText } from '../../../simulator/report/narration/sql.ts';
+import type { SearchResult } from '../../../simulator/report/reporters/search-result.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import type { ChallengeSearches, Failure } from '../../check/grade.ts';
+import { gradeMessages } from './grade-messages.ts';
 
 const maxScheduleLines = 24;
 

@@ -1,15 +1,15 @@
 // What the main process of a search and its workers send each other.
 
-import type { Condition } from '../../../common/model/survives.js';
-import { digest, type Reactions } from '../../../javascript/instance/input-history.js';
-import type { ModuleFacts } from '../../../javascript/scope/module-facts.js';
-import type { NamedEntry } from '../../../javascript/scope/named-entries.js';
-import type { LimitOptions } from '../../../servers/postgres/limit-options.js';
-import type { ScenarioFile } from '../../../simulator/load/scenario-files.js';
-import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { DelegatedResult, SubtestRequest } from '../../conditions/delegation.js';
-import type { FaultBound } from '../../search/bound.js';
+import type { Condition } from '../../../common/model/survives.ts';
+import { digest, type Reactions } from '../../../javascript/instance/input-history.ts';
+import type { ModuleFacts } from '../../../javascript/scope/module-facts.ts';
+import type { NamedEntry } from '../../../javascript/scope/named-entries.ts';
+import type { LimitOptions } from '../../../servers/postgres/limit-options.ts';
+import type { ScenarioFile } from '../../../simulator/load/scenario-files.ts';
+import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
+import type { DelegatedResult, SubtestRequest } from '../../conditions/delegation.ts';
+import type { FaultBound } from '../../search/bound.ts';
 
 /** The files of a search. A worker loads them itself. */
 export interface SearchFiles {

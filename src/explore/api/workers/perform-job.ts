@@ -1,25 +1,25 @@
 // One subtest in a worker. It starts from nothing but its job, so its result does not depend on the worker's earlier
 // ones.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { yieldIfDue } from '../../../common/base/event-loop.js';
-import { listUncaughtErrors, setSetupChecks } from '../../../common/model/program-module.js';
-import { listCurrentModules } from '../../../javascript/scope/loaded-module.js';
-import { addFacts, type ModuleFacts, readFacts } from '../../../javascript/scope/module-facts.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { loadFile } from '../../../simulator/load/load.js';
-import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
-import type { DelegatedResult } from '../../conditions/delegation.js';
-import { planConditions } from '../../conditions/plan.js';
-import type { SubtestOutcome } from '../../conditions/subtest.js';
-import { type DeepeningContext, SubtestLog } from '../../conditions/subtest-log.js';
-import { explore } from '../../explore.js';
-import type { FinishedWork } from '../../free-run/work-log.js';
-import { exploreWordings } from '../../messages/explore-wordings.js';
-import { SharedReplies } from '../../reply-cache/shared-replies.js';
-import { describeObstacle } from '../../report/checklist.js';
-import { createSubtestSearch } from '../../subtest-search.js';
-import { digestScenario, type JobResult, type SubtestJob, type WorkerSetup } from './messages.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { yieldIfDue } from '../../../common/base/event-loop.ts';
+import { listUncaughtErrors, setSetupChecks } from '../../../common/model/program-module.ts';
+import { listCurrentModules } from '../../../javascript/scope/loaded-module.ts';
+import { addFacts, type ModuleFacts, readFacts } from '../../../javascript/scope/module-facts.ts';
+import type { DatabaseServer } from '../../../servers/postgres/database.ts';
+import { loadFile } from '../../../simulator/load/load.ts';
+import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.ts';
+import type { DelegatedResult } from '../../conditions/delegation.ts';
+import { planConditions } from '../../conditions/plan.ts';
+import type { SubtestOutcome } from '../../conditions/subtest.ts';
+import { type DeepeningContext, SubtestLog } from '../../conditions/subtest-log.ts';
+import { explore } from '../../explore.ts';
+import type { FinishedWork } from '../../free-run/work-log.ts';
+import { exploreWordings } from '../../messages/explore-wordings.ts';
+import { SharedReplies } from '../../reply-cache/shared-replies.ts';
+import { describeObstacle } from '../../report/checklist.ts';
+import { createSubtestSearch } from '../../subtest-search.ts';
+import { digestScenario, type JobResult, type SubtestJob, type WorkerSetup } from './messages.ts';
 
 /** Call it with modules that have not run yet. Returns null for a subtest that the main process has to perform. */
 export async function performJob(

@@ -1,14 +1,14 @@
 // The workers of one search. Only a search that may use several loads this file.
 
-import { limits } from '../../../common/base/limits.js';
-import { nodeHost } from '../../../common/platform/node/host.js';
-import { readUsableBytes } from '../../../common/platform/node/machine.js';
-import { listCurrentModules } from '../../../javascript/scope/loaded-module.js';
-import { type LimitOptions, toEngineLimits, withoutScenarioTimeout } from '../../../servers/postgres/limit-options.js';
-import type { SearchFiles, WorkerSetup } from './messages.js';
-import { SubtestScheduler } from './subtest-scheduler.js';
-import { WorkerPool } from './worker-pool.js';
-import { WorkerProcess } from './worker-process.js';
+import { limits } from '../../../common/base/limits.ts';
+import { nodeHost } from '../../../common/platform/node/host.ts';
+import { readUsableBytes } from '../../../common/platform/node/machine.ts';
+import { listCurrentModules } from '../../../javascript/scope/loaded-module.ts';
+import { type LimitOptions, toEngineLimits, withoutScenarioTimeout } from '../../../servers/postgres/limit-options.ts';
+import type { SearchFiles, WorkerSetup } from './messages.ts';
+import { SubtestScheduler } from './subtest-scheduler.ts';
+import { WorkerPool } from './worker-pool.ts';
+import { WorkerProcess } from './worker-process.ts';
 
 export interface WorkerSettings extends SearchFiles {
   /** It includes the main process. */

@@ -1,16 +1,16 @@
 // Gives the subtests of a search to workers. The main process goes through them from the first, and the workers from
 // the last. They meet only once, and the last conditions have the longest subtests.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Condition } from '../../../common/model/survives.js';
-import { digest } from '../../../javascript/instance/input-history.js';
-import { addFacts, readFacts, readPremises } from '../../../javascript/scope/module-facts.js';
-import type { ObservedModule } from '../../../javascript/scope/observed-module.js';
-import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
-import type { ClaimedSubtest, DelegatedPlan, SubtestDelegate, SubtestRequest } from '../../conditions/delegation.js';
-import { digestScenario, type JobResult, type PlanDescription } from './messages.js';
-import type { WorkerPool } from './worker-pool.js';
-import type { SubtestWorker } from './worker-process.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Condition } from '../../../common/model/survives.ts';
+import { digest } from '../../../javascript/instance/input-history.ts';
+import { addFacts, readFacts, readPremises } from '../../../javascript/scope/module-facts.ts';
+import type { ObservedModule } from '../../../javascript/scope/observed-module.ts';
+import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.ts';
+import type { ClaimedSubtest, DelegatedPlan, SubtestDelegate, SubtestRequest } from '../../conditions/delegation.ts';
+import { digestScenario, type JobResult, type PlanDescription } from './messages.ts';
+import type { WorkerPool } from './worker-pool.ts';
+import type { SubtestWorker } from './worker-process.ts';
 
 interface Plan {
   readonly description: PlanDescription;

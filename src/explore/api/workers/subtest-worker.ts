@@ -1,14 +1,14 @@
 // The script of a worker process. It performs the subtests that the main process sends, one at a time.
 
 import { Worker } from 'node:worker_threads';
-import { assertDefined } from '../../../common/base/assert.js';
-import { enableYielding } from '../../../common/base/event-loop.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { postponeOptimization, reduceOptimization } from '../../../common/platform/node/compiler-flags.js';
-import { nodeHost } from '../../../common/platform/node/host.js';
-import { startPglite } from '../../../servers/engine.js';
-import { toEngineLimits } from '../../../servers/postgres/limit-options.js';
-import type { FromWorker, JobResult, SubtestJob, ToWorker, WorkerSetup } from './messages.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { enableYielding } from '../../../common/base/event-loop.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { postponeOptimization, reduceOptimization } from '../../../common/platform/node/compiler-flags.ts';
+import { nodeHost } from '../../../common/platform/node/host.ts';
+import { startPglite } from '../../../servers/engine.ts';
+import { toEngineLimits } from '../../../servers/postgres/limit-options.ts';
+import type { FromWorker, JobResult, SubtestJob, ToWorker, WorkerSetup } from './messages.ts';
 
 const memoryReportMilliseconds = 100;
 
@@ -26,10 +26,10 @@ type Perform = (job: SubtestJob, stop: AbortController) => Promise<JobResult | n
 async function load(setup: WorkerSetup): Promise<Perform> {
   postponeOptimization();
   const server = startPglite(toEngineLimits(setup.limits));
-  const { importPrograms } = await import('../../../javascript/scope/import-programs.js');
-  const { withModules } = await import('../../../javascript/scope/loaded-module.js');
-  const { loadEntries } = await import('../../../javascript/scope/named-entries.js');
-  const { performJob } = await import('./perform-job.js');
+  const { importPrograms } = await import('../../../javascript/scope/import-programs.ts');
+  const { withModules } = await import('../../../javascript/scope/loaded-module.ts');
+  const { loadEntries } = await import('../../../javascript/scope/named-entries.ts');
+  const { performJob } = await import('./perform-job.ts');
   const toError = (problem: LocalText) => new Error(problem.en.replace(/\s+/g, ' '));
   const functions = setup.modules.length > 0 ? await importPrograms(setup.modules, toError) : {};
   const entries = await loadEntries(setup.entries, Object.keys(functions), toError);

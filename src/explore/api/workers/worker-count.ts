@@ -1,7 +1,7 @@
 // Keep the imports of this file light: every search loads it.
 
 import { url as inspectorUrl } from 'node:inspector';
-import type { LocalText } from '../../../common/model/text.js';
+import type { LocalText } from '../../../common/model/text.ts';
 
 export interface WorkerUse {
   /** Whether a module or an entry runs. */

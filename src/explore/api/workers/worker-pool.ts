@@ -1,11 +1,11 @@
 // Starts workers when a search needs them, and stops them before all processes together exceed the memory limit.
 
-import { limits } from '../../../common/base/limits.js';
-import { sum } from '../../../common/base/sum.js';
-import { currentLanguage } from '../../../common/messages/language.js';
-import { SetupAborted } from '../../../common/model/errors.js';
-import { escapeMultiline } from '../../../common/text/visible.js';
-import type { SubtestWorker, WorkerListener } from './worker-process.js';
+import { limits } from '../../../common/base/limits.ts';
+import { sum } from '../../../common/base/sum.ts';
+import { currentLanguage } from '../../../common/messages/language.ts';
+import { SetupAborted } from '../../../common/model/errors.ts';
+import { escapeMultiline } from '../../../common/text/visible.ts';
+import type { SubtestWorker, WorkerListener } from './worker-process.ts';
 
 export interface PoolOptions {
   /** The greatest number of workers, besides the main process. */

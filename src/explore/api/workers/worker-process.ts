@@ -2,8 +2,8 @@
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { nodeHost } from '../../../common/platform/node/host.js';
-import type { FromWorker, JobResult, SubtestJob, ToWorker, WorkerSetup } from './messages.js';
+import { nodeHost } from '../../../common/platform/node/host.ts';
+import type { FromWorker, JobResult, SubtestJob, ToWorker, WorkerSetup } from './messages.ts';
 
 export interface WorkerListener {
   /** The worker has become idle, or has reported its memory. */

@@ -1,17 +1,17 @@
 // Inputs pile up before any poller or consumer runs. A second backlog is longer than the batch of the poller.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import { explainFailedCopy, findCopyGap } from '../gaps.js';
-import type { Workload } from '../inputs.js';
-import type { ConditionPlan, PlanContext, SubtestOutcome } from '../subtest.js';
-import { findBatchSize } from './batch-size.js';
-import { areCopiesAccepted, type Copier, createConfiguredCopier, listCopiers } from './copies.js';
-import { findRowInputGap, hasOnlyRowInputs, listRowCopiers } from './row-copies.js';
-import { createRunSubtest, type Runner } from './runner.js';
-import type { Script, ScriptRun } from './script.js';
-import { handleOneByOne, listUsefulWaits, listWorkers } from './workers.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.ts';
+import { explainFailedCopy, findCopyGap } from '../gaps.ts';
+import type { Workload } from '../inputs.ts';
+import type { ConditionPlan, PlanContext, SubtestOutcome } from '../subtest.ts';
+import { findBatchSize } from './batch-size.ts';
+import { areCopiesAccepted, type Copier, createConfiguredCopier, listCopiers } from './copies.ts';
+import { findRowInputGap, hasOnlyRowInputs, listRowCopiers } from './row-copies.ts';
+import { createRunSubtest, type Runner } from './runner.ts';
+import type { Script, ScriptRun } from './script.ts';
+import { handleOneByOne, listUsefulWaits, listWorkers } from './workers.ts';
 
 const { inputs: shortLength } = limits.backlog;
 

@@ -1,25 +1,25 @@
 // A poller's batch is the number of rows that its statements return when many more are waiting.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import { parseRowCount, type SentSql } from '../../../common/model/sql.js';
-import { ExpectationChecker } from '../../../simulator/engine/expectations/expectation-checker.js';
-import { FaultPlan } from '../../../simulator/engine/operations/fault-plan.js';
-import type { Process } from '../../../simulator/engine/participants/process.js';
-import type { Run } from '../../../simulator/engine/run.js';
-import { StepRunner } from '../../../simulator/engine/step-runner.js';
-import { runUnits } from '../../../simulator/engine/steps/run-process.js';
-import type { World } from '../../../simulator/engine/world/world.js';
-import { listProcessInstructions } from '../../../simulator/programs/inline/programs.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import type { TraceEvent } from '../../../simulator/trace/event.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import type { Workload } from '../inputs.js';
-import { buildBulkStatement } from './bulk-requests.js';
-import type { Copier } from './copies.js';
-import type { Runner } from './runner.js';
-import { createWorld, type Script } from './script.js';
-import { listWorkers } from './workers.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { parseRowCount, type SentSql } from '../../../common/model/sql.ts';
+import { ExpectationChecker } from '../../../simulator/engine/expectations/expectation-checker.ts';
+import { FaultPlan } from '../../../simulator/engine/operations/fault-plan.ts';
+import type { Process } from '../../../simulator/engine/participants/process.ts';
+import type { Run } from '../../../simulator/engine/run.ts';
+import { StepRunner } from '../../../simulator/engine/step-runner.ts';
+import { runUnits } from '../../../simulator/engine/steps/run-process.ts';
+import type { World } from '../../../simulator/engine/world/world.ts';
+import { listProcessInstructions } from '../../../simulator/programs/inline/programs.ts';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.ts';
+import type { TraceEvent } from '../../../simulator/trace/event.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import type { Workload } from '../inputs.ts';
+import { buildBulkStatement } from './bulk-requests.ts';
+import type { Copier } from './copies.ts';
+import type { Runner } from './runner.ts';
+import { createWorld, type Script } from './script.ts';
+import { listWorkers } from './workers.ts';
 
 const { inputs: shortLength, batchRows: maxBatchRows } = limits.backlog;
 

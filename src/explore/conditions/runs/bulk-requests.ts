@@ -1,11 +1,11 @@
 // A thousand requests take seconds, mostly in round trips. If the statements of a request differ only in its number, one
 // DO block can run them all. That is exact enough to measure a batch, and no verdict rests on it.
 
-import type { SentSql } from '../../../common/model/sql.js';
-import { literal } from '../../../servers/postgres/sql/quote.js';
-import { replaceTokens } from '../../../servers/postgres/sql/replace-tokens.js';
-import type { TraceEvent } from '../../../simulator/trace/event.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
+import type { SentSql } from '../../../common/model/sql.ts';
+import { literal } from '../../../servers/postgres/sql/quote.ts';
+import { replaceTokens } from '../../../servers/postgres/sql/replace-tokens.ts';
+import type { TraceEvent } from '../../../simulator/trace/event.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
 
 /** Extends the numbered requests in `trace` to `count`. Returns null if their statements follow no such pattern. */
 export function buildBulkStatement(trace: readonly TraceEvent[], endpoint: string, count: number): string | null {

@@ -1,18 +1,18 @@
 // The inputs that a backlog or a replay adds: described by a challenge's key, or invented.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Run } from '../../../simulator/engine/run.js';
-import { findFirstInput } from '../../../simulator/scenario/first-input.js';
-import { listCopies } from '../derive.js';
-import { findCopyGap } from '../gaps.js';
-import { identify, listIdentityFields } from '../identity.js';
-import { toSteps, type Workload } from '../inputs.js';
-import { listSamples } from '../samples.js';
-import type { PlanContext } from '../subtest.js';
-import { copyInput } from './copy-input.js';
-import type { Script } from './script.js';
-import { listWorkers } from './workers.js';
-import { listWrites, nameTarget } from './writes.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Run } from '../../../simulator/engine/run.ts';
+import { findFirstInput } from '../../../simulator/scenario/first-input.ts';
+import { listCopies } from '../derive.ts';
+import { findCopyGap } from '../gaps.ts';
+import { identify, listIdentityFields } from '../identity.ts';
+import { toSteps, type Workload } from '../inputs.ts';
+import { listSamples } from '../samples.ts';
+import type { PlanContext } from '../subtest.ts';
+import { copyInput } from './copy-input.ts';
+import type { Script } from './script.ts';
+import { listWorkers } from './workers.ts';
+import { listWrites, nameTarget } from './writes.ts';
 
 export interface Copier {
   /** The fields that an invented copy changes. Such copies follow the scenario's own inputs. Null for a challenge's key. */

@@ -1,7 +1,7 @@
-import { parseJson, stringifyJson } from '../../../common/model/json.js';
-import { numberPlaceholder } from '../../../simulator/scenario/challenge.js';
-import type { FirstInput } from '../../../simulator/scenario/first-input.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
+import { parseJson, stringifyJson } from '../../../common/model/json.ts';
+import { numberPlaceholder } from '../../../simulator/scenario/challenge.ts';
+import type { FirstInput } from '../../../simulator/scenario/first-input.ts';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.ts';
 
 const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/;
 

@@ -1,22 +1,22 @@
 // A table, a topic or an external system rejects every write. The attempts are spread over the outage, so that code
 // fails whether it gives up after a number of attempts or after some time.
 
-import { limits } from '../../../common/base/limits.js';
-import type { Fault } from '../../../common/model/fault.js';
-import { tokenize } from '../../../servers/postgres/sql/lexer.js';
-import { EffectCall } from '../../../simulator/engine/operations/effect-call.js';
-import type { ServerCall } from '../../../simulator/engine/operations/server-call.js';
-import { SqlCall } from '../../../simulator/engine/operations/sql-call.js';
-import { isProgress } from '../../../simulator/engine/recovery.js';
-import type { World } from '../../../simulator/engine/world/world.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import { diskFull } from '../derive.js';
-import type { Workload } from '../inputs.js';
-import type { Script, ScriptAction } from './script.js';
-import { isInUnit, listWorkers, takeTurn } from './workers.js';
-import type { WriteTarget } from './writes.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Fault } from '../../../common/model/fault.ts';
+import { tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import { EffectCall } from '../../../simulator/engine/operations/effect-call.ts';
+import type { ServerCall } from '../../../simulator/engine/operations/server-call.ts';
+import { SqlCall } from '../../../simulator/engine/operations/sql-call.ts';
+import { isProgress } from '../../../simulator/engine/recovery.ts';
+import type { World } from '../../../simulator/engine/world/world.ts';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.ts';
+import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import { diskFull } from '../derive.ts';
+import type { Workload } from '../inputs.ts';
+import type { Script, ScriptAction } from './script.ts';
+import { isInUnit, listWorkers, takeTurn } from './workers.ts';
+import type { WriteTarget } from './writes.ts';
 
 const topicError = 'NOT_ENOUGH_REPLICAS';
 const serviceError = '503';

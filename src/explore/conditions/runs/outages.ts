@@ -1,25 +1,25 @@
 // A run without faults shows what the code writes to, and in which steps. An outage begins before each such step.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import { sum } from '../../../common/base/sum.js';
-import { scenarioStart } from '../../../common/base/time.js';
-import { declaredName } from '../../../common/model/instance-name.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { OutageTarget } from '../../../simulator/scenario/challenge.js';
-import { findFirstInput } from '../../../simulator/scenario/first-input.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import { toStep, toSteps, type Workload } from '../inputs.js';
-import { describeLaterInput, inventLaterInput, planLaterInputs } from '../later-input.js';
-import type { ConditionPlan, PlanContext, SubtestOutcome } from '../subtest.js';
-import { listRejected, type Outage, writeOutageScript } from './outage-script.js';
-import { planRestarts } from './restarts.js';
-import { createRunSubtest, type Runner } from './runner.js';
-import { type ScriptRun, toAdvance } from './script.js';
-import { handleOneByOne } from './workers.js';
-import { listWrites, nameTarget, type Write, type WriteTarget } from './writes.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { sum } from '../../../common/base/sum.ts';
+import { scenarioStart } from '../../../common/base/time.ts';
+import { declaredName } from '../../../common/model/instance-name.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { OutageTarget } from '../../../simulator/scenario/challenge.ts';
+import { findFirstInput } from '../../../simulator/scenario/first-input.ts';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.ts';
+import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import { toStep, toSteps, type Workload } from '../inputs.ts';
+import { describeLaterInput, inventLaterInput, planLaterInputs } from '../later-input.ts';
+import type { ConditionPlan, PlanContext, SubtestOutcome } from '../subtest.ts';
+import { listRejected, type Outage, writeOutageScript } from './outage-script.ts';
+import { planRestarts } from './restarts.ts';
+import { createRunSubtest, type Runner } from './runner.ts';
+import { type ScriptRun, toAdvance } from './script.ts';
+import { handleOneByOne } from './workers.ts';
+import { listWrites, nameTarget, type Write, type WriteTarget } from './writes.ts';
 
 const { attempts: maxAttempts, milliseconds: outageMilliseconds } = limits.outage;
 const evenWaits: readonly number[] = Array(maxAttempts).fill(outageMilliseconds / maxAttempts);

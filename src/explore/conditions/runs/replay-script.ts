@@ -1,22 +1,22 @@
 // The steps of a replay. An actor resets each group's offsets with an ordinary commit, as kafka-consumer-groups does.
 // A seek would not do: the final restart would undo it, and rescue a consumer that is stuck on a replayed record.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import { sum } from '../../../common/base/sum.js';
-import { scenarioStart } from '../../../common/base/time.js';
-import { declaredName } from '../../../common/model/instance-name.js';
-import type { Run } from '../../../simulator/engine/run.js';
-import type { World } from '../../../simulator/engine/world/world.js';
-import { groupLogs } from '../../../simulator/invariants/read-offsets.js';
-import { usesAutoCommit } from '../../../simulator/scenario/consumer-defaults.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { TraceEvent } from '../../../simulator/trace/event.js';
-import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import type { Script, ScriptAction, ScriptRun } from './script.js';
-import { listWorkers, takeTurn } from './workers.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { sum } from '../../../common/base/sum.ts';
+import { scenarioStart } from '../../../common/base/time.ts';
+import { declaredName } from '../../../common/model/instance-name.ts';
+import type { Run } from '../../../simulator/engine/run.ts';
+import type { World } from '../../../simulator/engine/world/world.ts';
+import { groupLogs } from '../../../simulator/invariants/read-offsets.ts';
+import { usesAutoCommit } from '../../../simulator/scenario/consumer-defaults.ts';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
+import type { TraceEvent } from '../../../simulator/trace/event.ts';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import type { Script, ScriptAction, ScriptRun } from './script.ts';
+import { listWorkers, takeTurn } from './workers.ts';
 
 /** The most time to spare for a new input that takes longer to deliver than the first ones did. */
 const maxSpareMilliseconds = 1_800_000;

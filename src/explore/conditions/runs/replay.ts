@@ -1,20 +1,20 @@
 // At-least-once delivery lets Kafka return any record that a group has already read. A replay returns all of them, as
 // an offset reset does, so it catches a consumer that forgets events too early, whatever makes it forget.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { tokenize } from '../../../servers/postgres/sql/lexer.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import { explainFailedCopy } from '../gaps.js';
-import { toSteps } from '../inputs.js';
-import type { ConditionPlan, PlanContext, SubtestOutcome } from '../subtest.js';
-import { describeBacklog, findWorkingBacklog, tryBacklog } from './backlog.js';
-import { type Copier, createConfiguredCopier, listCopiers } from './copies.js';
-import { listDeliveries, measureReplayAge, type ReplayOptions, ReplayScript } from './replay-script.js';
-import { createRunSubtest, type Runner } from './runner.js';
-import type { ScriptRun } from './script.js';
-import { listUsefulWaits, listWaits } from './workers.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
+import { explainFailedCopy } from '../gaps.ts';
+import { toSteps } from '../inputs.ts';
+import type { ConditionPlan, PlanContext, SubtestOutcome } from '../subtest.ts';
+import { describeBacklog, findWorkingBacklog, tryBacklog } from './backlog.ts';
+import { type Copier, createConfiguredCopier, listCopiers } from './copies.ts';
+import { listDeliveries, measureReplayAge, type ReplayOptions, ReplayScript } from './replay-script.ts';
+import { createRunSubtest, type Runner } from './runner.ts';
+import type { ScriptRun } from './script.ts';
+import { listUsefulWaits, listWaits } from './workers.ts';
 
 const texts = {
   noConsumer: { en: 'No process consumes a topic.', ru: 'Ни один процесс не читает топик.' },

@@ -1,16 +1,16 @@
 // A restart of PostgreSQL releases every session lock, so a leader that does not notice works beside its successor. Two
 // instances start, the server restarts, and the inputs arrive. In each run, one instance is then overtaken at another operation.
 
-import { limits } from '../../../common/base/limits.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { World } from '../../../simulator/engine/world/world.js';
-import { describeRace, type Racer } from '../racers.js';
-import type { PlanContext, Subtest, SubtestOutcome } from '../subtest.js';
-import { describeRestart, reconnectOthers, restartSteps } from './restarts.js';
-import { createRunSubtest, type Runner } from './runner.js';
-import type { Script, ScriptAction } from './script.js';
-import { Traffic } from './traffic.js';
-import { findProcess, listWorkers, takeRounds, takeTurn } from './workers.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { World } from '../../../simulator/engine/world/world.ts';
+import { describeRace, type Racer } from '../racers.ts';
+import type { PlanContext, Subtest, SubtestOutcome } from '../subtest.ts';
+import { describeRestart, reconnectOthers, restartSteps } from './restarts.ts';
+import { createRunSubtest, type Runner } from './runner.ts';
+import type { Script, ScriptAction } from './script.ts';
+import { Traffic } from './traffic.ts';
+import { findProcess, listWorkers, takeRounds, takeTurn } from './workers.ts';
 
 /** `slow` sends this many `operations`, and then `fast` does all that it can. */
 interface Race {

@@ -1,19 +1,19 @@
 // PostgreSQL restarts while the modules are idle, and before each of their operations, in a run of its own. Every session
 // ends, connections are refused for a while, and later inputs show whether the modules have recovered.
 
-import { limits } from '../../../common/base/limits.js';
-import { sum } from '../../../common/base/sum.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { durationText } from '../../../common/text/duration.js';
-import type { World } from '../../../simulator/engine/world/world.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import type { Workload } from '../inputs.js';
-import type { PlanContext, Subtest, SubtestOutcome } from '../subtest.js';
-import { createRunSubtest, type Runner } from './runner.js';
-import type { Script, ScriptAction, ScriptRun, TakenStep } from './script.js';
-import { type Interruption, listFirstOperations, listInputIndexes, Traffic } from './traffic.js';
-import { takeTurn } from './workers.js';
+import { limits } from '../../../common/base/limits.ts';
+import { sum } from '../../../common/base/sum.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { durationText } from '../../../common/text/duration.ts';
+import type { World } from '../../../simulator/engine/world/world.ts';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import type { Workload } from '../inputs.ts';
+import type { PlanContext, Subtest, SubtestOutcome } from '../subtest.ts';
+import { createRunSubtest, type Runner } from './runner.ts';
+import type { Script, ScriptAction, ScriptRun, TakenStep } from './script.ts';
+import { type Interruption, listFirstOperations, listInputIndexes, Traffic } from './traffic.ts';
+import { takeTurn } from './workers.ts';
 
 interface Timing {
   /** In each round, every module makes an attempt, and then this many milliseconds pass. */

@@ -1,19 +1,19 @@
 // A relay's inputs may be rows that the schema inserts into its outbox. A backlog then copies one of those rows.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { parseJson } from '../../../common/model/json.js';
-import type { Row } from '../../../common/model/sql.js';
-import { identifier, literal } from '../../../servers/postgres/sql/quote.js';
-import { quoteTable } from '../../../servers/postgres/table.js';
-import type { World } from '../../../simulator/engine/world/world.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import { varyValue } from '../identity.js';
-import { nameProducer, toSteps, type Workload } from '../inputs.js';
-import type { Gap } from '../subtest.js';
-import type { Copier } from './copies.js';
-import type { Runner } from './runner.js';
-import { createWorld, toAdvance } from './script.js';
-import { listWorkers } from './workers.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { parseJson } from '../../../common/model/json.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import { identifier, literal } from '../../../servers/postgres/sql/quote.ts';
+import { quoteTable } from '../../../servers/postgres/table.ts';
+import type { World } from '../../../simulator/engine/world/world.ts';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.ts';
+import { varyValue } from '../identity.ts';
+import { nameProducer, toSteps, type Workload } from '../inputs.ts';
+import type { Gap } from '../subtest.ts';
+import type { Copier } from './copies.ts';
+import type { Runner } from './runner.ts';
+import { createWorld, toAdvance } from './script.ts';
+import { listWorkers } from './workers.ts';
 
 /** Gives all copies the same number of digits, so that they also sort in order as text. */
 const firstCopyNumber = 1000;

@@ -1,22 +1,22 @@
 // Runs the scripts of one subtest, checks them, and turns a failed one into a counterexample.
 
-import { listUncaughtErrors } from '../../../common/model/program-module.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { processVariant } from '../../../simulator/engine/participants/variant.js';
-import { isProgress } from '../../../simulator/engine/recovery.js';
-import type { Run } from '../../../simulator/engine/run.js';
-import { StepRefused } from '../../../simulator/engine/step-runner.js';
-import { listInvariants } from '../../../simulator/scenario/scenario.js';
-import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import { type Counterexample, toScenario } from '../../counterexample/counterexample.js';
-import { runGenerated } from '../../counterexample/generated-run.js';
-import { scheduleToYaml } from '../../counterexample/schedule-yaml.js';
-import { chooseLossRule } from '../../free-run/kafka-losses.js';
-import { RunOverdue } from '../../search/search-limits.js';
-import { hasFailed, loadScript, writeScript } from '../single-run.js';
-import type { PlanContext, Subtest, SubtestContext, SubtestFailure, SubtestOutcome } from '../subtest.js';
-import { joinOperations, runScript, type Script, type ScriptRun, type TakenStep, toSchedule } from './script.js';
+import { listUncaughtErrors } from '../../../common/model/program-module.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { processVariant } from '../../../simulator/engine/participants/variant.ts';
+import { isProgress } from '../../../simulator/engine/recovery.ts';
+import type { Run } from '../../../simulator/engine/run.ts';
+import { StepRefused } from '../../../simulator/engine/step-runner.ts';
+import { listInvariants } from '../../../simulator/scenario/scenario.ts';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import { type Counterexample, toScenario } from '../../counterexample/counterexample.ts';
+import { runGenerated } from '../../counterexample/generated-run.ts';
+import { scheduleToYaml } from '../../counterexample/schedule-yaml.ts';
+import { chooseLossRule } from '../../free-run/kafka-losses.ts';
+import { RunOverdue } from '../../search/search-limits.ts';
+import { hasFailed, loadScript, writeScript } from '../single-run.ts';
+import type { PlanContext, Subtest, SubtestContext, SubtestFailure, SubtestOutcome } from '../subtest.ts';
+import { joinOperations, runScript, type Script, type ScriptRun, type TakenStep, toSchedule } from './script.ts';
 
 const texts = {
   failsAnyway: (invariants: string) => ({

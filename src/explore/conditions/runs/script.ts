@@ -1,27 +1,27 @@
 // Outages, backlogs and replays are single runs. Their scripts react to the live world, and the steps that they took form
 // an ordinary schedule.
 
-import { assert, assertDefined } from '../../../common/base/assert.js';
-import { formatDuration } from '../../../common/base/time.js';
-import { isReplayable } from '../../../common/model/program-module.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { Recorder } from '../../../simulator/engine/recorder.js';
-import { type Run, runBranch } from '../../../simulator/engine/run.js';
-import { World } from '../../../simulator/engine/world/world.js';
-import type { Derivation } from '../../../simulator/scenario/generate/derivation.js';
-import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
-import type { Schedule, ScheduledFault, ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import type { Step } from '../../../simulator/scenario/scenario.js';
-import type { TraceEvent } from '../../../simulator/trace/event.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import { chooseLossRule, KafkaLosses } from '../../free-run/kafka-losses.js';
-import { WorkLog } from '../../free-run/work-log.js';
-import { encodeReplayToken } from '../../replay.js';
-import { createTimeCheck } from '../../search/search-limits.js';
-import { deriveScenario, listCopies } from '../derive.js';
-import { readWorkload } from '../inputs.js';
-import { loadScript, writeScript } from '../single-run.js';
-import type { SubtestContext } from '../subtest.js';
+import { assert, assertDefined } from '../../../common/base/assert.ts';
+import { formatDuration } from '../../../common/base/time.ts';
+import { isReplayable } from '../../../common/model/program-module.ts';
+import type { DatabaseServer } from '../../../servers/postgres/database.ts';
+import { Recorder } from '../../../simulator/engine/recorder.ts';
+import { type Run, runBranch } from '../../../simulator/engine/run.ts';
+import { World } from '../../../simulator/engine/world/world.ts';
+import type { Derivation } from '../../../simulator/scenario/generate/derivation.ts';
+import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.ts';
+import type { Schedule, ScheduledFault, ScheduledStep } from '../../../simulator/scenario/generate/schedule.ts';
+import type { Step } from '../../../simulator/scenario/scenario.ts';
+import type { TraceEvent } from '../../../simulator/trace/event.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import { chooseLossRule, KafkaLosses } from '../../free-run/kafka-losses.ts';
+import { WorkLog } from '../../free-run/work-log.ts';
+import { encodeReplayToken } from '../../replay.ts';
+import { createTimeCheck } from '../../search/search-limits.ts';
+import { deriveScenario, listCopies } from '../derive.ts';
+import { readWorkload } from '../inputs.ts';
+import { loadScript, writeScript } from '../single-run.ts';
+import type { SubtestContext } from '../subtest.ts';
 
 /** A step, or the milliseconds to wait. */
 export type ScriptAction = ScheduledStep | number;

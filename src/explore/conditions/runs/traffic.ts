@@ -1,15 +1,15 @@
 // A run without faults in which a script can interrupt a module before any operation, and then send the remaining inputs.
 
-import type { World } from '../../../simulator/engine/world/world.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import type { OperationDone } from '../../../simulator/trace/event.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import { toSteps, type Workload } from '../inputs.js';
-import { findWorkingBacklog, listBacklogCopiers } from './backlog.js';
-import { finishRetries } from './outage-script.js';
-import type { Runner } from './runner.js';
-import type { Script, ScriptAction, ScriptRun } from './script.js';
-import { listUsefulWaits, listWorkers, takeRounds, takeTurn } from './workers.js';
+import type { World } from '../../../simulator/engine/world/world.ts';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.ts';
+import type { OperationDone } from '../../../simulator/trace/event.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import { toSteps, type Workload } from '../inputs.ts';
+import { findWorkingBacklog, listBacklogCopiers } from './backlog.ts';
+import { finishRetries } from './outage-script.ts';
+import type { Runner } from './runner.ts';
+import type { Script, ScriptAction, ScriptRun } from './script.ts';
+import { listUsefulWaits, listWorkers, takeRounds, takeTurn } from './workers.ts';
 
 /** A place in the run without faults. */
 export interface Interruption {

@@ -1,20 +1,20 @@
 // How a script lets the processes work.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import { scenarioStart } from '../../../common/base/time.js';
-import type { ModuleChoice } from '../../../simulator/engine/participants/module-runtime.js';
-import type { Process } from '../../../simulator/engine/participants/process.js';
-import { isProgress } from '../../../simulator/engine/recovery.js';
-import type { Run } from '../../../simulator/engine/run.js';
-import type { World } from '../../../simulator/engine/world/world.js';
-import { programOf } from '../../../simulator/programs/registry.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { ProcessSpec } from '../../../simulator/scenario/setup.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import type { Workload } from '../inputs.js';
-import type { Script, ScriptAction } from './script.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { scenarioStart } from '../../../common/base/time.ts';
+import type { ModuleChoice } from '../../../simulator/engine/participants/module-runtime.ts';
+import type { Process } from '../../../simulator/engine/participants/process.ts';
+import { isProgress } from '../../../simulator/engine/recovery.ts';
+import type { Run } from '../../../simulator/engine/run.ts';
+import type { World } from '../../../simulator/engine/world/world.ts';
+import { programOf } from '../../../simulator/programs/registry.ts';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.ts';
+import type { Scenario } from '../../../simulator/scenario/scenario.ts';
+import type { ProcessSpec } from '../../../simulator/scenario/setup.ts';
+import { eventsOf } from '../../../simulator/trace/steps.ts';
+import type { Workload } from '../inputs.ts';
+import type { Script, ScriptAction } from './script.ts';
 
 /** The processes that find their work themselves: pollers, and then consumers. */
 export function listWorkers({ processes }: Scenario): ProcessSpec[] {

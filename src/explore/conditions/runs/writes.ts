@@ -1,6 +1,6 @@
-import { isProgress } from '../../../simulator/engine/recovery.js';
-import type { OutageTarget } from '../../../simulator/scenario/challenge.js';
-import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { isProgress } from '../../../simulator/engine/recovery.ts';
+import type { OutageTarget } from '../../../simulator/scenario/challenge.ts';
+import type { TraceEvent } from '../../../simulator/trace/event.ts';
 
 export type WriteTarget = OutageTarget | { readonly effect: string };
 

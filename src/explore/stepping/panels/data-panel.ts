@@ -1,13 +1,13 @@
-import type { Row } from '../../../common/model/sql.js';
-import { packItems, widthOf } from '../../../common/text/layout.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { type Formatter, indent } from '../../../simulator/report/formatter.js';
-import { logStripLines } from '../../../simulator/report/run-report/log-strip.js';
-import { omittedNote } from '../../../simulator/report/run-report/store-grid.js';
-import { type NamedTable, namedTables } from '../../../simulator/report/run-report/tables.js';
-import { changedRow, tableRows } from '../../../simulator/stored/state-rows.js';
-import type { OpenTransaction } from '../../../simulator/trace/session-history.js';
-import type { WorldState } from '../../../simulator/trace/world-state.js';
+import type { Row } from '../../../common/model/sql.ts';
+import { packItems, widthOf } from '../../../common/text/layout.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { type Formatter, indent } from '../../../simulator/report/formatter.ts';
+import { logStripLines } from '../../../simulator/report/run-report/log-strip.ts';
+import { omittedNote } from '../../../simulator/report/run-report/store-grid.ts';
+import { type NamedTable, namedTables } from '../../../simulator/report/run-report/tables.ts';
+import { changedRow, tableRows } from '../../../simulator/stored/state-rows.ts';
+import type { OpenTransaction } from '../../../simulator/trace/session-history.ts';
+import type { WorldState } from '../../../simulator/trace/world-state.ts';
 
 const maxLogs = 2;
 const maxTables = 5;

@@ -1,6 +1,6 @@
-import { downloadScenario } from '../write/files.js';
-import type { EditContext } from './editing.js';
-import { useRequest } from './use-request.js';
+import { downloadScenario } from '../write/files.ts';
+import type { EditContext } from './editing.ts';
+import { useRequest } from './use-request.ts';
 
 const noticeKinds = {
   holds: 'done',

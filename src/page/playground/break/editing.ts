@@ -1,9 +1,9 @@
-import type { Choices } from '../../../course/playground/choices.js';
-import type { PlaygroundRunResult } from '../../../course/playground/play.js';
-import { type Edit, maxEdits, pointKey } from '../../../explore/stepping/edit.js';
-import type { Playground } from '../use-playground.js';
-import { labels } from './labels.js';
-import { addEdit } from './selection.js';
+import type { Choices } from '../../../course/playground/choices.ts';
+import type { PlaygroundRunResult } from '../../../course/playground/play.ts';
+import { type Edit, maxEdits, pointKey } from '../../../explore/stepping/edit.ts';
+import type { Playground } from '../use-playground.ts';
+import { labels } from './labels.ts';
+import { addEdit } from './selection.ts';
 
 export type EditContext = ReturnType<typeof createEditContext>;
 

@@ -1,7 +1,7 @@
-import { type FaultKind, isDelay } from '../../../common/model/fault.js';
-import type { Choices, FaultTarget } from '../../../course/playground/choices.js';
-import type { EditContext } from './editing.js';
-import { findTarget } from './selection.js';
+import { type FaultKind, isDelay } from '../../../common/model/fault.ts';
+import type { Choices, FaultTarget } from '../../../course/playground/choices.ts';
+import type { EditContext } from './editing.ts';
+import { findTarget } from './selection.ts';
 
 export function Faults(editing: EditContext) {
   const { playground, words, choices, picture, goTo } = editing;

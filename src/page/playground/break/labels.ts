@@ -1,4 +1,4 @@
-import { faultNames } from '../../../simulator/messages/fault-names.js';
+import { faultNames } from '../../../simulator/messages/fault-names.ts';
 
 const en = {
   waiting: 'As soon as the scenario has run in this tab, you can make any request fail.',

@@ -1,8 +1,8 @@
-import { faultButtons } from '../../../simulator/messages/fault-names.js';
-import type { FaultInjector } from '../../diagram/fault-menu.js';
-import type { Playground } from '../use-playground.js';
-import { createEditContext, findChoices } from './editing.js';
-import { labels } from './labels.js';
+import { faultButtons } from '../../../simulator/messages/fault-names.ts';
+import type { FaultInjector } from '../../diagram/fault-menu.tsx';
+import type { Playground } from '../use-playground.ts';
+import { createEditContext, findChoices } from './editing.ts';
+import { labels } from './labels.ts';
 
 /** Injects the fault that the user picks on a line, and opens the panel, which has the verdict and Undo. */
 export function createLineInjector(playground: Playground): FaultInjector {

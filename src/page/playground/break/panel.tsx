@@ -1,12 +1,12 @@
 import './break.css';
-import { maxEdits } from '../../../explore/stepping/edit.js';
-import type { Playground } from '../use-playground.js';
-import { Changes, Verdict } from './changes.js';
-import { createEditContext, findChoices } from './editing.js';
-import { Faults } from './faults.js';
-import { labels } from './labels.js';
-import { Processes, RestartPrompt } from './processes.js';
-import { Sql } from './sql.js';
+import { maxEdits } from '../../../explore/stepping/edit.ts';
+import type { Playground } from '../use-playground.ts';
+import { Changes, Verdict } from './changes.tsx';
+import { createEditContext, findChoices } from './editing.ts';
+import { Faults } from './faults.tsx';
+import { labels } from './labels.ts';
+import { Processes, RestartPrompt } from './processes.tsx';
+import { Sql } from './sql.tsx';
 
 export function BreakPanel({ playground }: { playground: Playground }) {
   const words = labels[playground.lang];

@@ -1,6 +1,6 @@
-import type { InsertionPoint } from '../../../course/playground/choices.js';
-import type { EditContext } from './editing.js';
-import { gapAfter } from './selection.js';
+import type { InsertionPoint } from '../../../course/playground/choices.ts';
+import type { EditContext } from './editing.ts';
+import { gapAfter } from './selection.ts';
 
 /** Groups the actions available between two operations by participant. A crashed participant can only restart. */
 function byProcess({ actions }: InsertionPoint) {

@@ -1,9 +1,9 @@
 // Selects the request and the insertion point (gap) that the panel offers on each screen.
 
-import type { Choices, FaultTarget, InsertionPoint } from '../../../course/playground/choices.js';
-import { type Edit, pointKey } from '../../../explore/stepping/edit.js';
-import type { Picture } from '../../../simulator/picture/picture.js';
-import type { Screen } from '../../player/screens.js';
+import type { Choices, FaultTarget, InsertionPoint } from '../../../course/playground/choices.ts';
+import { type Edit, pointKey } from '../../../explore/stepping/edit.ts';
+import type { Picture } from '../../../simulator/picture/picture.ts';
+import type { Screen } from '../../player/screens.ts';
 
 /** The best operations for a first fault, because their failure leaves the client unsure of the result. */
 const suggestedOperations = ['commit', 'commit-transaction', 'effect', 'commit-offset', 'produce'];

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'preact/hooks';
-import type { QueryResult } from '../../../course/playground/query.js';
-import type { Playground } from '../use-playground.js';
-import { labels } from './labels.js';
-import { useRequest } from './use-request.js';
+import type { QueryResult } from '../../../course/playground/query.ts';
+import type { Playground } from '../use-playground.ts';
+import { labels } from './labels.ts';
+import { useRequest } from './use-request.ts';
 
 export function Sql({ playground: { client, lang, spec, playback } }: { playground: Playground }) {
   const words = labels[lang];

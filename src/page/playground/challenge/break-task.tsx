@@ -1,23 +1,23 @@
 import { useState } from 'preact/hooks';
-import { formatBreakSolution } from '../../../course/challenge/solution-format.js';
+import { formatBreakSolution } from '../../../course/challenge/solution-format.ts';
 import type {
   OperationLocator,
   PageChallenge,
   PageMove,
   PageOperation,
-} from '../../../simulator/json-trace/page-challenge.js';
-import type { FaultInjector } from '../../diagram/fault-menu.js';
-import { Prose } from '../../popup/terms.js';
-import { EngineStatus } from '../client/status.js';
-import { FileButtons } from './file-buttons.js';
-import { FoldedPart, Hints } from './help.js';
-import type { ChallengeLabels } from './labels.js';
-import { faultMoments } from './shown-run.js';
-import { TaskLayout, useNarrowWindow } from './task-layout.js';
-import type { Game } from './use-challenge.js';
-import type { Moves, Turn } from './use-moves.js';
-import { AfterWin, FinalRows, JumpButtons, Verdict, WatchRun } from './verdict.js';
-import { UnsavedNotice } from './work-notices.js';
+} from '../../../simulator/json-trace/page-challenge.ts';
+import type { FaultInjector } from '../../diagram/fault-menu.tsx';
+import { Prose } from '../../popup/terms.tsx';
+import { EngineStatus } from '../client/status.tsx';
+import { FileButtons } from './file-buttons.tsx';
+import { FoldedPart, Hints } from './help.tsx';
+import type { ChallengeLabels } from './labels.ts';
+import { faultMoments } from './shown-run.ts';
+import { TaskLayout, useNarrowWindow } from './task-layout.tsx';
+import type { Game } from './use-challenge.ts';
+import type { Moves, Turn } from './use-moves.ts';
+import { AfterWin, FinalRows, JumpButtons, Verdict, WatchRun } from './verdict.tsx';
+import { UnsavedNotice } from './work-notices.tsx';
 
 type Props = { readonly game: Game; readonly challenge: PageChallenge & { readonly kind: 'break' } };
 

@@ -10,12 +10,12 @@ import {
 } from '@codemirror/commands';
 import { Compartment, type Range, StateEffect, StateField, type Text, Transaction } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers } from '@codemirror/view';
-import type { Culprit } from '../../../course/messages/challenge-culprit.js';
-import { highlight } from '../../../course/report/challenge/highlight.js';
-import { type HintPlace, locateHint } from '../../../simulator/programs/inline/diagnosis/hint.js';
-import { hangingIndent } from '../write/hanging-indent.js';
-import { plainReplacement } from '../write/plain-replacement.js';
-import { changedPart } from '../write/text-edits.js';
+import type { Culprit } from '../../../course/messages/challenge-culprit.ts';
+import { highlight } from '../../../course/report/challenge/highlight.ts';
+import { type HintPlace, locateHint } from '../../../simulator/programs/inline/diagnosis/hint.ts';
+import { hangingIndent } from '../write/hanging-indent.ts';
+import { plainReplacement } from '../write/plain-replacement.ts';
+import { changedPart } from '../write/text-edits.ts';
 
 interface Listeners {
   /** Called for the user's changes only. */

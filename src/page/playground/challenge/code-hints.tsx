@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
-import { correctionLabel } from '../../../common/model/correction.js';
-import type { Language } from '../../../common/model/text.js';
-import type { PartHint } from '../../../course/challenge/diagnose-parts.js';
-import type { Game } from './use-challenge.js';
+import { correctionLabel } from '../../../common/model/correction.ts';
+import type { Language } from '../../../common/model/text.ts';
+import type { PartHint } from '../../../course/challenge/diagnose-parts.ts';
+import type { Game } from './use-challenge.ts';
 
 /** Long enough that a word is not underlined while it is being typed. */
 const pauseMilliseconds = 500;
@@ -13,7 +13,7 @@ export function useLiveHints({ challenge: { parts }, work: { texts } }: Game): r
   useEffect(() => {
     let isCurrent = true;
     // Without this file, the verdict still has the hints.
-    const loading = import('../../../course/challenge/diagnose-parts.js').catch(() => null);
+    const loading = import('../../../course/challenge/diagnose-parts.ts').catch(() => null);
     const timer = window.setTimeout(async () => {
       const diagnosis = await loading;
       if (diagnosis && isCurrent) setHints(diagnosis.diagnoseParts(parts, texts));

@@ -4,10 +4,10 @@ import {
   describeCulprit,
   describeLink,
   type LossAdvice,
-} from '../../../course/messages/challenge-culprit.js';
-import { Correction } from './code-hints.js';
-import type { Game } from './use-challenge.js';
-import type { GradingResult } from './use-grading.js';
+} from '../../../course/messages/challenge-culprit.ts';
+import { Correction } from './code-hints.tsx';
+import type { Game } from './use-challenge.ts';
+import type { GradingResult } from './use-grading.ts';
 
 interface CulpritSearch {
   readonly result: GradingResult;

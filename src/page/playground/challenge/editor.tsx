@@ -1,13 +1,13 @@
 import './editor.css';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Language } from '../../../common/model/text.js';
-import type { PartHint } from '../../../course/challenge/diagnose-parts.js';
-import type { DiagnosedResult } from '../../../course/challenge/diagnose-verdict.js';
-import { type Culprit, isGap, listCulpritLines } from '../../../course/messages/challenge-culprit.js';
-import type { PagePart } from '../../../simulator/json-trace/page-challenge.js';
-import type { CodeField } from './code-field.js';
-import { HintNotice, HintText } from './code-hints.js';
-import type { ChallengeLabels } from './labels.js';
+import type { Language } from '../../../common/model/text.ts';
+import type { PartHint } from '../../../course/challenge/diagnose-parts.ts';
+import type { DiagnosedResult } from '../../../course/challenge/diagnose-verdict.ts';
+import { type Culprit, isGap, listCulpritLines } from '../../../course/messages/challenge-culprit.ts';
+import type { PagePart } from '../../../simulator/json-trace/page-challenge.ts';
+import type { CodeField } from './code-field.ts';
+import { HintNotice, HintText } from './code-hints.tsx';
+import type { ChallengeLabels } from './labels.ts';
 
 interface Props {
   readonly part: PagePart;
@@ -102,7 +102,7 @@ function useCodeField(text: string, onChange: Props['onChange']) {
   const [line, onLine] = useState(1);
   useLayoutEffect(() => {
     const listeners = { onLine, onChange: (typed: string) => latest.current.onChange(typed) };
-    import('./code-field.js').then(
+    import('./code-field.ts').then(
       (loaded) => setField(host.current && new loaded.CodeField(host.current, latest.current.text, listeners)),
       () => setFailed(true),
     );

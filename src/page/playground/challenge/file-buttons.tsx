@@ -1,9 +1,9 @@
 import { useRef, useState } from 'preact/hooks';
-import { limits } from '../../../common/base/limits.js';
-import { solutionFileName } from '../../../course/challenge/solution-format.js';
-import type { PageSolution } from '../../../course/playground/load-solution.js';
-import { downloadYaml } from '../write/files.js';
-import type { Game } from './use-challenge.js';
+import { limits } from '../../../common/base/limits.ts';
+import { solutionFileName } from '../../../course/challenge/solution-format.ts';
+import type { PageSolution } from '../../../course/playground/load-solution.ts';
+import { downloadYaml } from '../write/files.ts';
+import type { Game } from './use-challenge.ts';
 
 interface Props {
   readonly game: Game;

@@ -1,20 +1,20 @@
-import { discardsEdits } from '../../../course/challenge/discarded-edits.js';
-import { formatFixSolution } from '../../../course/challenge/solution-format.js';
-import { listLinkedLines } from '../../../course/messages/challenge-culprit.js';
-import type { PagePart } from '../../../simulator/json-trace/page-challenge.js';
-import { pathLinks } from '../../course/lesson-page.js';
-import type { ChallengeWork } from '../../work/work-store.js';
-import { EngineStatus, usePlaygroundStatus } from '../client/status.js';
-import { HintNotice, useLiveHints } from './code-hints.js';
-import { CulpritNotice, useCulprit } from './culprit.js';
-import { Editor } from './editor.js';
-import { FileButtons } from './file-buttons.js';
-import { FoldedPart, HintButton, Hints, Listing, SyntaxReference } from './help.js';
-import { TaskLayout, useNarrowWindow } from './task-layout.js';
-import type { Game } from './use-challenge.js';
-import { type GradingResult, useGrading } from './use-grading.js';
-import { AfterWin, FinalRows, JumpButtons, Verdict, WatchRun } from './verdict.js';
-import { OrphanedTexts, UnsavedNotice } from './work-notices.js';
+import { discardsEdits } from '../../../course/challenge/discarded-edits.ts';
+import { formatFixSolution } from '../../../course/challenge/solution-format.ts';
+import { listLinkedLines } from '../../../course/messages/challenge-culprit.ts';
+import type { PagePart } from '../../../simulator/json-trace/page-challenge.ts';
+import { pathLinks } from '../../course/lesson-page.ts';
+import type { ChallengeWork } from '../../work/work-store.ts';
+import { EngineStatus, usePlaygroundStatus } from '../client/status.tsx';
+import { HintNotice, useLiveHints } from './code-hints.tsx';
+import { CulpritNotice, useCulprit } from './culprit.tsx';
+import { Editor } from './editor.tsx';
+import { FileButtons } from './file-buttons.tsx';
+import { FoldedPart, HintButton, Hints, Listing, SyntaxReference } from './help.tsx';
+import { TaskLayout, useNarrowWindow } from './task-layout.tsx';
+import type { Game } from './use-challenge.ts';
+import { type GradingResult, useGrading } from './use-grading.ts';
+import { AfterWin, FinalRows, JumpButtons, Verdict, WatchRun } from './verdict.tsx';
+import { OrphanedTexts, UnsavedNotice } from './work-notices.tsx';
 
 export function FixTask({ game }: { game: Game }) {
   const { challenge, id, words, lang, work, store } = game;

@@ -1,8 +1,8 @@
-import type { Language } from '../../../common/model/text.js';
-import { splitGoal } from '../../../course/report/challenge/goal.js';
-import type { PageChallenge } from '../../../simulator/json-trace/page-challenge.js';
-import { Prose } from '../../popup/terms.js';
-import type { Game } from './use-challenge.js';
+import type { Language } from '../../../common/model/text.ts';
+import { splitGoal } from '../../../course/report/challenge/goal.ts';
+import type { PageChallenge } from '../../../simulator/json-trace/page-challenge.ts';
+import { Prose } from '../../popup/terms.tsx';
+import type { Game } from './use-challenge.ts';
 
 export function Goal({ game: { challenge, words, lang, winStatus } }: { game: Game }) {
   return (

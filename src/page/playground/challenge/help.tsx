@@ -1,12 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { highlight } from '../../../course/report/challenge/highlight.js';
-import type { PagePart } from '../../../simulator/json-trace/page-challenge.js';
-import { describeCommands } from '../../../simulator/programs/inline/commands.js';
-import { pathLinks } from '../../course/lesson-page.js';
-import { CodeLine } from '../../diagram/code-line.js';
-import { Prose } from '../../popup/terms.js';
-import type { Game } from './use-challenge.js';
+import { highlight } from '../../../course/report/challenge/highlight.ts';
+import type { PagePart } from '../../../simulator/json-trace/page-challenge.ts';
+import { describeCommands } from '../../../simulator/programs/inline/commands.ts';
+import { pathLinks } from '../../course/lesson-page.ts';
+import { CodeLine } from '../../diagram/code-line.tsx';
+import { Prose } from '../../popup/terms.tsx';
+import type { Game } from './use-challenge.ts';
 
 interface HintsProps {
   readonly game: Game;

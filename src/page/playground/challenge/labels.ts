@@ -1,4 +1,4 @@
-import { faultButtons } from '../../../simulator/messages/fault-names.js';
+import { faultButtons } from '../../../simulator/messages/fault-names.ts';
 
 const en = {
   /** `mend` is the stored name of a fix challenge. */

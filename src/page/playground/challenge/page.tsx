@@ -1,15 +1,15 @@
 import './challenge.css';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { PageChallenge } from '../../../simulator/json-trace/page-challenge.js';
-import { CourseLink } from '../../course/course-link.js';
-import { FaultInjection } from '../../diagram/fault-menu.js';
-import { PlayerView } from '../../player/player.js';
-import { labels as playgroundLabels } from '../labels.js';
-import type { PlaygroundData } from '../state/run-set.js';
-import { BreakTask, createMoveInjector } from './break-task.js';
-import { FixTask } from './fix-task.js';
-import { type Game, useChallenge } from './use-challenge.js';
-import { useMoves } from './use-moves.js';
+import type { PageChallenge } from '../../../simulator/json-trace/page-challenge.ts';
+import { CourseLink } from '../../course/course-link.tsx';
+import { FaultInjection } from '../../diagram/fault-menu.tsx';
+import { PlayerView } from '../../player/player.tsx';
+import { labels as playgroundLabels } from '../labels.ts';
+import type { PlaygroundData } from '../state/run-set.ts';
+import { BreakTask, createMoveInjector } from './break-task.tsx';
+import { FixTask } from './fix-task.tsx';
+import { type Game, useChallenge } from './use-challenge.ts';
+import { useMoves } from './use-moves.ts';
 
 /** Shows the task next to the player. A narrow window shows one at a time. */
 export function ChallengePage({ data, challenge }: { data: PlaygroundData; challenge: PageChallenge }) {

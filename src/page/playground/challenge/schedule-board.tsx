@@ -1,11 +1,11 @@
-import type { Language } from '../../../common/model/text.js';
-import type { ScheduleAttempt } from '../../../course/challenge/schedule.js';
-import { describeNextTurn, scheduleWordings } from '../../../course/messages/schedule-wordings.js';
-import { type BoardProcess, canRun } from '../../../simulator/picture/schedule-board.js';
-import { Card } from '../../diagram/card.js';
-import { Programs } from '../../diagram/programs.js';
-import { useWidth } from '../../diagram/use-width.js';
-import { useView } from '../../diagram/view.js';
+import type { Language } from '../../../common/model/text.ts';
+import type { ScheduleAttempt } from '../../../course/challenge/schedule.ts';
+import { describeNextTurn, scheduleWordings } from '../../../course/messages/schedule-wordings.ts';
+import { type BoardProcess, canRun } from '../../../simulator/picture/schedule-board.ts';
+import { Card } from '../../diagram/card.tsx';
+import { Programs } from '../../diagram/programs.tsx';
+import { useWidth } from '../../diagram/use-width.ts';
+import { useView } from '../../diagram/view.ts';
 
 interface ProcessProps {
   readonly process: BoardProcess;

@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { LocalText } from '../../../common/model/text.js';
-import type { ScheduleAttempt } from '../../../course/challenge/schedule.js';
-import { canRun, type ScheduleBoard } from '../../../simulator/picture/schedule-board.js';
-import type { Game } from './use-challenge.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { ScheduleAttempt } from '../../../course/challenge/schedule.ts';
+import { canRun, type ScheduleBoard } from '../../../simulator/picture/schedule-board.ts';
+import type { Game } from './use-challenge.ts';
 
 type Schedule = readonly string[];
 

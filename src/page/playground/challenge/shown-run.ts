@@ -1,7 +1,7 @@
-import type { LossFeedback } from '../../../explore/cause/loss.js';
-import type { Picture } from '../../../simulator/picture/picture.js';
-import type { Run } from '../../player/runs.js';
-import { type ChallengeLabels, labels } from './labels.js';
+import type { LossFeedback } from '../../../explore/cause/loss.ts';
+import type { Picture } from '../../../simulator/picture/picture.ts';
+import type { Run } from '../../player/runs.ts';
+import { type ChallengeLabels, labels } from './labels.ts';
 
 export type Caption = keyof ChallengeLabels['shows'];
 

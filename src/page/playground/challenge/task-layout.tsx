@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { Goal } from './goal.js';
-import type { Game } from './use-challenge.js';
+import { Goal } from './goal.tsx';
+import type { Game } from './use-challenge.ts';
 
 interface Props {
   readonly game: Game;

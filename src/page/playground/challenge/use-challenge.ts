@@ -1,16 +1,16 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { assertDefined } from '../../../common/base/assert.js';
-import type { PageChallenge } from '../../../simulator/json-trace/page-challenge.js';
-import type { Picture } from '../../../simulator/picture/picture.js';
-import { useAddress } from '../../player/use-address.js';
-import { usePlayback } from '../../player/use-playback.js';
-import { isEmbeddedPage } from '../../site/embedding.js';
-import { useStore } from '../../work/use-store.js';
-import type { ChallengeWork } from '../../work/work-store.js';
-import { PlaygroundClient } from '../client/client.js';
-import type { PlaygroundData } from '../state/run-set.js';
-import { labels } from './labels.js';
-import { type Caption, shownRun } from './shown-run.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { PageChallenge } from '../../../simulator/json-trace/page-challenge.ts';
+import type { Picture } from '../../../simulator/picture/picture.ts';
+import { useAddress } from '../../player/use-address.ts';
+import { usePlayback } from '../../player/use-playback.ts';
+import { isEmbeddedPage } from '../../site/embedding.ts';
+import { useStore } from '../../work/use-store.ts';
+import type { ChallengeWork } from '../../work/work-store.ts';
+import { PlaygroundClient } from '../client/client.ts';
+import type { PlaygroundData } from '../state/run-set.ts';
+import { labels } from './labels.ts';
+import { type Caption, shownRun } from './shown-run.ts';
 
 /** The state and actions shared by the components of a challenge page. */
 export type Game = ReturnType<typeof useChallenge>;

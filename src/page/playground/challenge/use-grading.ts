@@ -1,9 +1,9 @@
 import { useRef, useState } from 'preact/hooks';
-import type { FixAttemptResult, GradingProgress } from '../../../course/playground/challenge.js';
-import type { ChallengeWork } from '../../work/work-store.js';
-import { labels } from './labels.js';
-import { withOneViolation } from './shown-run.js';
-import type { Game } from './use-challenge.js';
+import type { FixAttemptResult, GradingProgress } from '../../../course/playground/challenge.ts';
+import type { ChallengeWork } from '../../work/work-store.ts';
+import { labels } from './labels.ts';
+import { withOneViolation } from './shown-run.ts';
+import type { Game } from './use-challenge.ts';
 
 export interface GradingResult extends FixAttemptResult {
   /** The texts that this grading search tested. */

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { BreakAttemptResult } from '../../../course/playground/challenge.js';
-import type { PageMove } from '../../../simulator/json-trace/page-challenge.js';
-import type { Game } from './use-challenge.js';
+import type { BreakAttemptResult } from '../../../course/playground/challenge.ts';
+import type { PageMove } from '../../../simulator/json-trace/page-challenge.ts';
+import type { Game } from './use-challenge.ts';
 
 export interface Turn {
   readonly moves: readonly PageMove[];

@@ -2,13 +2,13 @@
 
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Picture } from '../../../simulator/picture/picture.js';
-import { sceneAt } from '../../../simulator/picture/scene.js';
-import { type PathLink, pathLinks } from '../../course/lesson-page.js';
-import { Prose } from '../../popup/terms.js';
-import { faultMoments, findViolatingMoment } from './shown-run.js';
-import { useNarrowWindow } from './task-layout.js';
-import type { Game } from './use-challenge.js';
+import type { Picture } from '../../../simulator/picture/picture.ts';
+import { sceneAt } from '../../../simulator/picture/scene.ts';
+import { type PathLink, pathLinks } from '../../course/lesson-page.ts';
+import { Prose } from '../../popup/terms.tsx';
+import { faultMoments, findViolatingMoment } from './shown-run.ts';
+import { useNarrowWindow } from './task-layout.tsx';
+import type { Game } from './use-challenge.ts';
 
 const verdictStyles = {
   won: { kind: 'done', sign: '✓' },

@@ -1,6 +1,6 @@
 // Notices about work that the student could otherwise lose.
 
-import type { Game } from './use-challenge.js';
+import type { Game } from './use-challenge.ts';
 
 export function UnsavedNotice({ game: { store, words } }: { game: Game }) {
   if (store.isSaved) return null;

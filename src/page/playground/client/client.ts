@@ -1,10 +1,10 @@
-import type { Language } from '../../../common/model/text.js';
-import { Countdown } from '../worker/countdown.js';
-import type { EndReason, FromSimulator, PostgresState } from '../worker/messages.js';
-import type { ArgsOf, MethodName, ProgressOf, ResultOf } from '../worker/methods.js';
-import { Connection } from './connection.js';
-import { Downloads } from './downloads.js';
-import { type PlaygroundError, playgroundError } from './playground-error.js';
+import type { Language } from '../../../common/model/text.ts';
+import { Countdown } from '../worker/countdown.ts';
+import type { EndReason, FromSimulator, PostgresState } from '../worker/messages.ts';
+import type { ArgsOf, MethodName, ProgressOf, ResultOf } from '../worker/methods.ts';
+import { Connection } from './connection.ts';
+import { Downloads } from './downloads.ts';
+import { type PlaygroundError, playgroundError } from './playground-error.ts';
 
 export type PlaygroundStatus =
   /** `busy` means that pending calls have reported no result or progress for several seconds. */

@@ -1,13 +1,13 @@
-import { Countdown } from '../worker/countdown.js';
+import { Countdown } from '../worker/countdown.ts';
 import {
   type EndReason,
   type FromSimulator,
   SimulatorStopped,
   type ToSimulator,
   toEndReason,
-} from '../worker/messages.js';
-import { startSandboxed } from '../worker/sandbox.js';
-import type { Downloads } from './downloads.js';
+} from '../worker/messages.ts';
+import { startSandboxed } from '../worker/sandbox.ts';
+import type { Downloads } from './downloads.ts';
 
 /**
  * The heartbeat timeout. A worker that answers no ping for this long is stuck in a loop, or was silently killed by the

@@ -1,5 +1,5 @@
-import { Countdown } from '../worker/countdown.js';
-import { type Bytes, type Manifest, postgresAssets, SimulatorStopped, toEndReason } from '../worker/messages.js';
+import { Countdown } from '../worker/countdown.ts';
+import { type Bytes, type Manifest, postgresAssets, SimulatorStopped, toEndReason } from '../worker/messages.ts';
 
 /** Downloads time out if none of them receives data for this long. */
 const idleTimeoutSeconds = 30;

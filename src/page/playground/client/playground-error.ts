@@ -1,6 +1,6 @@
-import type { Language } from '../../../common/model/text.js';
-import type { FailureKind } from '../worker/messages.js';
-import { engineLabels } from './labels.js';
+import type { Language } from '../../../common/model/text.ts';
+import type { FailureKind } from '../worker/messages.ts';
+import { engineLabels } from './labels.ts';
 
 /** Why a call failed. The message is ready to show. */
 export class PlaygroundError extends Error {

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Language } from '../../../common/model/text.js';
-import type { PlaygroundClient, PlaygroundStatus } from './client.js';
-import { engineLabels } from './labels.js';
+import type { Language } from '../../../common/model/text.ts';
+import type { PlaygroundClient, PlaygroundStatus } from './client.ts';
+import { engineLabels } from './labels.ts';
 import './status.css';
 
 export function usePlaygroundStatus(client: PlaygroundClient): PlaygroundStatus {

@@ -1,5 +1,5 @@
-import type { Language } from '../../../common/model/text.js';
-import { faultNames } from '../../../simulator/messages/fault-names.js';
+import type { Language } from '../../../common/model/text.ts';
+import { faultNames } from '../../../simulator/messages/fault-names.ts';
 
 const en = {
   start: 'Find a way to break it',

@@ -1,8 +1,8 @@
-import { defaultSearchFaults, REBALANCE, SEARCH_FAULTS, type SearchFault } from '../../../common/model/fault.js';
-import type { Language } from '../../../common/model/text.js';
-import type { SearchOptions } from '../../../course/playground/search.js';
-import { defaultBudget } from '../../../explore/explore-defaults.js';
-import { searchLabels } from './labels.js';
+import { defaultSearchFaults, REBALANCE, SEARCH_FAULTS, type SearchFault } from '../../../common/model/fault.ts';
+import type { Language } from '../../../common/model/text.ts';
+import type { SearchOptions } from '../../../course/playground/search.ts';
+import { defaultBudget } from '../../../explore/explore-defaults.ts';
+import { searchLabels } from './labels.ts';
 
 /** Only an entry can rebalance, and the page cannot run one. */
 const offeredFaults = SEARCH_FAULTS.filter((kind) => kind !== REBALANCE);

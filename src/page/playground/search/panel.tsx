@@ -1,14 +1,14 @@
 import { useRef, useState } from 'preact/hooks';
-import type { SearchTarget } from '../../../course/playground/search.js';
-import { isSameSource } from '../state/run-set.js';
-import type { Playground } from '../use-playground.js';
-import { searchLabels } from './labels.js';
-import { defaultOptions, OptionFields } from './options.js';
-import { createPageState } from './page-state.js';
-import { Result } from './result.js';
-import { SearchStatus } from './status.js';
-import { useExample } from './use-example.js';
-import { useSearch } from './use-search.js';
+import type { SearchTarget } from '../../../course/playground/search.ts';
+import { isSameSource } from '../state/run-set.ts';
+import type { Playground } from '../use-playground.ts';
+import { searchLabels } from './labels.ts';
+import { defaultOptions, OptionFields } from './options.tsx';
+import { createPageState } from './page-state.ts';
+import { Result } from './result.tsx';
+import { SearchStatus } from './status.tsx';
+import { useExample } from './use-example.ts';
+import { useSearch } from './use-search.ts';
 import './search.css';
 
 const useOptions = createPageState(defaultOptions);

@@ -1,11 +1,11 @@
 import { Fragment } from 'preact';
-import type { SearchResult } from '../../../course/playground/search.js';
-import type { StepSummary } from '../../../explore/report/counterexample.js';
-import type { CounterexampleView } from '../../../explore/report/first-example.js';
-import type { Playground } from '../use-playground.js';
-import { searchLabels } from './labels.js';
-import { Checklist, FaultTable, Statistics } from './tables.js';
-import type { Example } from './use-example.js';
+import type { SearchResult } from '../../../course/playground/search.ts';
+import type { StepSummary } from '../../../explore/report/counterexample.ts';
+import type { CounterexampleView } from '../../../explore/report/first-example.ts';
+import type { Playground } from '../use-playground.ts';
+import { searchLabels } from './labels.ts';
+import { Checklist, FaultTable, Statistics } from './tables.tsx';
+import type { Example } from './use-example.ts';
 
 interface Props {
   readonly result: SearchResult;

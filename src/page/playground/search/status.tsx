@@ -1,8 +1,8 @@
-import type { Language } from '../../../common/model/text.js';
-import type { SearchResult } from '../../../course/playground/search.js';
-import { searchLabels } from './labels.js';
-import { CounterexampleSteps } from './result.js';
-import type { RunningSearch, Search } from './use-search.js';
+import type { Language } from '../../../common/model/text.ts';
+import type { SearchResult } from '../../../course/playground/search.ts';
+import { searchLabels } from './labels.ts';
+import { CounterexampleSteps } from './result.tsx';
+import type { RunningSearch, Search } from './use-search.ts';
 
 interface Props {
   readonly search: Search | null;

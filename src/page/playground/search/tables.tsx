@@ -1,4 +1,4 @@
-import type { ExplorationView } from '../../../explore/report/view.js';
+import type { ExplorationView } from '../../../explore/report/view.ts';
 
 export function Checklist({ checklist }: Pick<ExplorationView, 'checklist'>) {
   if (checklist.length === 0) return null;

@@ -1,7 +1,7 @@
-import type { RunSpec } from '../../../course/playground/run-spec.js';
-import { textOf } from '../state/run-set.js';
-import type { PlaygroundState, TextState } from '../state/store.js';
-import type { Playground } from '../use-playground.js';
+import type { RunSpec } from '../../../course/playground/run-spec.ts';
+import { textOf } from '../state/run-set.ts';
+import type { PlaygroundState, TextState } from '../state/store.ts';
+import type { Playground } from '../use-playground.ts';
 
 interface PreviousState {
   readonly spec: RunSpec;

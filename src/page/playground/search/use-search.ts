@@ -1,8 +1,8 @@
 import { useLayoutEffect } from 'preact/hooks';
-import type { SearchOptions, SearchProgress, SearchResult, SearchTarget } from '../../../course/playground/search.js';
-import type { PlaygroundError } from '../client/playground-error.js';
-import type { Playground } from '../use-playground.js';
-import { createPageState } from './page-state.js';
+import type { SearchOptions, SearchProgress, SearchResult, SearchTarget } from '../../../course/playground/search.ts';
+import type { PlaygroundError } from '../client/playground-error.ts';
+import type { Playground } from '../use-playground.ts';
+import { createPageState } from './page-state.ts';
 
 export interface RunningSearch {
   readonly kind: 'running';

@@ -1,4 +1,4 @@
-import { toEntities } from '../../../common/text/xml.js';
+import { toEntities } from '../../../common/text/xml.ts';
 
 const loopbackHost = /(^|\.)localhost$|^(127(\.\d+){3}|0\.0\.0\.0|\[::1?])$/;
 const privateIpAddress = /^(10\.\d+|192\.168|172\.(1[6-9]|2\d|3[01]))\.\d+\.\d+$|^\[f[cd]\w\w:/;

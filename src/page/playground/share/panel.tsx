@@ -1,9 +1,9 @@
 import { useRef, useState } from 'preact/hooks';
-import { buildUrl } from '../../player/use-address.js';
-import { TOO_LONG } from '../state/link.js';
-import type { Playground } from '../use-playground.js';
-import { classifyHost, frameCode } from './addresses.js';
-import { labels } from './labels.js';
+import { buildUrl } from '../../player/use-address.ts';
+import { TOO_LONG } from '../state/link.ts';
+import type { Playground } from '../use-playground.ts';
+import { classifyHost, frameCode } from './addresses.ts';
+import { labels } from './labels.ts';
 
 const LONG_LINK_CHARS = 2000;
 

@@ -1,4 +1,4 @@
-import type { Language } from '../../../common/model/text.js';
+import type { Language } from '../../../common/model/text.ts';
 
 const maxTitleLength = 80;
 

@@ -1,8 +1,8 @@
 // Encodes the `own` key of the URL fragment: a scenario text or edits that are not part of the page, as deflated JSON
 // in base64url. The browser verifies the zlib checksum, so a truncated or mistyped link never produces a different run.
 
-import type { RunSpec, Source } from '../../../course/playground/run-spec.js';
-import { readEdits } from '../../../explore/stepping/edit.js';
+import type { RunSpec, Source } from '../../../course/playground/run-spec.ts';
+import { readEdits } from '../../../explore/stepping/edit.ts';
 
 const linkLimits = { chars: 32_000, bytes: 256 * 1024 };
 

@@ -1,9 +1,9 @@
-import { canonicalJson } from '../../../common/base/canonical.js';
-import type { PlaygroundRunResult } from '../../../course/playground/play.js';
-import type { RunSpec, Source } from '../../../course/playground/run-spec.js';
-import type { TraceDocument } from '../../../simulator/json-trace/document.js';
-import type { PageData } from '../../../simulator/json-trace/page-data.js';
-import { extractRuns, type Run } from '../../player/runs.js';
+import { canonicalJson } from '../../../common/base/canonical.ts';
+import type { PlaygroundRunResult } from '../../../course/playground/play.ts';
+import type { RunSpec, Source } from '../../../course/playground/run-spec.ts';
+import type { TraceDocument } from '../../../simulator/json-trace/document.ts';
+import type { PageData } from '../../../simulator/json-trace/page-data.ts';
+import { extractRuns, type Run } from '../../player/runs.ts';
 
 export type ExecuteRun = (spec: RunSpec) => Promise<PlaygroundRunResult>;
 export type PlaygroundData = PageData & Required<Pick<PageData, 'lab'>>;

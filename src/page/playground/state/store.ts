@@ -1,9 +1,9 @@
-import type { PlaygroundRunResult } from '../../../course/playground/play.js';
-import type { RunSpec, Source } from '../../../course/playground/run-spec.js';
-import { sharedLength } from '../../player/align.js';
-import type { UrlState } from '../../player/use-address.js';
-import { type Draft, Drafts } from './drafts.js';
-import { LinkError, packRun, TOO_LONG, unpackRun } from './link.js';
+import type { PlaygroundRunResult } from '../../../course/playground/play.ts';
+import type { RunSpec, Source } from '../../../course/playground/run-spec.ts';
+import { sharedLength } from '../../player/align.ts';
+import type { UrlState } from '../../player/use-address.ts';
+import { type Draft, Drafts } from './drafts.ts';
+import { LinkError, packRun, TOO_LONG, unpackRun } from './link.ts';
 import {
   addRun,
   changedRun,
@@ -19,8 +19,8 @@ import {
   storedRuns,
   textOf,
   withoutChange,
-} from './run-set.js';
-import type { Origin, Tab } from './tab.js';
+} from './run-set.ts';
+import type { Origin, Tab } from './tab.ts';
 
 /** The origin of the displayed scenario, and the user's edits since it was run. */
 export interface TextState {

@@ -1,5 +1,5 @@
-import type { RunSpec } from '../../../course/playground/run-spec.js';
-import { readUrlState, type UrlState, writeUrlState } from '../../player/use-address.js';
+import type { RunSpec } from '../../../course/playground/run-spec.ts';
+import { readUrlState, type UrlState, writeUrlState } from '../../player/use-address.ts';
 
 /** The origin of the displayed scenario. */
 export type Origin = 'page' | 'own' | 'search' | 'link';

@@ -1,9 +1,9 @@
 // A worker's in-memory file system. The page downloads the files.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Files } from '../../../common/platform/platform.js';
-import type { Bytes, Manifest } from './messages.js';
-import { scope } from './sandbox.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Files } from '../../../common/platform/platform.ts';
+import type { Bytes, Manifest } from './messages.ts';
+import { scope } from './sandbox.ts';
 
 export const { manifest } = scope.startData as { readonly manifest: Manifest };
 

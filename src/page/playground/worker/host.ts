@@ -1,4 +1,4 @@
-import type { Host } from '../../../common/base/host.js';
+import type { Host } from '../../../common/base/host.ts';
 
 /**
  * Browsers throttle timers in a hidden tab to about one per second. A longer gap means that the tab was frozen or the

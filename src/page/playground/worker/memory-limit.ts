@@ -1,7 +1,7 @@
 // A browser kills a tab that takes too much memory, so PostgreSQL's worker checks before it allocates.
 // Its memory has two parts: the WebAssembly heap, and Emscripten's in-memory files with tables and temporary data.
 
-import { endThisThread } from './threads.js';
+import { endThisThread } from './threads.ts';
 
 const limitBytes = 512 * 1024 * 1024;
 const pageBytes = 65_536;

@@ -1,6 +1,6 @@
 // The messages exchanged between the page and the simulator worker.
 
-import type { Language } from '../../../common/model/text.js';
+import type { Language } from '../../../common/model/text.ts';
 
 export type Bytes = Uint8Array<ArrayBuffer>;
 

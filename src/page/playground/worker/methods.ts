@@ -1,16 +1,16 @@
-import { findFaultyLine, gradeTexts, playMoves } from '../../../course/playground/challenge.js';
-import type { PlaygroundContext } from '../../../course/playground/context.js';
-import { diagnose } from '../../../course/playground/diagnose.js';
-import { diagnoseRun } from '../../../course/playground/diagnose-run.js';
-import { exportScenario } from '../../../course/playground/export-scenario.js';
-import { loadSolution } from '../../../course/playground/load-solution.js';
-import { play } from '../../../course/playground/play.js';
-import { query } from '../../../course/playground/query.js';
-import { report } from '../../../course/playground/report.js';
-import { playSchedule } from '../../../course/playground/schedule.js';
-import { search } from '../../../course/playground/search.js';
-import { sourceText } from '../../../course/playground/source.js';
-import { complete } from '../../../explain/completion/complete.js';
+import { findFaultyLine, gradeTexts, playMoves } from '../../../course/playground/challenge.ts';
+import type { PlaygroundContext } from '../../../course/playground/context.ts';
+import { diagnose } from '../../../course/playground/diagnose.ts';
+import { diagnoseRun } from '../../../course/playground/diagnose-run.ts';
+import { exportScenario } from '../../../course/playground/export-scenario.ts';
+import { loadSolution } from '../../../course/playground/load-solution.ts';
+import { play } from '../../../course/playground/play.ts';
+import { query } from '../../../course/playground/query.ts';
+import { report } from '../../../course/playground/report.ts';
+import { playSchedule } from '../../../course/playground/schedule.ts';
+import { search } from '../../../course/playground/search.ts';
+import { sourceText } from '../../../course/playground/source.ts';
+import { complete } from '../../../explain/completion/complete.ts';
 
 /** The simulator methods that the page can call. Arguments, progress and results are plain data. */
 export const playgroundMethods = {

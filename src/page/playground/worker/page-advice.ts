@@ -1,6 +1,6 @@
-import { LANGUAGES } from '../../../common/model/text.js';
-import { wordings } from '../../../simulator/messages/wordings.js';
-import { diagnosticWordings } from '../../../simulator/report/errors/diagnostics.js';
+import { LANGUAGES } from '../../../common/model/text.ts';
+import { wordings } from '../../../simulator/messages/wordings.ts';
+import { diagnosticWordings } from '../../../simulator/report/errors/diagnostics.ts';
 
 const serverCommand = {
   en: '“inbox-sim run FILE --postgres local” in a terminal',

@@ -3,11 +3,11 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import stringWidth from 'string-width';
-import type { Platform } from '../../../common/platform/platform.js';
-import { deflate, inflate } from './deflate.js';
-import { asset, browserFiles, manifest, takeAsset } from './files.js';
-import { browserHost } from './host.js';
-import { connectToSimulator, startPostgresThread } from './threads.js';
+import type { Platform } from '../../../common/platform/platform.ts';
+import { deflate, inflate } from './deflate.ts';
+import { asset, browserFiles, manifest, takeAsset } from './files.ts';
+import { browserHost } from './host.ts';
+import { connectToSimulator, startPostgresThread } from './threads.ts';
 
 export const platform: Platform = {
   host: browserHost,

@@ -1,10 +1,10 @@
 // The entry point of PostgreSQL's worker in a browser. It gives PGlite its files, then runs the same worker as Node.
 
-import { takeAsset } from './files.js';
-import { type EmscriptenFiles, limitFiles, limitHeap } from './memory-limit.js';
-import { toEndReason } from './messages.js';
-import { removeNetwork, scope } from './sandbox.js';
-import { connectToSimulator, endThisThread } from './threads.js';
+import { takeAsset } from './files.ts';
+import { type EmscriptenFiles, limitFiles, limitHeap } from './memory-limit.ts';
+import { toEndReason } from './messages.ts';
+import { removeNetwork, scope } from './sandbox.ts';
+import { connectToSimulator, endThisThread } from './threads.ts';
 
 interface PgliteExports {
   readonly PGlite: { create(options: unknown): Promise<{ readonly Module: { readonly FS: EmscriptenFiles } }> };
@@ -40,4 +40,4 @@ pglite.PGlite.create = async (options) => {
   return instance;
 };
 
-void import('../../../servers/postgres/pglite/worker.js');
+void import('../../../servers/postgres/pglite/worker.ts');

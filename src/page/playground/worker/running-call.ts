@@ -1,12 +1,12 @@
-import { setLanguage } from '../../../common/messages/language.js';
-import { SetupAborted, UsageError } from '../../../common/model/errors.js';
-import type { PlaygroundContext } from '../../../course/playground/context.js';
-import type { PostgresEngine } from '../../../servers/engine.js';
-import { toEngineLimits, withoutScenarioTimeout } from '../../../servers/postgres/limit-options.js';
-import { Countdown } from './countdown.js';
-import { type Call, type FailureKind, type FromSimulator, SimulatorStopped, toEndReason } from './messages.js';
-import { type MethodName, playgroundMethods } from './methods.js';
-import type { SharedPostgres } from './shared-postgres.js';
+import { setLanguage } from '../../../common/messages/language.ts';
+import { SetupAborted, UsageError } from '../../../common/model/errors.ts';
+import type { PlaygroundContext } from '../../../course/playground/context.ts';
+import type { PostgresEngine } from '../../../servers/engine.ts';
+import { toEngineLimits, withoutScenarioTimeout } from '../../../servers/postgres/limit-options.ts';
+import { Countdown } from './countdown.ts';
+import { type Call, type FailureKind, type FromSimulator, SimulatorStopped, toEndReason } from './messages.ts';
+import { type MethodName, playgroundMethods } from './methods.ts';
+import type { SharedPostgres } from './shared-postgres.ts';
 
 /**
  * How long an aborted call may keep using PostgreSQL. A search gets longer, because it still returns its partial

@@ -2,7 +2,7 @@
 // access to the site's storage and caches. It also inherits the page's Content-Security-Policy, which blocks other
 // hosts. A worker loaded from the site's URL would need response headers for this, and a static host sets none.
 
-import { type Bytes, type EndReason, toEndReason } from './messages.js';
+import { type Bytes, type EndReason, toEndReason } from './messages.ts';
 
 interface WorkerScope {
   readonly startData: unknown;

@@ -1,11 +1,11 @@
-import type { PostgresEngine } from '../../../servers/engine.js';
-import { type Database, LimitExceeded } from '../../../servers/postgres/database.js';
-import { PgliteServer } from '../../../servers/postgres/pglite/pglite-server.js';
-import { extensionBundles, splitExtensions } from '../../../servers/postgres/sql/extensions.js';
-import type { EngineLimits } from '../../../servers/postgres/watchdog.js';
-import { Countdown } from './countdown.js';
-import { browserHost } from './host.js';
-import { type EndReason, type PostgresState, postgresAssets, SimulatorStopped, toEndReason } from './messages.js';
+import type { PostgresEngine } from '../../../servers/engine.ts';
+import { type Database, LimitExceeded } from '../../../servers/postgres/database.ts';
+import { PgliteServer } from '../../../servers/postgres/pglite/pglite-server.ts';
+import { extensionBundles, splitExtensions } from '../../../servers/postgres/sql/extensions.ts';
+import type { EngineLimits } from '../../../servers/postgres/watchdog.ts';
+import { Countdown } from './countdown.ts';
+import { browserHost } from './host.ts';
+import { type EndReason, type PostgresState, postgresAssets, SimulatorStopped, toEndReason } from './messages.ts';
 
 type Download = (names: readonly string[]) => Promise<void>;
 

@@ -1,13 +1,13 @@
 // The entry point of the simulator's worker. PostgreSQL runs in a second one, so this one can stop a runaway statement.
 
-import { enableYielding } from '../../../common/base/event-loop.js';
-import { assets } from './files.js';
-import { browserHost } from './host.js';
-import { type Assets, type EndReason, type FromSimulator, SimulatorStopped, type ToSimulator } from './messages.js';
-import { adaptAdviceToPage } from './page-advice.js';
-import { RunningCall } from './running-call.js';
-import { removeNetwork, scope } from './sandbox.js';
-import { SharedPostgres } from './shared-postgres.js';
+import { enableYielding } from '../../../common/base/event-loop.ts';
+import { assets } from './files.ts';
+import { browserHost } from './host.ts';
+import { type Assets, type EndReason, type FromSimulator, SimulatorStopped, type ToSimulator } from './messages.ts';
+import { adaptAdviceToPage } from './page-advice.ts';
+import { RunningCall } from './running-call.ts';
+import { removeNetwork, scope } from './sandbox.ts';
+import { SharedPostgres } from './shared-postgres.ts';
 
 const calls = new Map<number, RunningCall>();
 const downloads = new Map<number, (result: Assets | EndReason) => void>();

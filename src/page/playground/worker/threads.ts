@@ -1,9 +1,9 @@
 // Both ends of the channel between the simulator's worker and PostgreSQL's worker.
 
-import type { ParentThread, Thread, ThreadListener } from '../../../common/platform/platform.js';
-import { asset, assets, manifest } from './files.js';
-import { type Assets, type EndReason, SimulatorStopped } from './messages.js';
-import { scope, startSandboxed } from './sandbox.js';
+import type { ParentThread, Thread, ThreadListener } from '../../../common/platform/platform.ts';
+import { asset, assets, manifest } from './files.ts';
+import { type Assets, type EndReason, SimulatorStopped } from './messages.ts';
+import { scope, startSandboxed } from './sandbox.ts';
 
 /** Each message carries the assets that the worker does not have yet. */
 interface ToPostgres {

@@ -1,5 +1,5 @@
-import { limits } from '../../../common/base/limits.js';
-import type { Notice } from './labels.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Notice } from './labels.ts';
 
 export async function readScenarioFile(file: Blob): Promise<{ readonly text: string } | Notice> {
   if (file.size > limits.scenarioBytes) return 'tooLarge';

@@ -1,6 +1,6 @@
 import { indentService } from '@codemirror/language';
 import { EditorState } from '@codemirror/state';
-import { dashColumn, indentAfter } from './text-edits.js';
+import { dashColumn, indentAfter } from './text-edits.ts';
 
 /** Indents a new line, and lines it up with its list once it starts with a dash. */
 export const indentation = [

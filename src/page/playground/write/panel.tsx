@@ -1,16 +1,16 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { PlaygroundRunResult } from '../../../course/playground/play.js';
-import { extractPictures } from '../../../simulator/json-trace/pictures.js';
-import { changedRun } from '../state/run-set.js';
-import type { Playground } from '../use-playground.js';
-import { Editor } from './editor.js';
-import { readScenarioFile } from './files.js';
-import { labels, type Notice } from './labels.js';
-import { matchingScreen, type RunWithLines, shownLine } from './place.js';
-import { ProblemList } from './problem-list.js';
-import { Toolbar } from './toolbar.js';
-import { useLiveRun } from './use-live-run.js';
-import { type ScenarioTexts, useTexts } from './use-texts.js';
+import type { PlaygroundRunResult } from '../../../course/playground/play.ts';
+import { extractPictures } from '../../../simulator/json-trace/pictures.ts';
+import { changedRun } from '../state/run-set.ts';
+import type { Playground } from '../use-playground.ts';
+import { Editor } from './editor.ts';
+import { readScenarioFile } from './files.ts';
+import { labels, type Notice } from './labels.ts';
+import { matchingScreen, type RunWithLines, shownLine } from './place.ts';
+import { ProblemList } from './problem-list.tsx';
+import { Toolbar } from './toolbar.tsx';
+import { useLiveRun } from './use-live-run.ts';
+import { type ScenarioTexts, useTexts } from './use-texts.ts';
 import './write.css';
 
 export function WritePanel({ playground }: { playground: Playground }) {

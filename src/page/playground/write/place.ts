@@ -1,5 +1,5 @@
-import type { Moment } from '../../../simulator/picture/picture.js';
-import type { Screen } from '../../player/screens.js';
+import type { Moment } from '../../../simulator/picture/picture.ts';
+import type { Screen } from '../../player/screens.ts';
 
 export interface RunWithLines {
   readonly moments: readonly Pick<Moment, 'step' | 'question'>[];

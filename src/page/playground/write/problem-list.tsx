@@ -1,9 +1,9 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { limits } from '../../../common/base/limits.js';
-import type { Language } from '../../../common/model/text.js';
-import type { TextProblem } from '../../../course/playground/text-problem.js';
-import type { Editor } from './editor.js';
-import { labels } from './labels.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Language } from '../../../common/model/text.ts';
+import type { TextProblem } from '../../../course/playground/text-problem.ts';
+import type { Editor } from './editor.ts';
+import { labels } from './labels.ts';
 
 interface Props {
   readonly editor: Editor;

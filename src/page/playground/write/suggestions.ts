@@ -5,7 +5,7 @@ import {
   pickedCompletion,
 } from '@codemirror/autocomplete';
 import type { Extension } from '@codemirror/state';
-import type { Completion, Suggestion } from '../../../explain/completion/complete.js';
+import type { Completion, Suggestion } from '../../../explain/completion/complete.ts';
 
 export type CompletionProvider = (text: string, offset: number) => Promise<Completion>;
 

@@ -1,10 +1,10 @@
 import { startCompletion } from '@codemirror/autocomplete';
 import { redo, redoDepth, undo, undoDepth } from '@codemirror/commands';
 import { useRef } from 'preact/hooks';
-import type { Playground } from '../use-playground.js';
-import type { Editor } from './editor.js';
-import { downloadScenario } from './files.js';
-import { labels } from './labels.js';
+import type { Playground } from '../use-playground.ts';
+import type { Editor } from './editor.ts';
+import { downloadScenario } from './files.ts';
+import { labels } from './labels.ts';
 
 const icons = {
   undo: 'M5.5 3 2 6.5 5.5 10M2 6.5h8a3.5 3.5 0 0 1 0 7H8',

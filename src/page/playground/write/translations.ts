@@ -1,4 +1,4 @@
-import { LANGUAGES, type Language } from '../../../common/model/text.js';
+import { LANGUAGES, type Language } from '../../../common/model/text.ts';
 
 /** Shorter texts are not folded, because the placeholder would take as much space. */
 const minLength = 60;

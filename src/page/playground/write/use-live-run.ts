@@ -1,10 +1,10 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { PlaygroundRunResult } from '../../../course/playground/play.js';
-import type { TextProblem } from '../../../course/playground/text-problem.js';
-import { PlaygroundError } from '../client/playground-error.js';
-import type { Playground } from '../use-playground.js';
-import type { WriteLabels } from './labels.js';
-import type { ScenarioTexts } from './use-texts.js';
+import type { PlaygroundRunResult } from '../../../course/playground/play.ts';
+import type { TextProblem } from '../../../course/playground/text-problem.ts';
+import { PlaygroundError } from '../client/playground-error.ts';
+import type { Playground } from '../use-playground.ts';
+import type { WriteLabels } from './labels.ts';
+import type { ScenarioTexts } from './use-texts.ts';
 
 const TYPING_PAUSE_MS = 350;
 

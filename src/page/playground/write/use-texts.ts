@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { normalizeSource } from '../../../common/yaml/normalize-source.js';
-import { usePlaygroundStatus } from '../client/status.js';
-import type { Playground } from '../use-playground.js';
+import { normalizeSource } from '../../../common/yaml/normalize-source.ts';
+import { usePlaygroundStatus } from '../client/status.tsx';
+import type { Playground } from '../use-playground.ts';
 
 export interface ScenarioTexts {
   readonly inEditor: string;

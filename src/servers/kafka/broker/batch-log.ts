@@ -1,9 +1,9 @@
-import type { Instant } from '../../../common/base/time.js';
-import { OffsetLog } from '../../../common/model/offset-log.js';
-import { batchBytes } from '../protocol/batch-size.js';
-import { LazyBatch, lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
-import type { TransactionName } from './broker-event.js';
-import type { SegmentEntry } from './segments.js';
+import type { Instant } from '../../../common/base/time.ts';
+import { OffsetLog } from '../../../common/model/offset-log.ts';
+import { batchBytes } from '../protocol/batch-size.ts';
+import { LazyBatch, lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.ts';
+import type { TransactionName } from './broker-event.ts';
+import type { SegmentEntry } from './segments.ts';
 
 export interface OffsetAndTimestamp {
   readonly offset: number;

@@ -1,7 +1,7 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { RecordBatch } from '../protocol/record-batch.js';
-import type { TransactionOutcome } from '../protocol/transactions.js';
-import type { RetentionCause } from './segments.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { RecordBatch } from '../protocol/record-batch.ts';
+import type { TransactionOutcome } from '../protocol/transactions.ts';
+import type { RetentionCause } from './segments.ts';
 
 /** Mirrors Kafka's `ClassicGroupState`. */
 export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Dead';

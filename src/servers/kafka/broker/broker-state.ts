@@ -1,12 +1,12 @@
-import type { BrokerConfig } from '../config/broker-config.js';
-import type { EmitEvent } from './broker-event.js';
-import type { GroupCoordinator } from './group-coordinator.js';
-import type { MemoryBudget } from './memory.js';
-import type { OffsetStore } from './offset-store.js';
-import type { Outages } from './outages.js';
-import type { ReplyQueue } from './replies.js';
-import type { Topics } from './topics.js';
-import type { TransactionCoordinator } from './transactions/transaction-coordinator.js';
+import type { BrokerConfig } from '../config/broker-config.ts';
+import type { EmitEvent } from './broker-event.ts';
+import type { GroupCoordinator } from './group-coordinator.ts';
+import type { MemoryBudget } from './memory.ts';
+import type { OffsetStore } from './offset-store.ts';
+import type { Outages } from './outages.ts';
+import type { ReplyQueue } from './replies.ts';
+import type { Topics } from './topics.ts';
+import type { TransactionCoordinator } from './transactions/transaction-coordinator.ts';
 
 /** The state that request handlers operate on. */
 export interface BrokerState {

@@ -1,37 +1,37 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { earliest, type Instant } from '../../../common/base/time.js';
-import { extractEventId } from '../../../common/model/event-id.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { earliest, type Instant } from '../../../common/base/time.ts';
+import { extractEventId } from '../../../common/model/event-id.ts';
 import {
   type BrokerOverrides,
   brokerSettings,
   inheritedTopicSettings,
   type TopicOverrides,
-} from '../config/broker-config.js';
-import { configure } from '../config/settings.js';
-import { declaredSetup } from '../config/topic-setup.js';
-import type { Api, Endpoint, Request, Respond } from '../protocol/api.js';
-import type { RecordBatch } from '../protocol/record-batch.js';
-import type { BrokerEvent, EmitEvent, GroupView, ReplicationView } from './broker-event.js';
-import type { BrokerState } from './broker-state.js';
-import type { CommittedOffset } from './committed-offset.js';
-import { createCleanerCheck } from './compaction/cleaner.js';
-import { type FingerprintScope, fingerprintBroker } from './fingerprint.js';
-import type { AwaitedMember } from './group.js';
-import { GroupCoordinator } from './group-coordinator.js';
-import { MemoryBudget, memoryOfState, memoryOfTransactions } from './memory.js';
-import { OffsetStore } from './offset-store.js';
-import { type EventIdReader, Outages } from './outages.js';
-import type { PartitionLog } from './partition-log.js';
-import type { PeriodicCheck } from './periodic-check.js';
-import { syncErrorReply } from './rebalancer.js';
-import type { NodeState } from './replicas/replica-set.js';
-import { changeReplicas, createLagCheck } from './replicas/replication.js';
-import { ReplyQueue } from './replies.js';
-import { handlers } from './requests/handlers.js';
-import { createRetentionChecks } from './retention.js';
-import { Topics } from './topics.js';
-import { createTransactionChecks } from './transactions/timeouts.js';
-import { TransactionCoordinator } from './transactions/transaction-coordinator.js';
+} from '../config/broker-config.ts';
+import { configure } from '../config/settings.ts';
+import { declaredSetup } from '../config/topic-setup.ts';
+import type { Api, Endpoint, Request, Respond } from '../protocol/api.ts';
+import type { RecordBatch } from '../protocol/record-batch.ts';
+import type { BrokerEvent, EmitEvent, GroupView, ReplicationView } from './broker-event.ts';
+import type { BrokerState } from './broker-state.ts';
+import type { CommittedOffset } from './committed-offset.ts';
+import { createCleanerCheck } from './compaction/cleaner.ts';
+import { type FingerprintScope, fingerprintBroker } from './fingerprint.ts';
+import type { AwaitedMember } from './group.ts';
+import { GroupCoordinator } from './group-coordinator.ts';
+import { MemoryBudget, memoryOfState, memoryOfTransactions } from './memory.ts';
+import { OffsetStore } from './offset-store.ts';
+import { type EventIdReader, Outages } from './outages.ts';
+import type { PartitionLog } from './partition-log.ts';
+import type { PeriodicCheck } from './periodic-check.ts';
+import { syncErrorReply } from './rebalancer.ts';
+import type { NodeState } from './replicas/replica-set.ts';
+import { changeReplicas, createLagCheck } from './replicas/replication.ts';
+import { ReplyQueue } from './replies.ts';
+import { handlers } from './requests/handlers.ts';
+import { createRetentionChecks } from './retention.ts';
+import { Topics } from './topics.ts';
+import { createTransactionChecks } from './transactions/timeouts.ts';
+import { TransactionCoordinator } from './transactions/transaction-coordinator.ts';
 
 /**
  * The simulated broker. Clients use only `handle`; the other methods are for setup, fault injection and inspection. It

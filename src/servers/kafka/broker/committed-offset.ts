@@ -1,4 +1,4 @@
-import type { Instant } from '../../../common/base/time.js';
+import type { Instant } from '../../../common/base/time.ts';
 
 export interface CommittedOffset {
   readonly topic: string;

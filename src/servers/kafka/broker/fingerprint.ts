@@ -1,10 +1,10 @@
-import type { RecordBatch } from '../protocol/record-batch.js';
-import { bytesToHex, bytesToText } from '../protocol/record-text.js';
-import type { BrokerState } from './broker-state.js';
-import type { Group } from './group.js';
-import type { PartitionLog } from './partition-log.js';
-import type { ReplicaSet } from './replicas/replica-set.js';
-import type { TransactionMetadata } from './transactions/transaction-metadata.js';
+import type { RecordBatch } from '../protocol/record-batch.ts';
+import { bytesToHex, bytesToText } from '../protocol/record-text.ts';
+import type { BrokerState } from './broker-state.ts';
+import type { Group } from './group.ts';
+import type { PartitionLog } from './partition-log.ts';
+import type { ReplicaSet } from './replicas/replica-set.ts';
+import type { TransactionMetadata } from './transactions/transaction-metadata.ts';
 
 /** Optional parts of the fingerprint that matter only in some runs. Including one makes more states distinct. */
 export interface FingerprintScope {

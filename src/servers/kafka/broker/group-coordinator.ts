@@ -1,9 +1,9 @@
-import { earliest, type Instant } from '../../../common/base/time.js';
-import type { BrokerConfig } from '../config/broker-config.js';
-import type { EmitEvent } from './broker-event.js';
-import { Group, sessionDeadline } from './group.js';
-import { Rebalancer } from './rebalancer.js';
-import type { ReplyQueue } from './replies.js';
+import { earliest, type Instant } from '../../../common/base/time.ts';
+import type { BrokerConfig } from '../config/broker-config.ts';
+import type { EmitEvent } from './broker-event.ts';
+import { Group, sessionDeadline } from './group.ts';
+import { Rebalancer } from './rebalancer.ts';
+import type { ReplyQueue } from './replies.ts';
 
 const maxMemberIdPrefixLength = 10_000;
 

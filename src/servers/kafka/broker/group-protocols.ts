@@ -1,8 +1,8 @@
 // How the members of a group agree on a protocol (rule G6).
 
-import { consumerProtocolType, decodeSubscribedTopics } from '../protocol/consumer-protocol.js';
-import type { GroupProtocol, JoinGroupRequest } from '../protocol/join-group.js';
-import { type Group, type Member, noBytes } from './group.js';
+import { consumerProtocolType, decodeSubscribedTopics } from '../protocol/consumer-protocol.ts';
+import type { GroupProtocol, JoinGroupRequest } from '../protocol/join-group.ts';
+import { type Group, type Member, noBytes } from './group.ts';
 
 /** Whether the client shares a protocol with all members (`ClassicGroup.supportsProtocols`). */
 export function supportsProtocols(group: Group | undefined, { protocolType, protocols }: JoinGroupRequest): boolean {

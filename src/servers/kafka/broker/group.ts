@@ -1,10 +1,10 @@
-import { earliest, type Instant } from '../../../common/base/time.js';
-import type { BrokerErrorName } from '../errors.js';
-import type { Respond } from '../protocol/api.js';
-import type { HeartbeatRequest, MemberIdentity } from '../protocol/heartbeat.js';
-import type { HeartbeatSchedule } from '../protocol/implied-heartbeats.js';
-import type { GroupProtocol } from '../protocol/join-group.js';
-import type { GroupState, GroupView } from './broker-event.js';
+import { earliest, type Instant } from '../../../common/base/time.ts';
+import type { BrokerErrorName } from '../errors.ts';
+import type { Respond } from '../protocol/api.ts';
+import type { HeartbeatRequest, MemberIdentity } from '../protocol/heartbeat.ts';
+import type { HeartbeatSchedule } from '../protocol/implied-heartbeats.ts';
+import type { GroupProtocol } from '../protocol/join-group.ts';
+import type { GroupState, GroupView } from './broker-event.ts';
 
 export const noBytes: Uint8Array = new Uint8Array();
 

@@ -1,5 +1,5 @@
-import type { BrokerErrorName } from '../errors.js';
-import type { EpochEnd } from '../protocol/offset-for-leader-epoch.js';
+import type { BrokerErrorName } from '../errors.ts';
+import type { EpochEnd } from '../protocol/offset-for-leader-epoch.ts';
 
 export const unknownEpoch: EpochEnd = { leaderEpoch: -1, endOffset: -1 };
 

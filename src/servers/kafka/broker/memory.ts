@@ -1,11 +1,11 @@
-import type { TopicSetup } from '../config/topic-setup.js';
-import { batchBytes } from '../protocol/batch-size.js';
-import type { GroupProtocol } from '../protocol/join-group.js';
-import type { Group } from './group.js';
-import type { OffsetStore } from './offset-store.js';
-import type { PartitionLog } from './partition-log.js';
-import type { Topic } from './topics.js';
-import type { TransactionMetadata } from './transactions/transaction-metadata.js';
+import type { TopicSetup } from '../config/topic-setup.ts';
+import { batchBytes } from '../protocol/batch-size.ts';
+import type { GroupProtocol } from '../protocol/join-group.ts';
+import type { Group } from './group.ts';
+import type { OffsetStore } from './offset-store.ts';
+import type { PartitionLog } from './partition-log.ts';
+import type { Topic } from './topics.ts';
+import type { TransactionMetadata } from './transactions/transaction-metadata.ts';
 
 /** The memory overhead of each object in 64-bit V8, excluding its payload and names, rounded up. */
 export const overhead = {

@@ -1,7 +1,7 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { CommittedOffset } from './committed-offset.js';
-import type { Group } from './group.js';
-import { PendingOffsets } from './transactions/pending-offsets.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { CommittedOffset } from './committed-offset.ts';
+import type { Group } from './group.ts';
+import { PendingOffsets } from './transactions/pending-offsets.ts';
 
 /** The clients that keep a group's offsets from expiring, although they are not members. */
 export interface OffsetKeepers {

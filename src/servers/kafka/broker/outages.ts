@@ -1,8 +1,8 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { LogRecord } from '../../../common/model/record.js';
-import type { InjectedErrorOf } from '../errors.js';
-import type { RecordBatch } from '../protocol/record-batch.js';
-import { toLogRecord } from '../protocol/record-text.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { LogRecord } from '../../../common/model/record.ts';
+import type { InjectedErrorOf } from '../errors.ts';
+import type { RecordBatch } from '../protocol/record-batch.ts';
+import { toLogRecord } from '../protocol/record-text.ts';
 
 /** Selects either the records with one event id or all records for one topic. The other field is null. */
 interface OutageTarget {

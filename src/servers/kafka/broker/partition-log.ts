@@ -1,15 +1,15 @@
-import type { Instant } from '../../../common/base/time.js';
-import { type TopicConfig, topicSettings } from '../config/broker-config.js';
-import { configure } from '../config/settings.js';
-import { KafkaRejection } from '../errors.js';
-import { lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
-import { type BatchEntry, BatchLog, type OffsetAndTimestamp, type StoredBatch } from './batch-log.js';
-import type { TransactionName } from './broker-event.js';
-import { LeaderEpochs } from './leader-epochs.js';
-import { type BatchMetadata, ProducerState } from './producer-state.js';
-import type { ReplicaSet } from './replicas/replica-set.js';
-import { type RetentionCause, type Segment, Segments } from './segments.js';
-import { TransactionIndex } from './transactions/transaction-index.js';
+import type { Instant } from '../../../common/base/time.ts';
+import { type TopicConfig, topicSettings } from '../config/broker-config.ts';
+import { configure } from '../config/settings.ts';
+import { KafkaRejection } from '../errors.ts';
+import { lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.ts';
+import { type BatchEntry, BatchLog, type OffsetAndTimestamp, type StoredBatch } from './batch-log.ts';
+import type { TransactionName } from './broker-event.ts';
+import { LeaderEpochs } from './leader-epochs.ts';
+import { type BatchMetadata, ProducerState } from './producer-state.ts';
+import type { ReplicaSet } from './replicas/replica-set.ts';
+import { type RetentionCause, type Segment, Segments } from './segments.ts';
+import { TransactionIndex } from './transactions/transaction-index.ts';
 
 export interface AppendResult extends BatchMetadata {
   /** The stored batch. Null for a retry, which gets the offsets of the original (rule P5). */

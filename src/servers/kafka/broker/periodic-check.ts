@@ -1,4 +1,4 @@
-import type { Instant } from '../../../common/base/time.js';
+import type { Instant } from '../../../common/base/time.ts';
 
 /** A check that Kafka runs at a fixed interval after startup. It needs a tick only when it has work to do. */
 export class PeriodicCheck {

@@ -1,6 +1,6 @@
-import type { Instant } from '../../../common/base/time.js';
-import { KafkaRejection } from '../errors.js';
-import { isControl, lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
+import type { Instant } from '../../../common/base/time.ts';
+import { KafkaRejection } from '../errors.ts';
+import { isControl, lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.ts';
 
 /** The batch metadata that a partition keeps even after the batch is deleted. */
 export interface BatchMetadata {

@@ -1,12 +1,12 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { BrokerConfig } from '../config/broker-config.js';
-import type { ErrorCode } from '../errors.js';
-import type { JoinGroupReply } from '../protocol/join-group.js';
-import type { SyncGroupReply } from '../protocol/sync-group.js';
-import type { EmitEvent, GroupState, RemovalCause } from './broker-event.js';
-import { type Group, type Member, noBytes, sessionDeadline } from './group.js';
-import { areEqualProtocols, computeSubscribedTopics, metadataOf, selectProtocol } from './group-protocols.js';
-import type { ReplyQueue } from './replies.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { BrokerConfig } from '../config/broker-config.ts';
+import type { ErrorCode } from '../errors.ts';
+import type { JoinGroupReply } from '../protocol/join-group.ts';
+import type { SyncGroupReply } from '../protocol/sync-group.ts';
+import type { EmitEvent, GroupState, RemovalCause } from './broker-event.ts';
+import { type Group, type Member, noBytes, sessionDeadline } from './group.ts';
+import { areEqualProtocols, computeSubscribedTopics, metadataOf, selectProtocol } from './group-protocols.ts';
+import type { ReplyQueue } from './replies.ts';
 
 /**
  * The state machine that takes a group to its next generation (`GroupMetadataManager`, classic protocol). In the join

@@ -1,5 +1,5 @@
-import { earliest, type Instant } from '../../../common/base/time.js';
-import type { PartitionLog } from './partition-log.js';
+import { earliest, type Instant } from '../../../common/base/time.ts';
+import type { PartitionLog } from './partition-log.ts';
 
 /** A Fetch that waits for records, or a Produce that waits for the follower. Kafka calls it a delayed operation. */
 interface DelayedOperation {

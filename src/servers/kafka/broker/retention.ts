@@ -1,11 +1,11 @@
 // The periodic checks that delete old segments (rule R1) and unused offsets (rule C14).
 
-import { earliest, type Instant } from '../../../common/base/time.js';
-import type { BrokerState } from './broker-state.js';
-import type { CommittedOffset } from './committed-offset.js';
-import type { Group } from './group.js';
-import { unusedSince } from './offset-store.js';
-import { PeriodicCheck } from './periodic-check.js';
+import { earliest, type Instant } from '../../../common/base/time.ts';
+import type { BrokerState } from './broker-state.ts';
+import type { CommittedOffset } from './committed-offset.ts';
+import type { Group } from './group.ts';
+import { unusedSince } from './offset-store.ts';
+import { PeriodicCheck } from './periodic-check.ts';
 
 export function createRetentionChecks(state: BrokerState, startedAt: Instant): PeriodicCheck[] {
   const { config, topics } = state;

@@ -1,5 +1,5 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { TopicConfig } from '../config/broker-config.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { TopicConfig } from '../config/broker-config.ts';
 
 /** One file of a partition's log. Retention deletes whole segments (rule R1). */
 export interface Segment {

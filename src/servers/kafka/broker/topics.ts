@@ -1,8 +1,8 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { TopicOverrides } from '../config/broker-config.js';
-import type { TopicSetup } from '../config/topic-setup.js';
-import { PartitionLog } from './partition-log.js';
-import { type NodeState, ReplicaSet } from './replicas/replica-set.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { TopicOverrides } from '../config/broker-config.ts';
+import type { TopicSetup } from '../config/topic-setup.ts';
+import { PartitionLog } from './partition-log.ts';
+import { type NodeState, ReplicaSet } from './replicas/replica-set.ts';
 
 export interface Topic {
   readonly name: string;

@@ -1,8 +1,8 @@
-import type { Instant } from '../../../common/base/time.js';
-import { KafkaRejection } from '../errors.js';
-import { noMember } from '../protocol/heartbeat.js';
-import { BrokerLink, type ClientNetwork, singleEntry } from './broker-link.js';
-import { sendOffsetCommit } from './offset-commit.js';
+import type { Instant } from '../../../common/base/time.ts';
+import { KafkaRejection } from '../errors.ts';
+import { noMember } from '../protocol/heartbeat.ts';
+import { BrokerLink, type ClientNetwork, singleEntry } from './broker-link.ts';
+import { sendOffsetCommit } from './offset-commit.ts';
 
 /** The simulated `AdminClient`. Each method throws the broker's error as a `KafkaRejection`. */
 export class Admin {

@@ -1,6 +1,6 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { Api, Body, Endpoint, Reply, Respond } from '../protocol/api.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Api, Body, Endpoint, Reply, Respond } from '../protocol/api.ts';
 
 /** A client with a background thread. */
 export interface BackgroundClient {

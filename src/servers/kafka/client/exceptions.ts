@@ -1,4 +1,4 @@
-import { type BrokerErrorName, exceptionOf, type InjectedErrorOf } from '../errors.js';
+import { type BrokerErrorName, exceptionOf, type InjectedErrorOf } from '../errors.ts';
 
 /** Needs an entry for every injectable error of the operation. Other broker errors are optional. */
 type ByError<Operation extends 'commit-offset' | 'fetch' | 'join' | 'leave' | 'produce', Reaction> = Readonly<

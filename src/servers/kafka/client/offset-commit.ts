@@ -1,8 +1,8 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { ErrorCode } from '../errors.js';
-import type { MemberIdentity } from '../protocol/heartbeat.js';
-import { type BrokerLink, singleEntry } from './broker-link.js';
-import type { TopicPartition } from './topic-partition.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { ErrorCode } from '../errors.ts';
+import type { MemberIdentity } from '../protocol/heartbeat.ts';
+import { type BrokerLink, singleEntry } from './broker-link.ts';
+import type { TopicPartition } from './topic-partition.ts';
 
 /** A commit of one offset. */
 export interface SentCommit extends TopicPartition {

@@ -1,6 +1,6 @@
-import type { Instant } from '../../../common/base/time.js';
-import { KafkaRejection } from '../errors.js';
-import { type BrokerLink, singleEntry } from './broker-link.js';
+import type { Instant } from '../../../common/base/time.ts';
+import { KafkaRejection } from '../errors.ts';
+import { type BrokerLink, singleEntry } from './broker-link.ts';
 
 /** Fetches the topic's partition count from the broker. Returns 0 if the topic does not exist. */
 function fetchPartitionCount(link: BrokerLink, name: string): number {

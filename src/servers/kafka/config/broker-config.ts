@@ -1,5 +1,5 @@
-import { limits } from '../../../common/base/limits.js';
-import type { Overrides, ResolvedConfig, Settings, SettingTable } from './settings.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Overrides, ResolvedConfig, Settings, SettingTable } from './settings.ts';
 
 const day = 86_400_000;
 const unlimited = Number.MAX_SAFE_INTEGER;

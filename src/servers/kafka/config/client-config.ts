@@ -1,9 +1,9 @@
-import { limits } from '../../../common/base/limits.js';
-import type { SettingConflict } from '../../../common/model/kafka-setting.js';
-import { ASSIGNOR_NAMES } from '../consumer/assignors/names.js';
-import { KafkaRejection } from '../errors.js';
-import { PARTITIONERS } from '../producer/partitioner.js';
-import { configure, type Overrides, type ResolvedConfig, type Settings, type SettingTable } from './settings.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { SettingConflict } from '../../../common/model/kafka-setting.ts';
+import { ASSIGNOR_NAMES } from '../consumer/assignors/names.ts';
+import { KafkaRejection } from '../errors.ts';
+import { PARTITIONERS } from '../producer/partitioner.ts';
+import { configure, type Overrides, type ResolvedConfig, type Settings, type SettingTable } from './settings.ts';
 
 const maxInt32 = 2 ** 31 - 1;
 const maxIdempotentInFlight = 5;

@@ -1,5 +1,5 @@
-import type { NotSimulatedReason, SettingNeed, SettingTrigger } from '../../../common/model/kafka-setting.js';
-import { KafkaRejection } from '../errors.js';
+import type { NotSimulatedReason, SettingNeed, SettingTrigger } from '../../../common/model/kafka-setting.ts';
+import { KafkaRejection } from '../errors.ts';
 
 export type Setting = SettingValues & SettingEffect;
 

@@ -1,10 +1,10 @@
 // Topic settings as real clients set and read them: all of Kafka's settings, as strings (rule T2).
 
-import { KafkaRejection } from '../errors.js';
-import { type ConfigSynonym, configSources, configTypes, type DescribedSetting } from '../protocol/describe-configs.js';
-import { type TopicConfig, type TopicOverrides, topicSettings } from './broker-config.js';
-import { brokerNames, optionalBrokerNames } from './broker-names.js';
-import { configure } from './settings.js';
+import { KafkaRejection } from '../errors.ts';
+import { type ConfigSynonym, configSources, configTypes, type DescribedSetting } from '../protocol/describe-configs.ts';
+import { type TopicConfig, type TopicOverrides, topicSettings } from './broker-config.ts';
+import { brokerNames, optionalBrokerNames } from './broker-names.ts';
+import { configure } from './settings.ts';
 
 export interface TopicSetup {
   /** The settings that were set explicitly. */

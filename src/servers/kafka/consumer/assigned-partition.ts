@@ -1,11 +1,11 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { LogRecord } from '../../../common/model/record.js';
-import { partitionName, type TopicPartition } from '../client/topic-partition.js';
-import { KafkaRejection } from '../errors.js';
-import { specialTimestamps } from '../protocol/list-offsets.js';
-import type { ConsumerEvent, PositionCause } from './consumer-event.js';
-import type { Fetcher, FetchResult, Position } from './fetcher.js';
-import type { ParsedReset } from './offset-reset.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { LogRecord } from '../../../common/model/record.ts';
+import { partitionName, type TopicPartition } from '../client/topic-partition.ts';
+import { KafkaRejection } from '../errors.ts';
+import { specialTimestamps } from '../protocol/list-offsets.ts';
+import type { ConsumerEvent, PositionCause } from './consumer-event.ts';
+import type { Fetcher, FetchResult, Position } from './fetcher.ts';
+import type { ParsedReset } from './offset-reset.ts';
 
 /** `request.timeout.ms`: how long the client waits before it retries an offset lookup that found nothing. */
 const requestTimeout = 30_000;

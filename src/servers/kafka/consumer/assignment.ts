@@ -1,14 +1,14 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { earliest, type Instant } from '../../../common/base/time.js';
-import type { PartitionOffset } from '../../../common/model/record.js';
-import { requireTopic, TopicMetadata } from '../client/topic-metadata.js';
-import { partitionName, partitionNumbers, type TopicPartition } from '../client/topic-partition.js';
-import { KafkaRejection } from '../errors.js';
-import { specialTimestamps } from '../protocol/list-offsets.js';
-import { AssignedPartition } from './assigned-partition.js';
-import type { ConsumerEvent } from './consumer-event.js';
-import type { Fetcher } from './fetcher.js';
-import type { ParsedReset } from './offset-reset.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { earliest, type Instant } from '../../../common/base/time.ts';
+import type { PartitionOffset } from '../../../common/model/record.ts';
+import { requireTopic, TopicMetadata } from '../client/topic-metadata.ts';
+import { partitionName, partitionNumbers, type TopicPartition } from '../client/topic-partition.ts';
+import { KafkaRejection } from '../errors.ts';
+import { specialTimestamps } from '../protocol/list-offsets.ts';
+import { AssignedPartition } from './assigned-partition.ts';
+import type { ConsumerEvent } from './consumer-event.ts';
+import type { Fetcher } from './fetcher.ts';
+import type { ParsedReset } from './offset-reset.ts';
 
 /**
  * The partitions that a consumer believes it owns. A revoked partition loses its position and paused state (rule G13).

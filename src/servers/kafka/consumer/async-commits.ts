@@ -1,7 +1,7 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { SentCommit } from '../client/offset-commit.js';
-import { KafkaRejection } from '../errors.js';
-import type { ConsumerEvent } from './consumer-event.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { SentCommit } from '../client/offset-commit.ts';
+import { KafkaRejection } from '../errors.ts';
+import type { ConsumerEvent } from './consumer-event.ts';
 
 /** A consumer's asynchronous commits in flight. They reach the broker in call order (rule C10). */
 export class AsyncCommits {

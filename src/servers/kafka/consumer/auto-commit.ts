@@ -1,7 +1,7 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { TopicPartition } from '../client/topic-partition.js';
-import type { ConsumerConfig } from '../config/client-config.js';
-import type { Position } from './fetcher.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { TopicPartition } from '../client/topic-partition.ts';
+import type { ConsumerConfig } from '../config/client-config.ts';
+import type { Position } from './fetcher.ts';
 
 type PositionToCommit = TopicPartition & Position;
 

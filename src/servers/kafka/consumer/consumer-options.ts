@@ -1,6 +1,6 @@
-import type { ResetPolicy } from '../../../common/model/names.js';
-import type { TopicPartition } from '../client/topic-partition.js';
-import type { ConsumerOverrides } from '../config/client-config.js';
+import type { ResetPolicy } from '../../../common/model/names.ts';
+import type { TopicPartition } from '../client/topic-partition.ts';
+import type { ConsumerOverrides } from '../config/client-config.ts';
 
 export interface ConsumerOptions {
   readonly group: string;

@@ -1,18 +1,18 @@
-import { earliest, type Instant } from '../../../common/base/time.js';
-import type { LogRecord, PartitionOffset } from '../../../common/model/record.js';
-import type { BackgroundClient, ClientNetwork } from '../client/broker-link.js';
-import { commitException } from '../client/exceptions.js';
-import { type GroupMetadata, type SentCommit, sendOffsetCommit } from '../client/offset-commit.js';
-import { requireTopic } from '../client/topic-metadata.js';
-import { KafkaRejection } from '../errors.js';
-import { noMember } from '../protocol/heartbeat.js';
-import { AsyncCommits } from './async-commits.js';
-import { AutoCommit } from './auto-commit.js';
-import type { ConsumerOptions } from './consumer-options.js';
-import { ImpliedMembership } from './implied-membership.js';
-import { Membership } from './membership.js';
-import { RebalanceListener } from './rebalance-listener.js';
-import { RecordReader } from './record-reader.js';
+import { earliest, type Instant } from '../../../common/base/time.ts';
+import type { LogRecord, PartitionOffset } from '../../../common/model/record.ts';
+import type { BackgroundClient, ClientNetwork } from '../client/broker-link.ts';
+import { commitException } from '../client/exceptions.ts';
+import { type GroupMetadata, type SentCommit, sendOffsetCommit } from '../client/offset-commit.ts';
+import { requireTopic } from '../client/topic-metadata.ts';
+import { KafkaRejection } from '../errors.ts';
+import { noMember } from '../protocol/heartbeat.ts';
+import { AsyncCommits } from './async-commits.ts';
+import { AutoCommit } from './auto-commit.ts';
+import type { ConsumerOptions } from './consumer-options.ts';
+import { ImpliedMembership } from './implied-membership.ts';
+import { Membership } from './membership.ts';
+import { RebalanceListener } from './rebalance-listener.ts';
+import { RecordReader } from './record-reader.ts';
 
 /**
  * The simulated `KafkaConsumer`. Java's `poll()` is split up: `poll` does the housekeeping, `readyPartitions` finds

@@ -1,13 +1,13 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { LogRecord } from '../../../common/model/record.js';
-import { type BrokerLink, singleEntry } from '../client/broker-link.js';
-import { KafkaRejection } from '../errors.js';
-import { batchHeaderBytes } from '../protocol/batch-size.js';
-import { type FetchedPartition, isolationLevels } from '../protocol/fetch.js';
-import { specialTimestamps } from '../protocol/list-offsets.js';
-import type { EpochEnd } from '../protocol/offset-for-leader-epoch.js';
-import { lastOffsetOf, type RecordBatch } from '../protocol/record-batch.js';
-import { toLogRecord } from '../protocol/record-text.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { LogRecord } from '../../../common/model/record.ts';
+import { type BrokerLink, singleEntry } from '../client/broker-link.ts';
+import { KafkaRejection } from '../errors.ts';
+import { batchHeaderBytes } from '../protocol/batch-size.ts';
+import { type FetchedPartition, isolationLevels } from '../protocol/fetch.ts';
+import { specialTimestamps } from '../protocol/list-offsets.ts';
+import type { EpochEnd } from '../protocol/offset-for-leader-epoch.ts';
+import { lastOffsetOf, type RecordBatch } from '../protocol/record-batch.ts';
+import { toLogRecord } from '../protocol/record-text.ts';
 
 /** The next offset to read, and the leader epoch of the batch before it; -1 if the client has not seen that batch. */
 export interface Position {

@@ -1,16 +1,16 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { BrokerLink } from '../client/broker-link.js';
-import type { TopicPartition } from '../client/topic-partition.js';
-import type { ConsumerConfig } from '../config/client-config.js';
-import type { ErrorCode } from '../errors.js';
-import type { Respond } from '../protocol/api.js';
-import { consumerProtocolType } from '../protocol/consumer-protocol.js';
-import type { MemberIdentity } from '../protocol/heartbeat.js';
-import type { HeartbeatSchedule } from '../protocol/implied-heartbeats.js';
-import type { JoinGroupReply } from '../protocol/join-group.js';
-import type { Claim } from './assignors/assignor.js';
-import { assignGroup, encodeMemberMetadata, noClaim } from './assignors/group-assignment.js';
-import { type AssignorName, parseAssignors } from './assignors/names.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { BrokerLink } from '../client/broker-link.ts';
+import type { TopicPartition } from '../client/topic-partition.ts';
+import type { ConsumerConfig } from '../config/client-config.ts';
+import type { ErrorCode } from '../errors.ts';
+import type { Respond } from '../protocol/api.ts';
+import { consumerProtocolType } from '../protocol/consumer-protocol.ts';
+import type { MemberIdentity } from '../protocol/heartbeat.ts';
+import type { HeartbeatSchedule } from '../protocol/implied-heartbeats.ts';
+import type { JoinGroupReply } from '../protocol/join-group.ts';
+import type { Claim } from './assignors/assignor.ts';
+import { assignGroup, encodeMemberMetadata, noClaim } from './assignors/group-assignment.ts';
+import { type AssignorName, parseAssignors } from './assignors/names.ts';
 
 export interface MembershipOptions {
   readonly group: string;

@@ -1,5 +1,5 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { GroupRequests } from './group-requests.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { GroupRequests } from './group-requests.ts';
 
 /** A member's background thread: when its heartbeats are due, and whether it runs at all. */
 export class HeartbeatThread {

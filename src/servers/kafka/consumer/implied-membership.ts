@@ -1,7 +1,7 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { ConsumerConfig } from '../config/client-config.js';
-import { checkCanCommit } from './membership-state.js';
-import type { RebalanceListener } from './rebalance-listener.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { ConsumerConfig } from '../config/client-config.ts';
+import { checkCanCommit } from './membership-state.ts';
+import type { RebalanceListener } from './rebalance-listener.ts';
 
 /**
  * The only member of a group, without the group protocol. It has every partition and joins in no time, but loses its

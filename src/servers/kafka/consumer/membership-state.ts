@@ -1,4 +1,4 @@
-import { KafkaRejection } from '../errors.js';
+import { KafkaRejection } from '../errors.ts';
 
 /** Corresponds to `AbstractCoordinator.MemberState`. */
 export type MembershipState = 'unjoined' | 'joining' | 'syncing' | 'stable';

@@ -1,17 +1,17 @@
-import { earliest, type Instant } from '../../../common/base/time.js';
-import type { BrokerLink } from '../client/broker-link.js';
-import { SubscribedTopics } from '../client/topic-metadata.js';
-import { type ErrorCode, KafkaRejection } from '../errors.js';
-import { decodeAssignment } from '../protocol/consumer-protocol.js';
-import type { MemberIdentity } from '../protocol/heartbeat.js';
-import type { JoinGroupReply } from '../protocol/join-group.js';
-import type { SyncGroupReply } from '../protocol/sync-group.js';
-import { isCooperative } from './assignors/names.js';
-import { GroupRequests, type MembershipOptions } from './group-requests.js';
-import { HeartbeatThread } from './heartbeat-thread.js';
-import { checkCanCommit, type MembershipState } from './membership-state.js';
-import { PendingReply } from './pending-reply.js';
-import type { RebalanceListener } from './rebalance-listener.js';
+import { earliest, type Instant } from '../../../common/base/time.ts';
+import type { BrokerLink } from '../client/broker-link.ts';
+import { SubscribedTopics } from '../client/topic-metadata.ts';
+import { type ErrorCode, KafkaRejection } from '../errors.ts';
+import { decodeAssignment } from '../protocol/consumer-protocol.ts';
+import type { MemberIdentity } from '../protocol/heartbeat.ts';
+import type { JoinGroupReply } from '../protocol/join-group.ts';
+import type { SyncGroupReply } from '../protocol/sync-group.ts';
+import { isCooperative } from './assignors/names.ts';
+import { GroupRequests, type MembershipOptions } from './group-requests.ts';
+import { HeartbeatThread } from './heartbeat-thread.ts';
+import { checkCanCommit, type MembershipState } from './membership-state.ts';
+import { PendingReply } from './pending-reply.ts';
+import type { RebalanceListener } from './rebalance-listener.ts';
 
 /**
  * The client side of the classic group protocol (`AbstractCoordinator`). A background thread sends heartbeats, but the

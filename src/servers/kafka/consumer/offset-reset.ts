@@ -1,6 +1,6 @@
-import { parseIsoDuration } from '../../../common/base/time.js';
-import type { RESET_POLICIES } from '../../../common/model/names.js';
-import { KafkaRejection } from '../errors.js';
+import { parseIsoDuration } from '../../../common/base/time.ts';
+import type { RESET_POLICIES } from '../../../common/model/names.ts';
+import { KafkaRejection } from '../errors.ts';
 
 /** A parsed `auto.offset.reset`. The duration is in milliseconds. */
 export type ParsedReset =

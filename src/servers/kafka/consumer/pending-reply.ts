@@ -1,4 +1,4 @@
-import type { Instant } from '../../../common/base/time.js';
+import type { Instant } from '../../../common/base/time.ts';
 
 type ReplyHandler<Reply> = (reply: Reply, now: Instant) => void;
 

@@ -1,7 +1,7 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { TopicPartition } from '../client/topic-partition.js';
-import type { Assignment } from './assignment.js';
-import type { AutoCommit } from './auto-commit.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { TopicPartition } from '../client/topic-partition.ts';
+import type { Assignment } from './assignment.ts';
+import type { AutoCommit } from './auto-commit.ts';
 
 /** Applies a rebalance to a consumer's partitions and offsets (`ConsumerCoordinator`). */
 export class RebalanceListener {

@@ -1,17 +1,17 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { LogRecord } from '../../../common/model/record.js';
-import { BrokerLink, type ClientNetwork, singleEntry } from '../client/broker-link.js';
-import { partitionNumbers, type TopicPartition } from '../client/topic-partition.js';
-import { type ConsumerConfig, configureConsumer } from '../config/client-config.js';
-import { KafkaRejection } from '../errors.js';
-import { isolationLevels } from '../protocol/fetch.js';
-import type { EmptyPartitionReason } from './assigned-partition.js';
-import { Assignment } from './assignment.js';
-import type { ConsumerEvent } from './consumer-event.js';
-import type { ConsumerOptions } from './consumer-options.js';
-import { Fetcher } from './fetcher.js';
-import { parseOffsetReset } from './offset-reset.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { LogRecord } from '../../../common/model/record.ts';
+import { BrokerLink, type ClientNetwork, singleEntry } from '../client/broker-link.ts';
+import { partitionNumbers, type TopicPartition } from '../client/topic-partition.ts';
+import { type ConsumerConfig, configureConsumer } from '../config/client-config.ts';
+import { KafkaRejection } from '../errors.ts';
+import { isolationLevels } from '../protocol/fetch.ts';
+import type { EmptyPartitionReason } from './assigned-partition.ts';
+import { Assignment } from './assignment.ts';
+import type { ConsumerEvent } from './consumer-event.ts';
+import type { ConsumerOptions } from './consumer-options.ts';
+import { Fetcher } from './fetcher.ts';
+import { parseOffsetReset } from './offset-reset.ts';
 
 /**
  * The part of `Consumer` that reads records from the assigned partitions. A `topic` parameter defaults to the

@@ -1,7 +1,7 @@
-import { seededRandom } from '../../../common/base/random.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { ProducerConfig } from '../config/client-config.js';
-import type { PartitionerName } from './partitioner.js';
+import { seededRandom } from '../../../common/base/random.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { ProducerConfig } from '../config/client-config.ts';
+import type { PartitionerName } from './partitioner.ts';
 
 /**
  * When each client library switches partitions for records without a usable key:

@@ -1,5 +1,5 @@
-import { fnv1a } from '../../../common/base/fnv.js';
-import { murmur2Partition } from './murmur2.js';
+import { fnv1a } from '../../../common/base/fnv.ts';
+import { murmur2Partition } from './murmur2.ts';
 
 /** The partitioners of the client libraries, named after their algorithm or their library (rule P2). */
 export const PARTITIONERS = ['murmur2', 'crc32', 'fnv-1a', 'kafkajs', 'round-robin'] as const;

@@ -1,20 +1,20 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { LogRecord, NewRecord } from '../../../common/model/record.js';
-import { BrokerLink, type ClientNetwork, singleEntry } from '../client/broker-link.js';
-import { isRetriedSend, produceException } from '../client/exceptions.js';
-import { TopicMetadata } from '../client/topic-metadata.js';
-import { partitionName } from '../client/topic-partition.js';
-import { configureProducer, type ProducerConfig, type ProducerOverrides } from '../config/client-config.js';
-import { injectedMessage, KafkaRejection } from '../errors.js';
-import { batchBytes } from '../protocol/batch-size.js';
-import type { ProducedPartition } from '../protocol/produce.js';
-import { type BatchIdentity, noProducer } from '../protocol/record-batch.js';
-import { createBatch } from '../protocol/record-text.js';
-import { KeylessPartitioner } from './keyless-partitioner.js';
-import { partitionOfKey } from './partitioner.js';
-import { Sequences } from './sequences.js';
-import { TransactionRecords } from './transaction-records.js';
-import { Transactions } from './transactions.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { LogRecord, NewRecord } from '../../../common/model/record.ts';
+import { BrokerLink, type ClientNetwork, singleEntry } from '../client/broker-link.ts';
+import { isRetriedSend, produceException } from '../client/exceptions.ts';
+import { TopicMetadata } from '../client/topic-metadata.ts';
+import { partitionName } from '../client/topic-partition.ts';
+import { configureProducer, type ProducerConfig, type ProducerOverrides } from '../config/client-config.ts';
+import { injectedMessage, KafkaRejection } from '../errors.ts';
+import { batchBytes } from '../protocol/batch-size.ts';
+import type { ProducedPartition } from '../protocol/produce.ts';
+import { type BatchIdentity, noProducer } from '../protocol/record-batch.ts';
+import { createBatch } from '../protocol/record-text.ts';
+import { KeylessPartitioner } from './keyless-partitioner.ts';
+import { partitionOfKey } from './partitioner.ts';
+import { Sequences } from './sequences.ts';
+import { TransactionRecords } from './transaction-records.ts';
+import { Transactions } from './transactions.ts';
 
 /** A record that the producer has accepted and given a partition. It may never reach the broker. */
 export interface EnqueuedRecord {

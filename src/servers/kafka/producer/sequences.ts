@@ -1,5 +1,5 @@
-import { partitionName, type TopicPartition } from '../client/topic-partition.js';
-import type { BatchIdentity } from '../protocol/record-batch.js';
+import { partitionName, type TopicPartition } from '../client/topic-partition.ts';
+import type { BatchIdentity } from '../protocol/record-batch.ts';
 
 export type ProducerIdentity = Omit<BatchIdentity, 'baseSequence'>;
 

@@ -1,7 +1,7 @@
 // How the Java client 4.4 reacts to the errors of a transaction, according to `TransactionManager` (rule X8).
 
-import { isRetriedSend } from '../client/exceptions.js';
-import { exceptionOf } from '../errors.js';
+import { isRetriedSend } from '../client/exceptions.ts';
+import { exceptionOf } from '../errors.ts';
 
 export type TransactionCallName = 'init-transactions' | 'send-offsets' | 'commit-transaction' | 'abort-transaction';
 

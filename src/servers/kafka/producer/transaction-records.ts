@@ -1,5 +1,5 @@
-import type { KafkaRejection } from '../errors.js';
-import type { BatchIdentity } from '../protocol/record-batch.js';
+import type { KafkaRejection } from '../errors.ts';
+import type { BatchIdentity } from '../protocol/record-batch.ts';
 
 interface Entry<Answer> {
   readonly identity: BatchIdentity;

@@ -1,16 +1,16 @@
-import type { Instant } from '../../../common/base/time.js';
-import { type BrokerLink, singleEntry } from '../client/broker-link.js';
-import type { GroupMetadata } from '../client/offset-commit.js';
-import type { TopicPartition } from '../client/topic-partition.js';
-import type { ProducerConfig } from '../config/client-config.js';
-import { type ErrorCode, KafkaRejection } from '../errors.js';
-import type { ProducerIdentity } from './sequences.js';
+import type { Instant } from '../../../common/base/time.ts';
+import { type BrokerLink, singleEntry } from '../client/broker-link.ts';
+import type { GroupMetadata } from '../client/offset-commit.ts';
+import type { TopicPartition } from '../client/topic-partition.ts';
+import type { ProducerConfig } from '../config/client-config.ts';
+import { type ErrorCode, KafkaRejection } from '../errors.ts';
+import type { ProducerIdentity } from './sequences.ts';
 import {
   classifyCallError,
   classifyRecordError,
   type TransactionCallName,
   type TransactionFailure,
-} from './transaction-errors.js';
+} from './transaction-errors.ts';
 
 interface SendOffsets {
   readonly name: 'send-offsets';

@@ -1,5 +1,5 @@
-import type { ErrorCode } from '../errors.js';
-import type { Resource } from './describe-configs.js';
+import type { ErrorCode } from '../errors.ts';
+import type { Resource } from './describe-configs.ts';
 
 export const configOperations = { set: 0, delete: 1, append: 2, subtract: 3 } as const;
 

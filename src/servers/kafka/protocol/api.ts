@@ -2,29 +2,29 @@
 // (`common/message/*.json`), in the layout of the newest version that names topics. Three things differ: an error code
 // is its name, or null for NONE; record batches are parsed; fields about nodes, racks and throttling are left out.
 
-import type { Instant } from '../../../common/base/time.js';
-import type { AlterConfigsReply, AlterConfigsRequest } from './alter-configs.js';
-import type { CreatePartitionsReply, CreatePartitionsRequest } from './create-partitions.js';
-import type { CreateTopicsReply, CreateTopicsRequest } from './create-topics.js';
-import type { DeleteGroupsReply, DeleteGroupsRequest } from './delete-groups.js';
-import type { DeleteRecordsReply, DeleteRecordsRequest } from './delete-records.js';
-import type { DeleteTopicsReply, DeleteTopicsRequest } from './delete-topics.js';
-import type { DescribeConfigsReply, DescribeConfigsRequest } from './describe-configs.js';
-import type { DescribeGroupsReply, DescribeGroupsRequest } from './describe-groups.js';
-import type { FetchReply, FetchRequest } from './fetch.js';
-import type { HeartbeatReply, HeartbeatRequest } from './heartbeat.js';
-import type { ImpliedHeartbeatsRequest } from './implied-heartbeats.js';
-import type { InitProducerIdReply, InitProducerIdRequest } from './init-producer-id.js';
-import type { JoinGroupReply, JoinGroupRequest } from './join-group.js';
-import type { LeaveGroupReply, LeaveGroupRequest } from './leave-group.js';
-import type { ListGroupsReply, ListGroupsRequest } from './list-groups.js';
-import type { ListOffsetsReply, ListOffsetsRequest } from './list-offsets.js';
-import type { MetadataReply, MetadataRequest } from './metadata.js';
-import type { OffsetCommitReply, OffsetCommitRequest } from './offset-commit.js';
-import type { OffsetFetchReply, OffsetFetchRequest } from './offset-fetch.js';
-import type { OffsetForLeaderEpochReply, OffsetForLeaderEpochRequest } from './offset-for-leader-epoch.js';
-import type { ProduceReply, ProduceRequest } from './produce.js';
-import type { SyncGroupReply, SyncGroupRequest } from './sync-group.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { AlterConfigsReply, AlterConfigsRequest } from './alter-configs.ts';
+import type { CreatePartitionsReply, CreatePartitionsRequest } from './create-partitions.ts';
+import type { CreateTopicsReply, CreateTopicsRequest } from './create-topics.ts';
+import type { DeleteGroupsReply, DeleteGroupsRequest } from './delete-groups.ts';
+import type { DeleteRecordsReply, DeleteRecordsRequest } from './delete-records.ts';
+import type { DeleteTopicsReply, DeleteTopicsRequest } from './delete-topics.ts';
+import type { DescribeConfigsReply, DescribeConfigsRequest } from './describe-configs.ts';
+import type { DescribeGroupsReply, DescribeGroupsRequest } from './describe-groups.ts';
+import type { FetchReply, FetchRequest } from './fetch.ts';
+import type { HeartbeatReply, HeartbeatRequest } from './heartbeat.ts';
+import type { ImpliedHeartbeatsRequest } from './implied-heartbeats.ts';
+import type { InitProducerIdReply, InitProducerIdRequest } from './init-producer-id.ts';
+import type { JoinGroupReply, JoinGroupRequest } from './join-group.ts';
+import type { LeaveGroupReply, LeaveGroupRequest } from './leave-group.ts';
+import type { ListGroupsReply, ListGroupsRequest } from './list-groups.ts';
+import type { ListOffsetsReply, ListOffsetsRequest } from './list-offsets.ts';
+import type { MetadataReply, MetadataRequest } from './metadata.ts';
+import type { OffsetCommitReply, OffsetCommitRequest } from './offset-commit.ts';
+import type { OffsetFetchReply, OffsetFetchRequest } from './offset-fetch.ts';
+import type { OffsetForLeaderEpochReply, OffsetForLeaderEpochRequest } from './offset-for-leader-epoch.ts';
+import type { ProduceReply, ProduceRequest } from './produce.ts';
+import type { SyncGroupReply, SyncGroupRequest } from './sync-group.ts';
 import type {
   AddOffsetsToTxnReply,
   AddOffsetsToTxnRequest,
@@ -34,7 +34,7 @@ import type {
   EndTxnRequest,
   TxnOffsetCommitReply,
   TxnOffsetCommitRequest,
-} from './transactions.js';
+} from './transactions.ts';
 
 interface Messages {
   AddOffsetsToTxn: { request: AddOffsetsToTxnRequest; reply: AddOffsetsToTxnReply };

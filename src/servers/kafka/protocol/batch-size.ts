@@ -1,5 +1,5 @@
-import { type BatchRecord, baseTimestampOf, type RecordBatch, toWireRecords } from './record-batch.js';
-import { textToBytes } from './record-text.js';
+import { type BatchRecord, baseTimestampOf, type RecordBatch, toWireRecords } from './record-batch.ts';
+import { textToBytes } from './record-text.ts';
 
 /** The header of a batch in message format v2 (`DefaultRecordBatch.RECORD_BATCH_OVERHEAD`). */
 export const batchHeaderBytes = 61;

@@ -2,7 +2,7 @@
 // `ConsumerProtocolAssignment`). Every version starts with the fields of version 0, so the decoders accept all
 // versions.
 
-import { bytesToText, textToBytes } from './record-text.js';
+import { bytesToText, textToBytes } from './record-text.ts';
 
 export const consumerProtocolType = 'consumer';
 

@@ -1,4 +1,4 @@
-import type { ErrorCode } from '../errors.js';
+import type { ErrorCode } from '../errors.ts';
 
 export interface CreatePartitionsRequest {
   /** `count` is the new total. `assignments` has an entry for each new partition. */

@@ -1,5 +1,5 @@
-import type { ErrorCode } from '../errors.js';
-import type { DescribedSetting } from './describe-configs.js';
+import type { ErrorCode } from '../errors.ts';
+import type { DescribedSetting } from './describe-configs.ts';
 
 export interface NewTopic {
   readonly name: string;

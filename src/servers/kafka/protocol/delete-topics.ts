@@ -1,4 +1,4 @@
-import type { ErrorCode } from '../errors.js';
+import type { ErrorCode } from '../errors.ts';
 
 /** A request gives either the name or the id. */
 interface TopicReference {

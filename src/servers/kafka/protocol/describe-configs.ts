@@ -1,4 +1,4 @@
-import type { ErrorCode } from '../errors.js';
+import type { ErrorCode } from '../errors.ts';
 
 export const resourceTypes = { topic: 2, broker: 4 } as const;
 export const configSources = { topic: 1, allBrokers: 3, brokerFile: 4, default: 5 } as const;

@@ -1,5 +1,5 @@
-import type { ErrorCode } from '../errors.js';
-import type { RecordBatch } from './record-batch.js';
+import type { ErrorCode } from '../errors.ts';
+import type { RecordBatch } from './record-batch.ts';
 
 /** The protocol codes for the isolation levels. */
 export const isolationLevels = { read_uncommitted: 0, read_committed: 1 } as const;

@@ -1,4 +1,4 @@
-import type { ErrorCode } from '../errors.js';
+import type { ErrorCode } from '../errors.ts';
 
 /** Identifies the sender of a group request. */
 export interface MemberIdentity {

@@ -1,5 +1,5 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { HeartbeatRequest } from './heartbeat.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { HeartbeatRequest } from './heartbeat.ts';
 
 /** One heartbeat at `since` and one after each further `interval` milliseconds. */
 export interface HeartbeatSchedule {

@@ -1,4 +1,4 @@
-import type { ErrorCode } from '../errors.js';
+import type { ErrorCode } from '../errors.ts';
 
 export interface InitProducerIdRequest {
   /** Null for a producer that is only idempotent. */

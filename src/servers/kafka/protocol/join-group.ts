@@ -1,4 +1,4 @@
-import type { ErrorCode } from '../errors.js';
+import type { ErrorCode } from '../errors.ts';
 
 /** For a consumer, an assignor and the subscription that it needs. */
 export interface GroupProtocol {

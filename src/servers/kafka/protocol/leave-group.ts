@@ -1,4 +1,4 @@
-import type { ErrorCode } from '../errors.js';
+import type { ErrorCode } from '../errors.ts';
 
 /** With a `groupInstanceId`, the member id may be empty. */
 interface LeavingMember {

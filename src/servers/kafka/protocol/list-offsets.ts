@@ -1,5 +1,5 @@
-import type { ErrorCode } from '../errors.js';
-import type { ByTopic } from './by-topic.js';
+import type { ErrorCode } from '../errors.ts';
+import type { ByTopic } from './by-topic.ts';
 
 /**
  * The values of `timestamp` that are not times. `max` asks for the record with the largest timestamp, and the last

@@ -1,4 +1,4 @@
-import type { ErrorCode } from '../errors.js';
+import type { ErrorCode } from '../errors.ts';
 
 export interface MetadataRequest {
   /** Null for all topics. */

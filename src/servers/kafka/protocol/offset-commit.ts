@@ -1,5 +1,5 @@
-import type { ErrorCode } from '../errors.js';
-import type { ByTopic } from './by-topic.js';
+import type { ErrorCode } from '../errors.ts';
+import type { ByTopic } from './by-topic.ts';
 
 export interface OffsetCommitRequest {
   readonly groupId: string;

@@ -1,5 +1,5 @@
-import type { ErrorCode } from '../errors.js';
-import type { ByTopic } from './by-topic.js';
+import type { ErrorCode } from '../errors.ts';
+import type { ByTopic } from './by-topic.ts';
 
 export interface OffsetFetchRequest {
   /** If set, a partition with an offset in an open transaction returns UNSTABLE_OFFSET_COMMIT. */

@@ -1,5 +1,5 @@
-import type { ErrorCode } from '../errors.js';
-import type { RecordBatch } from './record-batch.js';
+import type { ErrorCode } from '../errors.ts';
+import type { RecordBatch } from './record-batch.ts';
 
 export interface ProduceRequest {
   /** Needed if a batch is transactional. */

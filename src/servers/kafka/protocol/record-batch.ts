@@ -1,5 +1,5 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { TransactionOutcome } from './transactions.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { TransactionOutcome } from './transactions.ts';
 
 export interface BatchRecord {
   /** The record's offset minus the batch's `baseOffset`. */

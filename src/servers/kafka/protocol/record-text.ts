@@ -1,8 +1,8 @@
 // The broker stores bytes. Scenarios, programs and the trace use text.
 
-import type { Instant } from '../../../common/base/time.js';
-import type { LogRecord, NewRecord } from '../../../common/model/record.js';
-import { type BatchIdentity, type BatchRecord, noProducer, type RecordBatch } from './record-batch.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { LogRecord, NewRecord } from '../../../common/model/record.ts';
+import { type BatchIdentity, type BatchRecord, noProducer, type RecordBatch } from './record-batch.ts';
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });

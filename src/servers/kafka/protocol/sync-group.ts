@@ -1,5 +1,5 @@
-import type { ErrorCode } from '../errors.js';
-import type { MemberIdentity } from './heartbeat.js';
+import type { ErrorCode } from '../errors.ts';
+import type { MemberIdentity } from './heartbeat.ts';
 
 export interface SyncGroupRequest extends MemberIdentity {
   readonly groupId: string;

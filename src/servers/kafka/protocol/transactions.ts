@@ -4,10 +4,10 @@
 // and group before writing to it. In transaction version 2 (KIP-890), Produce and TxnOffsetCommit register them
 // implicitly, and every EndTxn bumps the epoch.
 
-import type { ErrorCode } from '../errors.js';
-import type { ByTopic } from './by-topic.js';
-import type { MemberIdentity } from './heartbeat.js';
-import type { OffsetCommitRequest } from './offset-commit.js';
+import type { ErrorCode } from '../errors.ts';
+import type { ByTopic } from './by-topic.ts';
+import type { MemberIdentity } from './heartbeat.ts';
+import type { OffsetCommitRequest } from './offset-commit.ts';
 
 const firstVersionsOfV2 = { Produce: 12, TxnOffsetCommit: 5, EndTxn: 5 } as const;
 

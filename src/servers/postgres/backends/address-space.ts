@@ -1,6 +1,6 @@
-import { Image } from './image.js';
-import type { Memory, Range } from './memory.js';
-import { assume, pgliteBuild } from './pglite-build.js';
+import { Image } from './image.ts';
+import type { Memory, Range } from './memory.ts';
+import { assume, pgliteBuild } from './pglite-build.ts';
 
 const mebibyte = 1024 * 1024;
 

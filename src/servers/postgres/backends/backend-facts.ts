@@ -1,5 +1,5 @@
-import type { Memory } from './memory.js';
-import { offsets } from './pglite-build.js';
+import type { Memory } from './memory.ts';
+import { offsets } from './pglite-build.ts';
 
 const lockPartitions = 16;
 const listHeadBytes = 8;

@@ -1,14 +1,14 @@
 import { platform } from '#platform';
-import { assert, assertDefined } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
-import { EngineBroken } from '../database.js';
-import { type BackendFacts, idleFacts, readFacts } from './backend-facts.js';
-import type { Kernel } from './kernel.js';
-import { offsets, pgliteBuild } from './pglite-build.js';
-import type { BackendClient, Process, Request, WaitError } from './process.js';
-import { Recording } from './recording.js';
-import { deliverSignal, signals } from './signals.js';
-import { Sleep } from './wait-latch.js';
+import { assert, assertDefined } from '../../../common/base/assert.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import { EngineBroken } from '../database.ts';
+import { type BackendFacts, idleFacts, readFacts } from './backend-facts.ts';
+import type { Kernel } from './kernel.ts';
+import { offsets, pgliteBuild } from './pglite-build.ts';
+import type { BackendClient, Process, Request, WaitError } from './process.ts';
+import { Recording } from './recording.ts';
+import { deliverSignal, signals } from './signals.ts';
+import { Sleep } from './wait-latch.ts';
 
 /** PGlite calls `exit()` with this status in place of the jump to the error handler of the main loop. */
 const errorStatus = 100;

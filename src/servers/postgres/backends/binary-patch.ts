@@ -1,7 +1,7 @@
 // Redirects a few C functions of PGlite to JavaScript. The file on disk is not changed.
 // The binary format: https://webassembly.github.io/spec/core/binary/modules.html
 
-import { assume, pgliteBuild } from './pglite-build.js';
+import { assume, pgliteBuild } from './pglite-build.ts';
 
 /** The redirected functions. All their parameters and results are 32-bit integers. */
 const parameterCounts = { WaitLatch: 4, kill: 2, pgl_shmget: 3, pgl_shmat: 3, pgl_shmdt: 1, pgl_shmctl: 3 };

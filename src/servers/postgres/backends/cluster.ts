@@ -1,14 +1,14 @@
-import { assert, assertDefined } from '../../../common/base/assert.js';
-import { PrivateImage } from './address-space.js';
-import { Backend } from './backend.js';
-import type { Image } from './image.js';
-import { wrapImports } from './imports.js';
-import { Kernel } from './kernel.js';
-import { type Imports, loadPglite } from './load-pglite.js';
-import { assume, backendTypes, offsets, pgliteBuild } from './pglite-build.js';
-import { Process, type TransactionEvent } from './process.js';
-import { Recording } from './recording.js';
-import { readSerializableState, type SerializableState } from './serializable.js';
+import { assert, assertDefined } from '../../../common/base/assert.ts';
+import { PrivateImage } from './address-space.ts';
+import { Backend } from './backend.ts';
+import type { Image } from './image.ts';
+import { wrapImports } from './imports.ts';
+import { Kernel } from './kernel.ts';
+import { type Imports, loadPglite } from './load-pglite.ts';
+import { assume, backendTypes, offsets, pgliteBuild } from './pglite-build.ts';
+import { Process, type TransactionEvent } from './process.ts';
+import { Recording } from './recording.ts';
+import { readSerializableState, type SerializableState } from './serializable.ts';
 
 const dataDirectory = '/pglite/data';
 

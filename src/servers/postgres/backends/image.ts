@@ -1,4 +1,4 @@
-import type { Memory, Range } from './memory.js';
+import type { Memory, Range } from './memory.ts';
 
 /** The unit in which {@link Image.findChanges} compares. */
 const blockBytes = 1024;

@@ -1,13 +1,13 @@
 // Connects the functions that PostgreSQL imports to the kernel.
 
-import { type Hook, hookImport, hooks } from './binary-patch.js';
-import type { Kernel } from './kernel.js';
-import type { Imports } from './load-pglite.js';
-import { offsets } from './pglite-build.js';
-import type { SystemCall } from './recording.js';
-import { sendSignal } from './signals.js';
-import { describeSystemCall, isRepeatable, rangeAt } from './system-calls.js';
-import { waitLatch } from './wait-latch.js';
+import { type Hook, hookImport, hooks } from './binary-patch.ts';
+import type { Kernel } from './kernel.ts';
+import type { Imports } from './load-pglite.ts';
+import { offsets } from './pglite-build.ts';
+import type { SystemCall } from './recording.ts';
+import { sendSignal } from './signals.ts';
+import { describeSystemCall, isRepeatable, rangeAt } from './system-calls.ts';
+import { waitLatch } from './wait-latch.ts';
 
 /** The WASI id of the wall clock. The other clocks measure durations and are not virtualized. */
 const realtimeClock = 0;

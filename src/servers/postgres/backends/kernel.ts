@@ -1,14 +1,14 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { EngineBroken } from '../database.js';
-import type { AddressSpace } from './address-space.js';
-import { type Image, ImagePool } from './image.js';
-import type { Runtime } from './load-pglite.js';
-import type { Memory } from './memory.js';
-import { emscriptenPid, offsets } from './pglite-build.js';
-import type { Process, Request } from './process.js';
-import type { SystemCall } from './recording.js';
-import { SharedMemory } from './shared-memory.js';
-import { rangeAt } from './system-calls.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { EngineBroken } from '../database.ts';
+import type { AddressSpace } from './address-space.ts';
+import { type Image, ImagePool } from './image.ts';
+import type { Runtime } from './load-pglite.ts';
+import type { Memory } from './memory.ts';
+import { emscriptenPid, offsets } from './pglite-build.ts';
+import type { Process, Request } from './process.ts';
+import type { SystemCall } from './recording.ts';
+import { SharedMemory } from './shared-memory.ts';
+import { rangeAt } from './system-calls.ts';
 
 const maxPooledImages = 8;
 /** The share of extra room in a copy of the shared memory, which grows with the lock tables. */

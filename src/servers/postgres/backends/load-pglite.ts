@@ -1,9 +1,9 @@
 import { type Extension, PGlite } from '@electric-sql/pglite';
 import { platform } from '#platform';
-import { assertDefined } from '../../../common/base/assert.js';
-import { AddressSpace } from './address-space.js';
-import { redirectHooks } from './binary-patch.js';
-import { Memory, type WasmExports } from './memory.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { AddressSpace } from './address-space.ts';
+import { redirectHooks } from './binary-patch.ts';
+import { Memory, type WasmExports } from './memory.ts';
 
 export type Imports = Record<string, (...args: number[]) => number>;
 

@@ -1,4 +1,4 @@
-import { assume, privateVariables } from './pglite-build.js';
+import { assume, privateVariables } from './pglite-build.ts';
 
 /** `end` is exclusive. */
 export type Range = readonly [start: number, end: number];

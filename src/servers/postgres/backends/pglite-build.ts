@@ -1,7 +1,7 @@
 // What this module must know about the pinned PGlite build, and cannot read from its exports. README.md explains how to
 // find each value in another build.
 
-import { EngineBroken } from '../database.js';
+import { EngineBroken } from '../database.ts';
 
 export const pgliteBuild = {
   version: '0.5.17',

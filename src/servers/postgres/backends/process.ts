@@ -1,8 +1,8 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { WaitTimeouts } from '../wait-timeouts.js';
-import { PrivateImage } from './address-space.js';
-import type { Image } from './image.js';
-import type { Recording } from './recording.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { WaitTimeouts } from '../wait-timeouts.ts';
+import { PrivateImage } from './address-space.ts';
+import type { Image } from './image.ts';
+import type { Recording } from './recording.ts';
 
 export type TransactionEvent = 'commit' | 'abort' | 'start-sub' | 'commit-sub' | 'abort-sub';
 

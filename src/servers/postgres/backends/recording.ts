@@ -1,6 +1,6 @@
-import { EngineBroken } from '../database.js';
-import { Image } from './image.js';
-import type { Memory, Range } from './memory.js';
+import { EngineBroken } from '../database.ts';
+import { Image } from './image.ts';
+import type { Memory, Range } from './memory.ts';
 
 /** A statement that reads more than this from files can finish, but can no longer wait. */
 const maxBytes = 128 * 1024 * 1024;

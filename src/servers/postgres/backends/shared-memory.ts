@@ -1,5 +1,5 @@
-import type { Memory, Range } from './memory.js';
-import { offsets } from './pglite-build.js';
+import type { Memory, Range } from './memory.ts';
+import { offsets } from './pglite-build.ts';
 
 /** Emscripten's error numbers. */
 export const errors = { EEXIST: 20, EINVAL: 28, ENOENT: 44, ENOMEM: 48, ESRCH: 71 } as const;

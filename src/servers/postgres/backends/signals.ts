@@ -1,6 +1,6 @@
-import type { Kernel } from './kernel.js';
-import { emscriptenPid } from './pglite-build.js';
-import { errors } from './shared-memory.js';
+import type { Kernel } from './kernel.ts';
+import { emscriptenPid } from './pglite-build.ts';
+import { errors } from './shared-memory.ts';
 
 export const signals = { SIGINT: 2, SIGUSR1: 10, SIGALRM: 14, SIGTERM: 15 } as const;
 

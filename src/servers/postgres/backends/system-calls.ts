@@ -1,8 +1,8 @@
 // Sorts the imports of PGlite's module by what a replay must do with them.
 
-import { EngineBroken } from '../database.js';
-import type { Memory, Range } from './memory.js';
-import type { SystemCall } from './recording.js';
+import { EngineBroken } from '../database.ts';
+import type { Memory, Range } from './memory.ts';
+import type { SystemCall } from './recording.ts';
 
 /** These depend only on the backend's memory, or give the same result every time. A replay calls them again. */
 const repeatableImports =

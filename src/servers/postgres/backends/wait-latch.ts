@@ -1,11 +1,11 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { EngineBroken } from '../database.js';
-import { expiresBeforeCheck, unparkTimeouts } from '../wait-timeouts.js';
-import { Image } from './image.js';
-import type { Kernel } from './kernel.js';
-import type { Memory } from './memory.js';
-import type { WaitError, WakeUp } from './process.js';
-import { deliverSignal } from './signals.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { EngineBroken } from '../database.ts';
+import { expiresBeforeCheck, unparkTimeouts } from '../wait-timeouts.ts';
+import { Image } from './image.ts';
+import type { Kernel } from './kernel.ts';
+import type { Memory } from './memory.ts';
+import type { WaitError, WakeUp } from './process.ts';
+import { deliverSignal } from './signals.ts';
 
 const events = { WL_LATCH_SET: 1, WL_TIMEOUT: 8 };
 /** `PG_WAIT_LOCK`, the top byte of a wait event. */

@@ -1,6 +1,6 @@
-import type { Row } from '../../../common/model/sql.js';
-import type { TransactionEvent } from '../backends/process.js';
-import { EngineBroken } from '../database.js';
+import type { Row } from '../../../common/model/sql.ts';
+import type { TransactionEvent } from '../backends/process.ts';
+import { EngineBroken } from '../database.ts';
 
 /** The SQLSTATE of the notices that carry captured rows. */
 export const captureCode = 'IS001';

@@ -1,10 +1,10 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Row } from '../../../common/model/sql.js';
-import type { AdminSteps } from '../schemas/catalog.js';
-import type { SchemaMap } from '../schemas/schema-map.js';
-import type { DatabaseRoles } from '../setup-sql.js';
-import { identifier, literal } from '../sql/quote.js';
-import { schemaOidsSql, type Table, withShownNames } from '../table.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import type { AdminSteps } from '../schemas/catalog.ts';
+import type { SchemaMap } from '../schemas/schema-map.ts';
+import type { DatabaseRoles } from '../setup-sql.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import { schemaOidsSql, type Table, withShownNames } from '../table.ts';
 
 function relationsQuery(schemas: readonly string[]): string {
   const positionSql = `array_position(ARRAY[${schemaOidsSql(schemas)}]::oid[], relnamespace)`;

@@ -1,6 +1,6 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { Row } from '../../../common/model/sql.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Row } from '../../../common/model/sql.ts';
 
 /** The captured rows of one committed transaction, in write order. */
 export interface Commit {

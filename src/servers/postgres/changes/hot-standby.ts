@@ -1,6 +1,6 @@
-import type { SessionResult } from '../database.js';
-import type { Token } from '../sql/lexer.js';
-import { isWord, splitStatements } from '../sql/split.js';
+import type { SessionResult } from '../database.ts';
+import type { Token } from '../sql/lexer.ts';
+import { isWord, splitStatements } from '../sql/split.ts';
 
 /** An error that PostgreSQL raises on a standby, but not in an ordinary read-only transaction. */
 interface StandbyError {

@@ -1,9 +1,9 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { Row } from '../../../common/model/sql.js';
-import type { Connection } from '../pglite/connection.js';
-import type { DatabaseState } from '../pglite/database-state.js';
-import { CommitLog, firstPosition } from './commit-log.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import type { Connection } from '../pglite/connection.ts';
+import type { DatabaseState } from '../pglite/database-state.ts';
+import { CommitLog, firstPosition } from './commit-log.ts';
 import {
   makePassiveSql,
   parseReplicaTables,
@@ -14,7 +14,7 @@ import {
   replicaTablesQuery,
   setPositionSql,
   standbySql,
-} from './replica-sql.js';
+} from './replica-sql.ts';
 
 interface ReplicaState {
   readonly primary: string;

@@ -1,13 +1,13 @@
 // The SQL with which both engines simulate a replica. A replica is a second set of schemas, created from the primary's
 // definition, in which captured changes are replayed as DELETE and INSERT statements.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Row, SqlValue } from '../../../common/model/sql.js';
-import { identifier, literal } from '../sql/quote.js';
-import { walPositionFunctions } from '../sql/unrepeatable.js';
-import { schemaOidsSql, type Table } from '../table.js';
-import { firstPosition } from './commit-log.js';
-import { parseRowText, rowTextSql } from './row-text.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Row, SqlValue } from '../../../common/model/sql.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import { walPositionFunctions } from '../sql/unrepeatable.ts';
+import { schemaOidsSql, type Table } from '../table.ts';
+import { firstPosition } from './commit-log.ts';
+import { parseRowText, rowTextSql } from './row-text.ts';
 
 interface ReplicaTable {
   readonly target: string;

@@ -1,6 +1,6 @@
-import { assert, assertDefined } from '../../../common/base/assert.js';
-import type { Row, RowChange } from '../../../common/model/sql.js';
-import { parseRowText } from './row-text.js';
+import { assert, assertDefined } from '../../../common/base/assert.ts';
+import type { Row, RowChange } from '../../../common/model/sql.ts';
+import { parseRowText } from './row-text.ts';
 
 /** The layout of a captured row. Code reads these columns by position. */
 export const captureColumns = 'seq, database, relation, kind, before, after';

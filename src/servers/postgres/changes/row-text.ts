@@ -1,5 +1,5 @@
-import { Bug } from '../../../common/base/assert.js';
-import type { SqlValue } from '../../../common/model/sql.js';
+import { Bug } from '../../../common/base/assert.ts';
+import type { SqlValue } from '../../../common/model/sql.ts';
 
 /** The SQL for a row of the table `alias` as text. Without `.*`, a column of that name would be read instead. */
 export function rowTextSql(alias: string): string {

@@ -3,14 +3,14 @@
 // Parsing locks the statement's tables, so it would wait after a session's LOCK TABLE or TRUNCATE. The statement is then
 // parsed against empty copies of the tables. They are built from the catalog, which needs no lock on the originals.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Row } from '../../../common/model/sql.js';
-import type { BackendReply } from '../backend-reply.js';
-import type { Description } from '../database.js';
-import type { SchemaMap } from '../schemas/schema-map.js';
-import type { SessionSql, SessionStatement } from '../schemas/session-sql.js';
-import { identifier, literal } from '../sql/quote.js';
-import { schemaOidsSql } from '../table.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import type { BackendReply } from '../backend-reply.ts';
+import type { Description } from '../database.ts';
+import type { SchemaMap } from '../schemas/schema-map.ts';
+import type { SessionSql, SessionStatement } from '../schemas/session-sql.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import { schemaOidsSql } from '../table.ts';
 
 export const lockNotAvailable = '55P03';
 

@@ -1,4 +1,4 @@
-import type { Describer, Description } from '../database.js';
+import type { Describer, Description } from '../database.ts';
 
 const maxDatabases = 32;
 const maxStatements = 2000;

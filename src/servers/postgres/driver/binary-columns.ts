@@ -2,9 +2,9 @@
 // columns, and decodes every value as UTF-8.
 
 import { platform } from '#platform';
-import type { BoundValue } from '../backend-reply.js';
-import { headerBytes, int16, sizeAt, valueFields, withHeader } from '../framing.js';
-import { encodeHex } from './binary-format.js';
+import type { BoundValue } from '../backend-reply.ts';
+import { headerBytes, int16, sizeAt, valueFields, withHeader } from '../framing.ts';
+import { encodeHex } from './binary-format.ts';
 
 const dataRow = 'D'.charCodeAt(0);
 const columnCountBytes = 2;

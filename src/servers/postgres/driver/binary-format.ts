@@ -1,7 +1,7 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { BackendReply } from '../backend-reply.js';
-import type { ConversionResult, SessionResult } from '../database.js';
-import { holdsAnonymousRecords, recordsToText } from './binary-records.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { BackendReply } from '../backend-reply.ts';
+import type { ConversionResult, SessionResult } from '../database.ts';
+import { holdsAnonymousRecords, recordsToText } from './binary-records.ts';
 
 /** A query that converts its one parameter. */
 export interface Conversion {

@@ -1,9 +1,9 @@
 // Only PostgreSQL knows the type of a parameter, and thus what its bytes mean. A caller that has not described the
 // statement therefore passes the bytes on. They travel as a string that starts with NUL, which no text value can have.
 
-import type { SqlValue } from '../../../common/model/sql.js';
-import type { BoundValue } from '../backend-reply.js';
-import { decodeHex, encodeHex } from './binary-format.js';
+import type { SqlValue } from '../../../common/model/sql.ts';
+import type { BoundValue } from '../backend-reply.ts';
+import { decodeHex, encodeHex } from './binary-format.ts';
 
 const marker = '\0';
 

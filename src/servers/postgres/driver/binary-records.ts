@@ -1,7 +1,7 @@
 // PostgreSQL sends anonymous records in the binary format, but cannot read them back. That format names the type of each
 // field, so the fields are converted one by one and joined as `record_out` and `array_out` do.
 
-import type { ConversionResult } from '../database.js';
+import type { ConversionResult } from '../database.ts';
 
 type ToText = (type: number, value: Uint8Array) => Promise<ConversionResult<string>>;
 

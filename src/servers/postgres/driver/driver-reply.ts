@@ -1,6 +1,6 @@
-import type { HostResult, StatementDescription } from '../../../common/model/external-handler.js';
-import { ERROR_FIELDS, type ErrorFields, type SqlNotice, type SqlResult } from '../../../common/model/sql.js';
-import type { TypedResult } from '../server-ids.js';
+import type { HostResult, StatementDescription } from '../../../common/model/external-handler.ts';
+import { ERROR_FIELDS, type ErrorFields, type SqlNotice, type SqlResult } from '../../../common/model/sql.ts';
+import type { TypedResult } from '../server-ids.ts';
 
 /** `result` must come from a driver session. */
 export function toStatementShape({ parameterTypes = [], typedColumns = null }: SqlResult): StatementDescription {

@@ -1,20 +1,20 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { SqlResult } from '../../../common/model/sql.js';
-import { type SessionResult, type TableRows, UnsupportedError } from '../database.js';
-import { catalogReference, schemaColumn } from '../schemas/catalog-edits.js';
-import type { SessionCall } from '../session-call.js';
-import { relationClauses } from '../sql/clauses.js';
-import { type Token, tokenize } from '../sql/lexer.js';
-import { identifier, literal } from '../sql/quote.js';
-import { isWord } from '../sql/split.js';
-import { findOptionalColumns, predictAlteration, writeColumnLookup } from './optional-columns.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { SqlResult } from '../../../common/model/sql.ts';
+import { type SessionResult, type TableRows, UnsupportedError } from '../database.ts';
+import { catalogReference, schemaColumn } from '../schemas/catalog-edits.ts';
+import type { SessionCall } from '../session-call.ts';
+import { relationClauses } from '../sql/clauses.ts';
+import { type Token, tokenize } from '../sql/lexer.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import { isWord } from '../sql/split.ts';
+import { findOptionalColumns, predictAlteration, writeColumnLookup } from './optional-columns.ts';
 import {
   findOptionalExtension,
   findOptionalIndex,
   findSkippedTag,
   withoutSkippedSetConfig,
-} from './skipped-statements.js';
-import { checkDriverSql } from './unsupported-driver-sql.js';
+} from './skipped-statements.ts';
+import { checkDriverSql } from './unsupported-driver-sql.ts';
 
 /** ORMs list the tables with this call. With renamed schemas, the simulator's own tables are on the path too. */
 const visibilityCall = /\b(?:pg_catalog\.)?pg_table_is_visible\(([\w."]+)\)/gi;

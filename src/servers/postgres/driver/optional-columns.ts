@@ -1,11 +1,11 @@
 // `ALTER TABLE … ADD COLUMN IF NOT EXISTS` does nothing if the columns exist. PostgreSQL's catalog says whether they do.
 
-import type { Row, SqlNotice, SqlResult } from '../../../common/model/sql.js';
-import type { TableRows } from '../database.js';
-import { isName, nameAt } from '../sql/defined-tables.js';
-import type { Token } from '../sql/lexer.js';
-import { identifier, literal } from '../sql/quote.js';
-import { isOperator, isWord, splitStatements } from '../sql/split.js';
+import type { Row, SqlNotice, SqlResult } from '../../../common/model/sql.ts';
+import type { TableRows } from '../database.ts';
+import { isName, nameAt } from '../sql/defined-tables.ts';
+import type { Token } from '../sql/lexer.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import { isOperator, isWord, splitStatements } from '../sql/split.ts';
 
 export interface OptionalColumns {
   /** The parts of the table's name, as written. */

@@ -1,6 +1,6 @@
-import type { SqlValue } from '../../../common/model/sql.js';
-import type { Token } from '../sql/lexer.js';
-import { isOperator, isWord } from '../sql/split.js';
+import type { SqlValue } from '../../../common/model/sql.ts';
+import type { Token } from '../sql/lexer.ts';
+import { isOperator, isWord } from '../sql/split.ts';
 
 /** A setting name and value, both in lowercase. */
 export interface SettingAssignment {

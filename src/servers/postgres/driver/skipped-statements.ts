@@ -1,9 +1,9 @@
-import type { SqlValue } from '../../../common/model/sql.js';
-import type { TableRows } from '../database.js';
-import { nameAt } from '../sql/defined-tables.js';
-import type { Token } from '../sql/lexer.js';
-import { isWord, splitStatements } from '../sql/split.js';
-import { parseSet, type SettingAssignment, setConfigCalls } from './set-command.js';
+import type { SqlValue } from '../../../common/model/sql.ts';
+import type { TableRows } from '../database.ts';
+import { nameAt } from '../sql/defined-tables.ts';
+import type { Token } from '../sql/lexer.ts';
+import { isWord, splitStatements } from '../sql/split.ts';
+import { parseSet, type SettingAssignment, setConfigCalls } from './set-command.ts';
 
 /** Token indexes in `CREATE object IF NOT EXISTS name [ON table]`. */
 const nameIndex = 5;

@@ -1,9 +1,9 @@
-import type { SqlValue } from '../../../common/model/sql.js';
-import type { UnsupportedSqlCode } from '../../../common/model/unsupported-sql.js';
-import { blockTokens } from '../sql/code.js';
-import { splitStatements } from '../sql/split.js';
-import { codesAllowedIn, findUnsupported, refusedCallIn, type UnsupportedSql } from '../sql/unsupported.js';
-import { parseSet, type SettingAssignment, setConfigCalls } from './set-command.js';
+import type { SqlValue } from '../../../common/model/sql.ts';
+import type { UnsupportedSqlCode } from '../../../common/model/unsupported-sql.ts';
+import { blockTokens } from '../sql/code.ts';
+import { splitStatements } from '../sql/split.ts';
+import { codesAllowedIn, findUnsupported, refusedCallIn, type UnsupportedSql } from '../sql/unsupported.ts';
+import { parseSet, type SettingAssignment, setConfigCalls } from './set-command.ts';
 
 /**
  * Restrictions that are skipped for drivers: settings are checked by name below, and drivers get PostgreSQL's real ids.

@@ -1,5 +1,5 @@
-import { blankOut } from '../sql/blank-out.js';
-import { type Span, tokenize } from '../sql/lexer.js';
+import { blankOut } from '../sql/blank-out.ts';
+import { type Span, tokenize } from '../sql/lexer.ts';
 
 interface SectionMarkers {
   readonly up?: RegExp;

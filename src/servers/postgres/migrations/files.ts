@@ -1,15 +1,15 @@
 // The one reader of SQL files and migration folders, for scenarios, `serve` and `verify`.
 
-import { limits } from '../../../common/base/limits.js';
-import type { FileProblem } from '../../../common/model/diagnostic.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { ReadFile } from '../../../common/yaml/read-file.js';
-import { splitStatements } from '../sql/split.js';
-import { findDownSections } from './down-sections.js';
-import { readPlainFile } from './plain.js';
-import { detectTool, planFolder, type SkippedFile } from './plan.js';
-import { migrationProblems } from './texts.js';
-import { baseName, type Folder, InvalidMigration, padNumbers, sortBy, type Tool } from './tool.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { FileProblem } from '../../../common/model/diagnostic.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { ReadFile } from '../../../common/yaml/read-file.ts';
+import { splitStatements } from '../sql/split.ts';
+import { findDownSections } from './down-sections.ts';
+import { readPlainFile } from './plain.ts';
+import { detectTool, planFolder, type SkippedFile } from './plan.ts';
+import { migrationProblems } from './texts.ts';
+import { baseName, type Folder, InvalidMigration, padNumbers, sortBy, type Tool } from './tool.ts';
 
 export interface MigrationProblem {
   /** A path, which may end with a line number. */

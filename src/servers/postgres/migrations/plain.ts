@@ -1,9 +1,9 @@
 // Reads the SQL files that no known tool claims, by the conventions that many tools and people share.
 
-import { isWord, splitStatements } from '../sql/split.js';
-import { withoutDownSections } from './down-sections.js';
-import { downName, type Folder, hasComment } from './tool.js';
-import { joinWholeFile } from './transactions.js';
+import { isWord, splitStatements } from '../sql/split.ts';
+import { withoutDownSections } from './down-sections.ts';
+import { downName, type Folder, hasComment } from './tool.ts';
+import { joinWholeFile } from './transactions.ts';
 
 /** The comments of SQLx, Graphile Migrate and Atlas. */
 const noTransaction = /^--(?:!?\s*no-transaction\s*$|\s*atlas:txmode\s+none\b)/m;

@@ -1,16 +1,16 @@
 // Decides which tool a folder belongs to, and so which of its files run, and in what order.
 
-import { groupBy } from '../../../common/base/groups.js';
-import type { SkipReason } from '../../../common/model/diagnostic.js';
-import { planByName } from './plain.js';
-import { downName, type Folder, InvalidMigration, isSql, padNumbers, sortBy, type Tool } from './tool.js';
-import { dbmate } from './tools/dbmate.js';
-import { flyway } from './tools/flyway.js';
-import { goose, sqlMigrate } from './tools/goose.js';
-import { liquibase, listUnreadChangelogs } from './tools/liquibase.js';
-import { myBatis, nodePgMigrate, tern } from './tools/one-section.js';
-import { golangMigrate, postgrator, prisma } from './tools/whole-file.js';
-import { yoyo } from './tools/yoyo.js';
+import { groupBy } from '../../../common/base/groups.ts';
+import type { SkipReason } from '../../../common/model/diagnostic.ts';
+import { planByName } from './plain.ts';
+import { downName, type Folder, InvalidMigration, isSql, padNumbers, sortBy, type Tool } from './tool.ts';
+import { dbmate } from './tools/dbmate.ts';
+import { flyway } from './tools/flyway.ts';
+import { goose, sqlMigrate } from './tools/goose.ts';
+import { liquibase, listUnreadChangelogs } from './tools/liquibase.ts';
+import { myBatis, nodePgMigrate, tern } from './tools/one-section.ts';
+import { golangMigrate, postgrator, prisma } from './tools/whole-file.ts';
+import { yoyo } from './tools/yoyo.ts';
 
 /** The strongest signs come first. For example, people name Liquibase files as Flyway does, but not the reverse. */
 const tools: readonly Tool[] = [

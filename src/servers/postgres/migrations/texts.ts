@@ -1,4 +1,4 @@
-import type { LocalText } from '../../../common/model/text.js';
+import type { LocalText } from '../../../common/model/text.ts';
 
 export const migrationProblems = {
   unsupported: (tool: string, directive: string): LocalText => ({

@@ -1,8 +1,8 @@
 // What the reader must know about a migration tool.
 
-import { compareStrings } from '../../../common/base/compare.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { tokenize } from '../sql/lexer.js';
+import { compareStrings } from '../../../common/base/compare.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { tokenize } from '../sql/lexer.ts';
 
 /** All paths are relative to the folder. */
 export interface Folder {

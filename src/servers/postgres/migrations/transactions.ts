@@ -1,9 +1,9 @@
 // Writes down where a tool ends its statements and commits its transactions.
 
-import { toSpaces } from '../sql/blank-out.js';
-import { type Span, type Token, tokenize } from '../sql/lexer.js';
-import { applyEdits, type Edit } from '../sql/rewritten-sql.js';
-import { isOperator, isWord, type StatementTokens, splitStatements } from '../sql/split.js';
+import { toSpaces } from '../sql/blank-out.ts';
+import { type Span, type Token, tokenize } from '../sql/lexer.ts';
+import { applyEdits, type Edit } from '../sql/rewritten-sql.ts';
+import { isOperator, isWord, type StatementTokens, splitStatements } from '../sql/split.ts';
 
 /** A part of a file that runs. Its end also ends a statement. */
 export interface Part extends Span {

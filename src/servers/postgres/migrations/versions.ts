@@ -1,5 +1,5 @@
-import { migrationProblems } from './texts.js';
-import { InvalidMigration, padNumbers, sortBy } from './tool.js';
+import { migrationProblems } from './texts.ts';
+import { InvalidMigration, padNumbers, sortBy } from './tool.ts';
 
 /**
  * Orders files by their version, which is the leading number by default.

@@ -3,10 +3,10 @@
 
 import { PGlite } from '@electric-sql/pglite';
 import { platform } from '#platform';
-import { limits } from '../../../common/base/limits.js';
-import { Cluster } from '../backends/cluster.js';
-import { bootstrapSql, serverSettings } from './bootstrap.js';
-import { readTar } from './tar.js';
+import { limits } from '../../../common/base/limits.ts';
+import { Cluster } from '../backends/cluster.ts';
+import { bootstrapSql, serverSettings } from './bootstrap.ts';
+import { readTar } from './tar.ts';
 
 const { files } = platform;
 

@@ -1,6 +1,6 @@
-import type { Cluster } from '../backends/cluster.js';
-import { originalFunction } from '../setup-sql.js';
-import { Connection } from './connection.js';
+import type { Cluster } from '../backends/cluster.ts';
+import { originalFunction } from '../setup-sql.ts';
+import { Connection } from './connection.ts';
 
 /** The idle backends that outlive a scenario. Each takes about 3 MB. */
 const maxIdleBackends = 8;

@@ -1,7 +1,7 @@
-import { limits } from '../../../common/base/limits.js';
-import { captureSql } from '../changes/capture.js';
-import { captureAsNoticeSql } from '../changes/capture-log.js';
-import { type DatabaseRoles, replaceBuiltInsSql, roleSql, uuidSql } from '../setup-sql.js';
+import { limits } from '../../../common/base/limits.ts';
+import { captureSql } from '../changes/capture.ts';
+import { captureAsNoticeSql } from '../changes/capture-log.ts';
+import { type DatabaseRoles, replaceBuiltInsSql, roleSql, uuidSql } from '../setup-sql.ts';
 
 /** One pair of roles for each possible database. They are created up front, because CREATE ROLE is slow. */
 export const databaseRoles: readonly DatabaseRoles[] = Array.from({ length: limits.databases }, (_, index) => ({

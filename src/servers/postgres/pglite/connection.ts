@@ -1,13 +1,13 @@
 import { platform } from '#platform';
-import { Bug } from '../../../common/base/assert.js';
-import type { BackendReply, TransactionStatus } from '../backend-reply.js';
-import type { Backend } from '../backends/backend.js';
-import { CaptureLog } from '../changes/capture-log.js';
-import { EngineBroken } from '../database.js';
-import type { ReceivedNotification } from '../notifications.js';
-import type { ReplyLimits } from '../reply-reader.js';
-import type { TypedResult } from '../server-ids.js';
-import { Exchange, emptyResult, type Query, queries } from './exchange.js';
+import { Bug } from '../../../common/base/assert.ts';
+import type { BackendReply, TransactionStatus } from '../backend-reply.ts';
+import type { Backend } from '../backends/backend.ts';
+import { CaptureLog } from '../changes/capture-log.ts';
+import { EngineBroken } from '../database.ts';
+import type { ReceivedNotification } from '../notifications.ts';
+import type { ReplyLimits } from '../reply-reader.ts';
+import type { TypedResult } from '../server-ids.ts';
+import { Exchange, emptyResult, type Query, queries } from './exchange.ts';
 
 /** The client's end of a backend. It uses the wire protocol, so that no value is lost or converted. */
 export class Connection {

@@ -1,10 +1,10 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { SchemaMap } from '../schemas/schema-map.js';
-import { SessionSql } from '../schemas/session-sql.js';
-import type { DatabaseRoles } from '../setup-sql.js';
-import { usesTransactionIds } from '../sql/transaction-ids.js';
-import type { Table, TypedTable } from '../table.js';
-import type { Connection } from './connection.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { SchemaMap } from '../schemas/schema-map.ts';
+import { SessionSql } from '../schemas/session-sql.ts';
+import type { DatabaseRoles } from '../setup-sql.ts';
+import { usesTransactionIds } from '../sql/transaction-ids.ts';
+import type { Table, TypedTable } from '../table.ts';
+import type { Connection } from './connection.ts';
 
 /** A scenario's database in PGlite. */
 export interface DatabaseState {

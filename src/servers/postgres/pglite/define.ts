@@ -1,19 +1,19 @@
 import { platform } from '#platform';
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Cluster } from '../backends/cluster.js';
-import type { ReplyLimits } from '../reply-reader.js';
-import { defineSchemas, type OwnerScript, prepareDefinition } from '../schemas/define.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Cluster } from '../backends/cluster.ts';
+import type { ReplyLimits } from '../reply-reader.ts';
+import { defineSchemas, type OwnerScript, prepareDefinition } from '../schemas/define.ts';
 import {
   extensionBundles,
   extensionSchema,
   installExtensionSql,
   repeatableUuidSql,
   splitExtensions,
-} from '../sql/extensions.js';
-import { readerRole } from './bootstrap.js';
-import type { Connection } from './connection.js';
-import type { DatabaseState } from './database-state.js';
-import { readTar } from './tar.js';
+} from '../sql/extensions.ts';
+import { readerRole } from './bootstrap.ts';
+import type { Connection } from './connection.ts';
+import type { DatabaseState } from './database-state.ts';
+import { readTar } from './tar.ts';
 
 /** Runs database definitions on the admin connection. */
 export class Definer {

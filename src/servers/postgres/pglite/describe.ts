@@ -1,4 +1,4 @@
-import type { Description } from '../database.js';
+import type { Description } from '../database.ts';
 import {
   beginDescribeSql,
   blockingLocksQuery,
@@ -6,10 +6,10 @@ import {
   tableCopiesQuery,
   toDescription,
   typeNamesQuery,
-} from '../describe/describe-sql.js';
-import type { Connection } from './connection.js';
-import type { DatabaseState } from './database-state.js';
-import { queries } from './exchange.js';
+} from '../describe/describe-sql.ts';
+import type { Connection } from './connection.ts';
+import type { DatabaseState } from './database-state.ts';
+import { queries } from './exchange.ts';
 
 export function describeOnAdmin(admin: Connection, database: DatabaseState, statement: string): Description {
   const scope = {

@@ -1,14 +1,14 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { Row } from '../../../common/model/sql.js';
-import { UnsupportedError } from '../database.js';
-import { mentionsListen } from '../notifications.js';
-import { checkedSettings, findChangedSetting, mayResetIdentity } from '../protected-settings.js';
-import type { SessionCall } from '../session-call.js';
-import { identifier, literal } from '../sql/quote.js';
-import { clearSessionSql } from './backend-pool.js';
-import type { Connection } from './connection.js';
-import type { DatabaseState } from './database-state.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import { UnsupportedError } from '../database.ts';
+import { mentionsListen } from '../notifications.ts';
+import { checkedSettings, findChangedSetting, mayResetIdentity } from '../protected-settings.ts';
+import type { SessionCall } from '../session-call.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import { clearSessionSql } from './backend-pool.ts';
+import type { Connection } from './connection.ts';
+import type { DatabaseState } from './database-state.ts';
 
 /** Selects whether the session has prepared statements or cursors, and then the settings that it has changed. */
 const sessionStateSql = [

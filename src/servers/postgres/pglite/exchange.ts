@@ -1,14 +1,14 @@
 import { protocol } from '@electric-sql/pglite';
-import type { ErrorFields, Row, SqlFailure, SqlNotice } from '../../../common/model/sql.js';
-import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
-import type { BackendClient, TransactionEvent } from '../backends/process.js';
-import { type CaptureLog, captureCode } from '../changes/capture-log.js';
-import { copyMessages } from '../copy-messages.js';
-import { bindMessage, withHexColumns } from '../driver/binary-columns.js';
-import { copyErrorFields, describedResult, recordNotice, recordReportedSetting } from '../driver/driver-reply.js';
-import type { ReceivedNotification } from '../notifications.js';
-import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
-import type { TypedResult } from '../server-ids.js';
+import type { ErrorFields, Row, SqlFailure, SqlNotice } from '../../../common/model/sql.ts';
+import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.ts';
+import type { BackendClient, TransactionEvent } from '../backends/process.ts';
+import { type CaptureLog, captureCode } from '../changes/capture-log.ts';
+import { copyMessages } from '../copy-messages.ts';
+import { bindMessage, withHexColumns } from '../driver/binary-columns.ts';
+import { copyErrorFields, describedResult, recordNotice, recordReportedSetting } from '../driver/driver-reply.ts';
+import type { ReceivedNotification } from '../notifications.ts';
+import { type ReplyLimits, ReplyReader } from '../reply-reader.ts';
+import type { TypedResult } from '../server-ids.ts';
 
 const { messages, serialize } = protocol;
 

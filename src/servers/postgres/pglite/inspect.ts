@@ -1,7 +1,7 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Cluster } from '../backends/cluster.js';
-import type { Inspection, SessionFacts } from '../database.js';
-import type { EmbeddedSession } from './embedded-session.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Cluster } from '../backends/cluster.ts';
+import type { Inspection, SessionFacts } from '../database.ts';
+import type { EmbeddedSession } from './embedded-session.ts';
 
 export function inspectSession(session: EmbeddedSession, asksForState: boolean): SessionFacts {
   const facts = session.connection?.backend.facts;

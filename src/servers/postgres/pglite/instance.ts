@@ -1,10 +1,10 @@
-import { assert, assertDefined } from '../../../common/base/assert.js';
-import { limits as defaultLimits } from '../../../common/base/limits.js';
-import { type Instant, scenarioStart } from '../../../common/base/time.js';
-import type { Row, RowChange } from '../../../common/model/sql.js';
-import type { Cluster } from '../backends/cluster.js';
-import { PgliteReplicas } from '../changes/pglite-replicas.js';
-import { toRowChanges } from '../changes/row-changes.js';
+import { assert, assertDefined } from '../../../common/base/assert.ts';
+import { limits as defaultLimits } from '../../../common/base/limits.ts';
+import { type Instant, scenarioStart } from '../../../common/base/time.ts';
+import type { Row, RowChange } from '../../../common/model/sql.ts';
+import type { Cluster } from '../backends/cluster.ts';
+import { PgliteReplicas } from '../changes/pglite-replicas.ts';
+import { toRowChanges } from '../changes/row-changes.ts';
 import {
   type ConversionResult,
   type Description,
@@ -15,32 +15,32 @@ import {
   type SessionScope,
   type TableRows,
   UnsupportedError,
-} from '../database.js';
-import { type Conversion, toConversionResult } from '../driver/binary-format.js';
-import { firstStableId, RelocatedIds } from '../relocated-ids.js';
-import type { ReplyLimits } from '../reply-reader.js';
-import { SchemaMap, SchemaRegistry } from '../schemas/schema-map.js';
-import { SessionSql } from '../schemas/session-sql.js';
-import { keepBuiltInTypes, ServerIds } from '../server-ids.js';
-import type { SessionCall } from '../session-call.js';
-import type { DatabaseRoles } from '../setup-sql.js';
-import { adaptDefinition } from '../sql/adapted-sql.js';
-import { dropExtensionsSql } from '../sql/extensions.js';
-import { usesTransactionIds } from '../sql/transaction-ids.js';
-import { exclusiveLockersQuery } from '../table.js';
-import { BackendPool, endScenarioSql } from './backend-pool.js';
-import { databaseRoles, readerRole } from './bootstrap.js';
-import { Connection } from './connection.js';
-import { type DatabaseState, newDatabaseState, readTables } from './database-state.js';
-import { Definer } from './define.js';
-import { describeOnAdmin } from './describe.js';
-import { EmbeddedSession } from './embedded-session.js';
-import { queries } from './exchange.js';
-import { inspectSerializable, inspectSession } from './inspect.js';
-import { RestartPolicy } from './restart-policy.js';
-import { createsOnlyTables, ReusableDatabases } from './reusable-databases.js';
-import { SavedRows } from './saved-state.js';
-import { type ResumedCall, Scheduler, type WorkerCallResult } from './scheduler.js';
+} from '../database.ts';
+import { type Conversion, toConversionResult } from '../driver/binary-format.ts';
+import { firstStableId, RelocatedIds } from '../relocated-ids.ts';
+import type { ReplyLimits } from '../reply-reader.ts';
+import { SchemaMap, SchemaRegistry } from '../schemas/schema-map.ts';
+import { SessionSql } from '../schemas/session-sql.ts';
+import { keepBuiltInTypes, ServerIds } from '../server-ids.ts';
+import type { SessionCall } from '../session-call.ts';
+import type { DatabaseRoles } from '../setup-sql.ts';
+import { adaptDefinition } from '../sql/adapted-sql.ts';
+import { dropExtensionsSql } from '../sql/extensions.ts';
+import { usesTransactionIds } from '../sql/transaction-ids.ts';
+import { exclusiveLockersQuery } from '../table.ts';
+import { BackendPool, endScenarioSql } from './backend-pool.ts';
+import { databaseRoles, readerRole } from './bootstrap.ts';
+import { Connection } from './connection.ts';
+import { type DatabaseState, newDatabaseState, readTables } from './database-state.ts';
+import { Definer } from './define.ts';
+import { describeOnAdmin } from './describe.ts';
+import { EmbeddedSession } from './embedded-session.ts';
+import { queries } from './exchange.ts';
+import { inspectSerializable, inspectSession } from './inspect.ts';
+import { RestartPolicy } from './restart-policy.ts';
+import { createsOnlyTables, ReusableDatabases } from './reusable-databases.ts';
+import { SavedRows } from './saved-state.ts';
+import { type ResumedCall, Scheduler, type WorkerCallResult } from './scheduler.ts';
 
 /** No checkpointer runs, so a reset removes the WAL when it has grown to this size. */
 const maxWalBytes = 4 * 1024 * 1024;

@@ -1,5 +1,5 @@
-import { type ChannelNotification, keepOwnNotifications } from '../notifications.js';
-import type { EmbeddedSession } from './embedded-session.js';
+import { type ChannelNotification, keepOwnNotifications } from '../notifications.ts';
+import type { EmbeddedSession } from './embedded-session.ts';
 
 /** `session` is the id of the listener. */
 export interface NotificationDelivery extends ChannelNotification {

@@ -1,9 +1,9 @@
 import { platform } from '#platform';
-import { assert, assertDefined, Bug } from '../../../common/base/assert.js';
-import type { Host } from '../../../common/base/host.js';
-import { limits as defaultLimits } from '../../../common/base/limits.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { Thread } from '../../../common/platform/platform.js';
+import { assert, assertDefined, Bug } from '../../../common/base/assert.ts';
+import type { Host } from '../../../common/base/host.ts';
+import { limits as defaultLimits } from '../../../common/base/limits.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Thread } from '../../../common/platform/platform.ts';
 import {
   type Database,
   type DatabaseServer,
@@ -16,12 +16,12 @@ import {
   type Session,
   type SessionScope,
   type TableRows,
-} from '../database.js';
-import { DescriptionCache } from '../describe/description-cache.js';
-import { DriverSql } from '../driver/driver-sql.js';
-import { type EngineLimits, Watchdog } from '../watchdog.js';
-import type { CreatedSchemas } from './instance.js';
-import { PgliteSession, type SendRequest } from './pglite-session.js';
+} from '../database.ts';
+import { DescriptionCache } from '../describe/description-cache.ts';
+import { DriverSql } from '../driver/driver-sql.ts';
+import { type EngineLimits, Watchdog } from '../watchdog.ts';
+import type { CreatedSchemas } from './instance.ts';
+import { PgliteSession, type SendRequest } from './pglite-session.ts';
 import {
   deserializeError,
   type WorkerArguments,
@@ -32,7 +32,7 @@ import {
   type WorkerStart,
   type WorkerStarted,
   type WorkerValue,
-} from './worker-messages.js';
+} from './worker-messages.ts';
 
 export interface PgliteOptions {
   /** Replaces the worker's module, for tests. */

@@ -1,5 +1,5 @@
-import type { RowChange } from '../../../common/model/sql.js';
-import { BaseSession } from '../base-session.js';
+import type { RowChange } from '../../../common/model/sql.ts';
+import { BaseSession } from '../base-session.ts';
 import {
   type ConversionResult,
   type DriverSession,
@@ -7,13 +7,13 @@ import {
   type ResumedStatement,
   type Session,
   type SessionResult,
-} from '../database.js';
-import type { Conversion } from '../driver/binary-format.js';
-import type { DriverSql } from '../driver/driver-sql.js';
-import { withSite } from '../error-site.js';
-import type { SessionCall } from '../session-call.js';
-import type { ResumedCall } from './scheduler.js';
-import type { WorkerArguments, WorkerMethod, WorkerValue } from './worker-messages.js';
+} from '../database.ts';
+import type { Conversion } from '../driver/binary-format.ts';
+import type { DriverSql } from '../driver/driver-sql.ts';
+import { withSite } from '../error-site.ts';
+import type { SessionCall } from '../session-call.ts';
+import type { ResumedCall } from './scheduler.ts';
+import type { WorkerArguments, WorkerMethod, WorkerValue } from './worker-messages.ts';
 
 /** Calls a method of `Instance` in the worker thread. */
 export type SendRequest = <M extends WorkerMethod>(method: M, ...args: WorkerArguments<M>) => Promise<WorkerValue<M>>;

@@ -1,5 +1,5 @@
-import { limits } from '../../../common/base/limits.js';
-import { mayChangeServer, maySetCustomSetting } from '../sql/setting-changes.js';
+import { limits } from '../../../common/base/limits.ts';
+import { mayChangeServer, maySetCustomSetting } from '../sql/setting-changes.ts';
 
 /** Tracks the changes that a reset cannot undo: catalog bloat and settings that persist. */
 export class RestartPolicy {

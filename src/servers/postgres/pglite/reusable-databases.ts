@@ -1,8 +1,8 @@
-import { identifier, literal } from '../sql/quote.js';
-import { isWord, splitStatements } from '../sql/split.js';
-import { dropSchemasSql } from '../table.js';
-import type { Connection } from './connection.js';
-import type { DatabaseState } from './database-state.js';
+import { identifier, literal } from '../sql/quote.ts';
+import { isWord, splitStatements } from '../sql/split.ts';
+import { dropSchemasSql } from '../table.ts';
+import type { Connection } from './connection.ts';
+import type { DatabaseState } from './database-state.ts';
 
 /**
  * Keeps the databases of the last scenario. Creating and dropping tables is most of PostgreSQL's work in a

@@ -1,12 +1,12 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { rowOverhead } from '../changes/capture-log.js';
-import { rowTextSql } from '../changes/row-text.js';
-import type { SavedState } from '../database.js';
-import type { RelocatedIds } from '../relocated-ids.js';
-import { identifier, literal } from '../sql/quote.js';
-import { schemaOidsSql } from '../table.js';
-import type { Connection } from './connection.js';
-import type { DatabaseState } from './database-state.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { rowOverhead } from '../changes/capture-log.ts';
+import { rowTextSql } from '../changes/row-text.ts';
+import type { SavedState } from '../database.ts';
+import type { RelocatedIds } from '../relocated-ids.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import { schemaOidsSql } from '../table.ts';
+import type { Connection } from './connection.ts';
+import type { DatabaseState } from './database-state.ts';
 
 type Databases = ReadonlyMap<string, Pick<DatabaseState, 'tables' | 'schemas' | 'reusable'>>;
 

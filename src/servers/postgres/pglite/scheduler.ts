@@ -1,21 +1,21 @@
-import { assert, assertDefined } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { Row, RowChange } from '../../../common/model/sql.js';
-import type { WaitError } from '../backends/process.js';
-import { toCallResult, transactionStates } from '../call-result.js';
-import { type ResumedStatement, type SessionResult, UnsupportedError } from '../database.js';
-import { mentionsListen } from '../notifications.js';
-import type { ReplyLimits } from '../reply-reader.js';
-import { snapshotHoldersSql } from '../safe-snapshot.js';
-import type { ServerIds } from '../server-ids.js';
-import { hasErrorFields, type SessionCall, sendCall } from '../session-call.js';
-import { chooseVictim, expiresBeforeCheck } from '../wait-timeouts.js';
-import type { BackendPool } from './backend-pool.js';
-import type { Connection } from './connection.js';
-import type { DatabaseState } from './database-state.js';
-import type { EmbeddedSession } from './embedded-session.js';
-import { queries } from './exchange.js';
-import { Listeners, type NotificationDelivery } from './listeners.js';
+import { assert, assertDefined } from '../../../common/base/assert.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Row, RowChange } from '../../../common/model/sql.ts';
+import type { WaitError } from '../backends/process.ts';
+import { toCallResult, transactionStates } from '../call-result.ts';
+import { type ResumedStatement, type SessionResult, UnsupportedError } from '../database.ts';
+import { mentionsListen } from '../notifications.ts';
+import type { ReplyLimits } from '../reply-reader.ts';
+import { snapshotHoldersSql } from '../safe-snapshot.ts';
+import type { ServerIds } from '../server-ids.ts';
+import { hasErrorFields, type SessionCall, sendCall } from '../session-call.ts';
+import { chooseVictim, expiresBeforeCheck } from '../wait-timeouts.ts';
+import type { BackendPool } from './backend-pool.ts';
+import type { Connection } from './connection.ts';
+import type { DatabaseState } from './database-state.ts';
+import type { EmbeddedSession } from './embedded-session.ts';
+import { queries } from './exchange.ts';
+import { Listeners, type NotificationDelivery } from './listeners.ts';
 
 /** A {@link ResumedStatement} that names its session by id, so it can cross threads. */
 export interface ResumedCall extends Omit<ResumedStatement, 'session'> {

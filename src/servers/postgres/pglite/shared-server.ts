@@ -1,5 +1,5 @@
-import type { EngineLimits } from '../watchdog.js';
-import type { PgliteServer } from './pglite-server.js';
+import type { EngineLimits } from '../watchdog.ts';
+import type { PgliteServer } from './pglite-server.ts';
 
 /** Shares one lazily started server, because each takes hundreds of megabytes. Callers use it in turn, in order. */
 export class SharedServer {

@@ -1,4 +1,4 @@
-import type { Files } from '../backends/cluster.js';
+import type { Files } from '../backends/cluster.ts';
 
 const blockBytes = 512;
 const headerFields = {

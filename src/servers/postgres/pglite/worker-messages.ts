@@ -1,8 +1,8 @@
-import { Bug } from '../../../common/base/assert.js';
-import { EngineBroken, LimitExceeded, UnsupportedError } from '../database.js';
-import { DefinitionFailed } from '../definition-failed.js';
-import type { ReplyLimits } from '../reply-reader.js';
-import type { Instance } from './instance.js';
+import { Bug } from '../../../common/base/assert.ts';
+import { EngineBroken, LimitExceeded, UnsupportedError } from '../database.ts';
+import { DefinitionFailed } from '../definition-failed.ts';
+import type { ReplyLimits } from '../reply-reader.ts';
+import type { Instance } from './instance.ts';
 
 /** The start options of a worker. Without the archive it runs `initdb`. */
 export interface WorkerStart {

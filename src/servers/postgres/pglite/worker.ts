@@ -2,10 +2,10 @@
 // main thread stays free to handle Ctrl-C and terminate the worker.
 
 import { platform } from '#platform';
-import type { ParentThread } from '../../../common/platform/platform.js';
-import { compilePostgres } from '../backends/load-pglite.js';
-import { createArchive, readArchive, startCluster } from './archive.js';
-import { Instance } from './instance.js';
+import type { ParentThread } from '../../../common/platform/platform.ts';
+import { compilePostgres } from '../backends/load-pglite.ts';
+import { createArchive, readArchive, startCluster } from './archive.ts';
+import { Instance } from './instance.ts';
 import {
   serializeError,
   type WorkerCall,
@@ -13,7 +13,7 @@ import {
   type WorkerRequest,
   type WorkerStart,
   type WorkerStarted,
-} from './worker-messages.js';
+} from './worker-messages.ts';
 
 type StartupPromise = Promise<WorkerStarted & { readonly instance: Instance }>;
 

@@ -1,16 +1,16 @@
 // Makes the catalogs usable for a database whose schemas are renamed, and that shares them with other databases.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { markExpressions } from '../sql/clauses.js';
-import { functionNameAt, isString } from '../sql/code.js';
-import { findNameType, type SqlCommand } from '../sql/commands.js';
-import { isName } from '../sql/defined-tables.js';
-import type { Token } from '../sql/lexer.js';
-import { identifier, literal } from '../sql/quote.js';
-import type { Edit } from '../sql/rewritten-sql.js';
-import { isOperator, isWord } from '../sql/split.js';
-import { type AdminSteps, createHelperSchema } from './catalog.js';
-import type { SchemaMap } from './schema-map.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { markExpressions } from '../sql/clauses.ts';
+import { functionNameAt, isString } from '../sql/code.ts';
+import { findNameType, type SqlCommand } from '../sql/commands.ts';
+import { isName } from '../sql/defined-tables.ts';
+import type { Token } from '../sql/lexer.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import type { Edit } from '../sql/rewritten-sql.ts';
+import { isOperator, isWord } from '../sql/split.ts';
+import { type AdminSteps, createHelperSchema } from './catalog.ts';
+import type { SchemaMap } from './schema-map.ts';
 
 /** The catalog columns and the function that give a schema's name. */
 export const schemaColumn = /\b(?:nspname|schemaname|schema_name|[a-z]+_schema(?<!information_schema))\b/i;

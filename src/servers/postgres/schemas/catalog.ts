@@ -1,12 +1,12 @@
 // Reads what a definition has created, and prepares it for sessions.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Row } from '../../../common/model/sql.js';
-import { listCommands } from '../sql/commands.js';
-import { identifier, literal } from '../sql/quote.js';
-import { schemaOidsSql } from '../table.js';
-import type { NameKind } from './hidden-names.js';
-import type { SchemaMap } from './schema-map.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import { listCommands } from '../sql/commands.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import { schemaOidsSql } from '../table.ts';
+import type { NameKind } from './hidden-names.ts';
+import type { SchemaMap } from './schema-map.ts';
 
 /** Yields SQL for the admin connection, and gets the rows of its last statement. */
 export type AdminSteps<Result = void> = Generator<string, Result, readonly Row[]>;

@@ -1,10 +1,10 @@
 // What the text of a definition says about its schemas and objects. Once it has run, the catalog replaces the objects.
 
-import { listItemsAt, type SqlCommand } from '../sql/commands.js';
-import { isName, nameAt, skipModifiers } from '../sql/defined-tables.js';
-import type { Token } from '../sql/lexer.js';
-import { findPathSetting, isUserSchema } from '../sql/path-setting.js';
-import { isOperator, isWord } from '../sql/split.js';
+import { listItemsAt, type SqlCommand } from '../sql/commands.ts';
+import { isName, nameAt, skipModifiers } from '../sql/defined-tables.ts';
+import type { Token } from '../sql/lexer.ts';
+import { findPathSetting, isUserSchema } from '../sql/path-setting.ts';
+import { isOperator, isWord } from '../sql/split.ts';
 
 const objectKinds = [
   'table',

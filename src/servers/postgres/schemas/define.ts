@@ -1,23 +1,23 @@
 // Runs a database's definition. It is a generator, because one engine is synchronous and the other is not.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Row, SqlFailure } from '../../../common/model/sql.js';
-import { listTables } from '../changes/capture-triggers.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Row, SqlFailure } from '../../../common/model/sql.ts';
+import { listTables } from '../changes/capture-triggers.ts';
 import {
   checkDefinition,
   DefinitionFailed,
   type DefinitionOutcome,
   type DefinitionProblem,
   toDefinitionError,
-} from '../definition-failed.js';
-import type { DatabaseRoles } from '../setup-sql.js';
-import { adaptDefinition } from '../sql/adapted-sql.js';
-import { listCommands } from '../sql/commands.js';
-import { splitExtensions, trustedExtensions } from '../sql/extensions.js';
-import { isCopyData, tokenize } from '../sql/lexer.js';
-import { defaultPath } from '../sql/path-setting.js';
-import { identifier } from '../sql/quote.js';
-import { dropSchemasSql, type Table } from '../table.js';
+} from '../definition-failed.ts';
+import type { DatabaseRoles } from '../setup-sql.ts';
+import { adaptDefinition } from '../sql/adapted-sql.ts';
+import { listCommands } from '../sql/commands.ts';
+import { splitExtensions, trustedExtensions } from '../sql/extensions.ts';
+import { isCopyData, tokenize } from '../sql/lexer.ts';
+import { defaultPath } from '../sql/path-setting.ts';
+import { identifier } from '../sql/quote.ts';
+import { dropSchemasSql, type Table } from '../table.ts';
 import {
   applyOwnerRowSecurity,
   createHelperSchema,
@@ -26,13 +26,13 @@ import {
   learnHiddenNames,
   learnObjects,
   learnSchemas,
-} from './catalog.js';
-import { hideOtherDatabases } from './catalog-edits.js';
-import { createsSchema, listExtensionHosts } from './declarations.js';
-import { editDefinition } from './definition-edits.js';
-import { readRefusedCall, redirectRefusedCalls, stubsQuery } from './refused-calls.js';
-import { everySchema, mayUseSchemas, type SchemaMap } from './schema-map.js';
-import { applyNameEdits, findMissedSchema, undefinedNameCodes } from './session-sql.js';
+} from './catalog.ts';
+import { hideOtherDatabases } from './catalog-edits.ts';
+import { createsSchema, listExtensionHosts } from './declarations.ts';
+import { editDefinition } from './definition-edits.ts';
+import { readRefusedCall, redirectRefusedCalls, stubsQuery } from './refused-calls.ts';
+import { everySchema, mayUseSchemas, type SchemaMap } from './schema-map.ts';
+import { applyNameEdits, findMissedSchema, undefinedNameCodes } from './session-sql.ts';
 
 /** A script for the database's owner. The engine discards its settings, and rolls back a transaction that it leaves open. */
 export interface OwnerScript {

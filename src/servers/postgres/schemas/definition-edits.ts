@@ -1,16 +1,16 @@
 // The edits that only a definition needs: for its schema commands and its search paths. Each statement stays one statement.
 
-import { findBodies } from '../sql/code.js';
-import { readCommand, type SqlCommand, spanOfTokens } from '../sql/commands.js';
-import { findExecuted } from '../sql/dynamic-sql.js';
-import { clearsPath, defaultPath, findPathSetting, isUserSchema, type PathSetting } from '../sql/path-setting.js';
-import { replacePolicyRoles } from '../sql/policies.js';
-import { identifier, literal } from '../sql/quote.js';
-import type { Edit } from '../sql/rewritten-sql.js';
-import { isWord } from '../sql/split.js';
-import { findSchemaNames, hasComputedName } from './declarations.js';
-import { type QualifierEdit, replaceQualifiers } from './qualifier-edits.js';
-import { everySchema, type SchemaMap } from './schema-map.js';
+import { findBodies } from '../sql/code.ts';
+import { readCommand, type SqlCommand, spanOfTokens } from '../sql/commands.ts';
+import { findExecuted } from '../sql/dynamic-sql.ts';
+import { clearsPath, defaultPath, findPathSetting, isUserSchema, type PathSetting } from '../sql/path-setting.ts';
+import { replacePolicyRoles } from '../sql/policies.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import type { Edit } from '../sql/rewritten-sql.ts';
+import { isWord } from '../sql/split.ts';
+import { findSchemaNames, hasComputedName } from './declarations.ts';
+import { type QualifierEdit, replaceQualifiers } from './qualifier-edits.ts';
+import { everySchema, type SchemaMap } from './schema-map.ts';
 
 /** `searchesEverySchema` appends every schema to each path that the definition sets. */
 export function editDefinition(

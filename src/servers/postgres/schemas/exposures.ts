@@ -1,14 +1,14 @@
 // Finds the SQL whose result may differ from a server's, because it can see how the simulator stores its databases.
 
-import { functionNameAt, isString } from '../sql/code.js';
-import { findNameType, type SqlCommand } from '../sql/commands.js';
-import { isName } from '../sql/defined-tables.js';
-import { findExecuted } from '../sql/dynamic-sql.js';
-import type { Span, Token } from '../sql/lexer.js';
-import { clearsPath } from '../sql/path-setting.js';
-import { isOperator, isWord } from '../sql/split.js';
-import { findCatalogs, findSchemaStrings, schemaColumn } from './catalog-edits.js';
-import type { SchemaMap } from './schema-map.js';
+import { functionNameAt, isString } from '../sql/code.ts';
+import { findNameType, type SqlCommand } from '../sql/commands.ts';
+import { isName } from '../sql/defined-tables.ts';
+import { findExecuted } from '../sql/dynamic-sql.ts';
+import type { Span, Token } from '../sql/lexer.ts';
+import { clearsPath } from '../sql/path-setting.ts';
+import { isOperator, isWord } from '../sql/split.ts';
+import { findCatalogs, findSchemaStrings, schemaColumn } from './catalog-edits.ts';
+import type { SchemaMap } from './schema-map.ts';
 
 export interface Exposure extends Span {
   /**

@@ -1,13 +1,13 @@
 // A scenario may use the bare name of an object in a schema that is not on the search path. PostgreSQL would find
 // nothing, so only SQL that has such a name gets the schema appended to its path.
 
-import { markExpressions, relationClauses } from '../sql/clauses.js';
-import { functionNameAt, isString } from '../sql/code.js';
-import type { SqlCommand } from '../sql/commands.js';
-import { isName } from '../sql/defined-tables.js';
-import { findExecuted } from '../sql/dynamic-sql.js';
-import type { Token } from '../sql/lexer.js';
-import { isOperator, isWord } from '../sql/split.js';
+import { markExpressions, relationClauses } from '../sql/clauses.ts';
+import { functionNameAt, isString } from '../sql/code.ts';
+import type { SqlCommand } from '../sql/commands.ts';
+import { isName } from '../sql/defined-tables.ts';
+import { findExecuted } from '../sql/dynamic-sql.ts';
+import type { Token } from '../sql/lexer.ts';
+import { isOperator, isWord } from '../sql/split.ts';
 
 /** `needs-path` is a procedure or a prepared statement whose own SQL has such names. */
 export type NameKind = 'relation' | 'type' | 'function' | 'needs-path';

@@ -1,11 +1,11 @@
-import { adaptDefinition } from '../sql/adapted-sql.js';
-import { listCommands } from '../sql/commands.js';
-import { splitExtensions } from '../sql/extensions.js';
-import { identifier, literal } from '../sql/quote.js';
-import { editDefinition } from './definition-edits.js';
-import type { QualifierEdit } from './qualifier-edits.js';
-import { SchemaMap, SchemaRegistry } from './schema-map.js';
-import { applyNameEdits } from './session-sql.js';
+import { adaptDefinition } from '../sql/adapted-sql.ts';
+import { listCommands } from '../sql/commands.ts';
+import { splitExtensions } from '../sql/extensions.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import { editDefinition } from './definition-edits.ts';
+import type { QualifierEdit } from './qualifier-edits.ts';
+import { SchemaMap, SchemaRegistry } from './schema-map.ts';
+import { applyNameEdits } from './session-sql.ts';
 
 /**
  * Converts the definitions of a scenario to scripts for an empty real database. The first database gets `public`, and

@@ -1,17 +1,17 @@
 // The one place that replaces qualifiers, for definitions, steps, inline code, invariants and drivers. In a database
 // that keeps its names, only `database.table` and an extension that the engine installed need that.
 
-import { markExpressions, relationClauses } from '../sql/clauses.js';
-import { functionNameAt, isString } from '../sql/code.js';
-import { type SqlCommand, spanOfTokens } from '../sql/commands.js';
-import { isName } from '../sql/defined-tables.js';
-import type { Token } from '../sql/lexer.js';
-import { identifier } from '../sql/quote.js';
-import type { Edit } from '../sql/rewritten-sql.js';
-import { settingAt } from '../sql/setting-changes.js';
-import { isOperator, isWord, type StatementTokens } from '../sql/split.js';
-import { replaceCatalogValues } from './catalog-edits.js';
-import type { SchemaMap } from './schema-map.js';
+import { markExpressions, relationClauses } from '../sql/clauses.ts';
+import { functionNameAt, isString } from '../sql/code.ts';
+import { type SqlCommand, spanOfTokens } from '../sql/commands.ts';
+import { isName } from '../sql/defined-tables.ts';
+import type { Token } from '../sql/lexer.ts';
+import { identifier } from '../sql/quote.ts';
+import type { Edit } from '../sql/rewritten-sql.ts';
+import { settingAt } from '../sql/setting-changes.ts';
+import { isOperator, isWord, type StatementTokens } from '../sql/split.ts';
+import { replaceCatalogValues } from './catalog-edits.ts';
+import type { SchemaMap } from './schema-map.ts';
 
 export interface NameScope {
   readonly own: SchemaMap;

@@ -1,15 +1,15 @@
 // A definition may mention a function that scenarios cannot use, such as pg_sleep. Such a call goes to a stub with the
 // same signature, which stops the run.
 
-import type { SqlFailure } from '../../../common/model/sql.js';
-import { UNSUPPORTED_SQL_CODES } from '../../../common/model/unsupported-sql.js';
-import type { SqlCommand } from '../sql/commands.js';
-import { findPathSetting } from '../sql/path-setting.js';
-import { identifier, literal } from '../sql/quote.js';
-import type { Edit } from '../sql/rewritten-sql.js';
-import { isOperator } from '../sql/split.js';
-import { codesAllowedIn, refusedCallAt, type UnsupportedSql } from '../sql/unsupported.js';
-import type { SchemaMap } from './schema-map.js';
+import type { SqlFailure } from '../../../common/model/sql.ts';
+import { UNSUPPORTED_SQL_CODES } from '../../../common/model/unsupported-sql.ts';
+import type { SqlCommand } from '../sql/commands.ts';
+import { findPathSetting } from '../sql/path-setting.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import type { Edit } from '../sql/rewritten-sql.ts';
+import { isOperator } from '../sql/split.ts';
+import { codesAllowedIn, refusedCallAt, type UnsupportedSql } from '../sql/unsupported.ts';
+import type { SchemaMap } from './schema-map.ts';
 
 /** assert_failure, which `EXCEPTION WHEN OTHERS` does not catch. */
 const refusedCallCode = 'P0004';

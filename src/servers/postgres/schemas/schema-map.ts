@@ -1,14 +1,14 @@
 // All databases of a scenario live in one real database. If a database has that to itself, its schemas keep their names.
 // Otherwise `public` gets the name of its database, and another schema keeps its name unless that is taken.
 
-import { withoutPsqlCommands } from '../sql/adapted-sql.js';
-import { listCommands, type SqlCommand } from '../sql/commands.js';
-import { listConfiguredPaths } from '../sql/configured-path.js';
-import { extensionSchema } from '../sql/extensions.js';
-import { defaultPath, isUserSchema } from '../sql/path-setting.js';
-import { identifier } from '../sql/quote.js';
-import { listDeclaredColumns, listDeclaredObjects, listDeclaredSchemas, listExtensionHosts } from './declarations.js';
-import { HiddenNames } from './hidden-names.js';
+import { withoutPsqlCommands } from '../sql/adapted-sql.ts';
+import { listCommands, type SqlCommand } from '../sql/commands.ts';
+import { listConfiguredPaths } from '../sql/configured-path.ts';
+import { extensionSchema } from '../sql/extensions.ts';
+import { defaultPath, isUserSchema } from '../sql/path-setting.ts';
+import { identifier } from '../sql/quote.ts';
+import { listDeclaredColumns, listDeclaredObjects, listDeclaredSchemas, listExtensionHosts } from './declarations.ts';
+import { HiddenNames } from './hidden-names.ts';
 
 /** Shorter than PostgreSQL's 63 bytes, to leave room for a number. */
 const maxStemLength = 56;

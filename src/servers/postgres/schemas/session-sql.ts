@@ -1,11 +1,11 @@
-import type { SqlFailure } from '../../../common/model/sql.js';
-import { UnsupportedError } from '../database.js';
-import { listCommands, type SqlCommand } from '../sql/commands.js';
-import { applyEdits } from '../sql/rewritten-sql.js';
-import { isWord } from '../sql/split.js';
-import { type NameScope, type QualifierEdit, replaceQualifiers } from './qualifier-edits.js';
-import { readRefusedCall } from './refused-calls.js';
-import type { SchemaMap } from './schema-map.js';
+import type { SqlFailure } from '../../../common/model/sql.ts';
+import { UnsupportedError } from '../database.ts';
+import { listCommands, type SqlCommand } from '../sql/commands.ts';
+import { applyEdits } from '../sql/rewritten-sql.ts';
+import { isWord } from '../sql/split.ts';
+import { type NameScope, type QualifierEdit, replaceQualifiers } from './qualifier-edits.ts';
+import { readRefusedCall } from './refused-calls.ts';
+import type { SchemaMap } from './schema-map.ts';
 
 const maxCachedStatements = 500;
 /** The SQLSTATEs for an undefined table, schema, function and type. */

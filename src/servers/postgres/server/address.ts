@@ -1,5 +1,5 @@
 import pg from 'pg';
-import { ServerUnavailable } from './unavailable.js';
+import { ServerUnavailable } from './unavailable.ts';
 
 /** A parsed `postgres://` URL. */
 export interface ServerAddress {

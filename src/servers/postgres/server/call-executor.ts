@@ -1,38 +1,38 @@
-import { assert, assertDefined } from '../../../common/base/assert.js';
-import type { Row, RowChange } from '../../../common/model/sql.js';
-import type { WaitError } from '../backends/process.js';
-import { toCallResult, transactionStates } from '../call-result.js';
-import { captureColumns, toRowChanges } from '../changes/row-changes.js';
-import { type ConversionResult, type ResumedStatement, type SessionResult, UnsupportedError } from '../database.js';
-import { type Conversion, toConversionResult } from '../driver/binary-format.js';
-import { copyErrorFields } from '../driver/driver-reply.js';
-import type { DriverSql } from '../driver/driver-sql.js';
-import { keepOwnNotifications, mentionsListen } from '../notifications.js';
-import { hasErrorFields, type SessionCall, sendCall } from '../session-call.js';
-import { literal } from '../sql/quote.js';
-import { describeStatement } from '../sql/statement.js';
-import { usesTransactionIds } from '../sql/transaction-ids.js';
-import { exclusiveLockersQuery } from '../table.js';
-import { chooseVictim, waitErrors } from '../wait-timeouts.js';
-import { cancelStatement, terminateBackends, waitForExit } from './clean-up.js';
-import { chainClock, statementClock } from './clock-functions.js';
-import { ServerConnection } from './connection.js';
-import { type EndedCall, sortByEndOrder } from './end-order.js';
-import type { ServerReplicas } from './replicas.js';
-import { type RunContext, trackTransactionIds } from './run-context.js';
-import { captureTable } from './run-schema.js';
-import { translateSchemaError } from './schema-errors.js';
+import { assert, assertDefined } from '../../../common/base/assert.ts';
+import type { Row, RowChange } from '../../../common/model/sql.ts';
+import type { WaitError } from '../backends/process.ts';
+import { toCallResult, transactionStates } from '../call-result.ts';
+import { captureColumns, toRowChanges } from '../changes/row-changes.ts';
+import { type ConversionResult, type ResumedStatement, type SessionResult, UnsupportedError } from '../database.ts';
+import { type Conversion, toConversionResult } from '../driver/binary-format.ts';
+import { copyErrorFields } from '../driver/driver-reply.ts';
+import type { DriverSql } from '../driver/driver-sql.ts';
+import { keepOwnNotifications, mentionsListen } from '../notifications.ts';
+import { hasErrorFields, type SessionCall, sendCall } from '../session-call.ts';
+import { literal } from '../sql/quote.ts';
+import { describeStatement } from '../sql/statement.ts';
+import { usesTransactionIds } from '../sql/transaction-ids.ts';
+import { exclusiveLockersQuery } from '../table.ts';
+import { chooseVictim, waitErrors } from '../wait-timeouts.ts';
+import { cancelStatement, terminateBackends, waitForExit } from './clean-up.ts';
+import { chainClock, statementClock } from './clock-functions.ts';
+import { ServerConnection } from './connection.ts';
+import { type EndedCall, sortByEndOrder } from './end-order.ts';
+import type { ServerReplicas } from './replicas.ts';
+import { type RunContext, trackTransactionIds } from './run-context.ts';
+import { captureTable } from './run-schema.ts';
+import { translateSchemaError } from './schema-errors.ts';
 import {
   type ConnectedSession,
   endsTransaction,
   type SentCall,
   type ServerDatabase,
   ServerSession,
-} from './server-session.js';
-import { type CallTiming, checkTimeouts, knownTimeouts, prepareTimeouts, readCodeTimeout } from './server-timeouts.js';
-import { checkSettings, initSession, refreshSession, setLocalClock, settingsFor, widenPath } from './session-setup.js';
-import { withVirtualClock } from './virtual-clock.js';
-import { WaitDetector } from './wait-detector.js';
+} from './server-session.ts';
+import { type CallTiming, checkTimeouts, knownTimeouts, prepareTimeouts, readCodeTimeout } from './server-timeouts.ts';
+import { checkSettings, initSession, refreshSession, setLocalClock, settingsFor, widenPath } from './session-setup.ts';
+import { withVirtualClock } from './virtual-clock.ts';
+import { WaitDetector } from './wait-detector.ts';
 
 type CallResult = Omit<ResumedStatement, 'session'>;
 

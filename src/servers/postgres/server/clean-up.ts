@@ -1,7 +1,7 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { identifier, literal } from '../sql/quote.js';
-import type { ServerConnection, ServerProcess } from './connection.js';
-import { rolePattern, schemaComment, schemaPattern, sharedSchema } from './run-names.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import type { ServerConnection, ServerProcess } from './connection.ts';
+import { rolePattern, schemaComment, schemaPattern, sharedSchema } from './run-names.ts';
 
 /** Drops a run's schemas and, if `withRoles`, its roles and everything they own. */
 export async function dropRun(admin: ServerConnection, runId: string, withRoles: boolean): Promise<void> {

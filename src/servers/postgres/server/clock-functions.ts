@@ -1,4 +1,4 @@
-import { isoInstant, scenarioStart } from '../../../common/base/time.js';
+import { isoInstant, scenarioStart } from '../../../common/base/time.ts';
 
 /** The keywords that read the clock, with their types. */
 export const clockKeywords: ReadonlyMap<string, string> = new Map([

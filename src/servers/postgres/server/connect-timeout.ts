@@ -1,4 +1,4 @@
-import type { ServerAddress } from './address.js';
+import type { ServerAddress } from './address.ts';
 
 /** A short timeout, so that a wrong address fails quickly. */
 const unknownServerTimeout = 10_000;

@@ -1,16 +1,16 @@
 import pg from 'pg';
-import { assert, assertDefined, Bug } from '../../../common/base/assert.js';
-import type { SqlValue } from '../../../common/model/sql.js';
-import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
-import { withHexColumns } from '../driver/binary-columns.js';
-import { recordNotice } from '../driver/driver-reply.js';
-import type { ReceivedNotification } from '../notifications.js';
-import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
-import type { TypedResult } from '../server-ids.js';
-import { type ServerAddress, withoutSecrets } from './address.js';
-import { connectMilliseconds, markServerReachable } from './connect-timeout.js';
-import { Exchange, type Query } from './exchange.js';
-import { classifyConnectionError, ServerUnavailable } from './unavailable.js';
+import { assert, assertDefined, Bug } from '../../../common/base/assert.ts';
+import type { SqlValue } from '../../../common/model/sql.ts';
+import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.ts';
+import { withHexColumns } from '../driver/binary-columns.ts';
+import { recordNotice } from '../driver/driver-reply.ts';
+import type { ReceivedNotification } from '../notifications.ts';
+import { type ReplyLimits, ReplyReader } from '../reply-reader.ts';
+import type { TypedResult } from '../server-ids.ts';
+import { type ServerAddress, withoutSecrets } from './address.ts';
+import { connectMilliseconds, markServerReachable } from './connect-timeout.ts';
+import { Exchange, type Query } from './exchange.ts';
+import { classifyConnectionError, ServerUnavailable } from './unavailable.ts';
 
 /** The startup settings of a connection. RESET and DISCARD return to these values. */
 export type Settings = Readonly<Record<string, string>>;

@@ -1,18 +1,18 @@
-import type { SqlFailure } from '../../../common/model/sql.js';
-import { defineSchemas, type OwnerScript, prepareDefinition } from '../schemas/define.js';
-import { mayUseSchemas } from '../schemas/schema-map.js';
-import { roleSql } from '../setup-sql.js';
-import type { TypedTable } from '../table.js';
-import { waitForExit } from './clean-up.js';
-import { ServerConnection } from './connection.js';
-import { useExtension } from './extensions.js';
-import type { RunContext } from './run-context.js';
-import { translateSchemaError } from './schema-errors.js';
-import type { ServerDatabase } from './server-session.js';
-import { setRoleSql, settingsFor } from './session-setup.js';
-import { isReaderSql } from './settings.js';
-import { readTables, withRowOrder } from './tables.js';
-import { withVirtualClock } from './virtual-clock.js';
+import type { SqlFailure } from '../../../common/model/sql.ts';
+import { defineSchemas, type OwnerScript, prepareDefinition } from '../schemas/define.ts';
+import { mayUseSchemas } from '../schemas/schema-map.ts';
+import { roleSql } from '../setup-sql.ts';
+import type { TypedTable } from '../table.ts';
+import { waitForExit } from './clean-up.ts';
+import { ServerConnection } from './connection.ts';
+import { useExtension } from './extensions.ts';
+import type { RunContext } from './run-context.ts';
+import { translateSchemaError } from './schema-errors.ts';
+import type { ServerDatabase } from './server-session.ts';
+import { setRoleSql, settingsFor } from './session-setup.ts';
+import { isReaderSql } from './settings.ts';
+import { readTables, withRowOrder } from './tables.ts';
+import { withVirtualClock } from './virtual-clock.ts';
 
 /**
  * Creates the roles and the extensions of `database`, runs its definition and records its tables.

@@ -1,7 +1,7 @@
-import type { Description } from '../database.js';
-import { beginDescribeSql, tableCopiesQuery, toDescription, typeNamesQuery } from '../describe/describe-sql.js';
-import type { RunContext } from './run-context.js';
-import type { ServerDatabase } from './server-session.js';
+import type { Description } from '../database.ts';
+import { beginDescribeSql, tableCopiesQuery, toDescription, typeNamesQuery } from '../describe/describe-sql.ts';
+import type { RunContext } from './run-context.ts';
+import type { ServerDatabase } from './server-session.ts';
 
 export async function describeOnAdmin(
   { admin, names }: RunContext,

@@ -1,7 +1,7 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Row } from '../../../common/model/sql.js';
-import type { ServerSession } from './server-session.js';
-import type { Waiter } from './wait-detector.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import type { ServerSession } from './server-session.ts';
+import type { Waiter } from './wait-detector.ts';
 
 /** A statement that was blocked and has now finished. */
 export interface EndedCall {

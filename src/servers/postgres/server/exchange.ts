@@ -1,10 +1,10 @@
 import pg from 'pg';
-import type { ErrorFields, Row, SqlFailure, SqlNotice } from '../../../common/model/sql.js';
-import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
-import { copyMessages } from '../copy-messages.js';
-import { bindMessage } from '../driver/binary-columns.js';
-import { copyErrorFields, describedResult, recordReportedSetting } from '../driver/driver-reply.js';
-import type { TypedResult } from '../server-ids.js';
+import type { ErrorFields, Row, SqlFailure, SqlNotice } from '../../../common/model/sql.ts';
+import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.ts';
+import { copyMessages } from '../copy-messages.ts';
+import { bindMessage } from '../driver/binary-columns.ts';
+import { copyErrorFields, describedResult, recordReportedSetting } from '../driver/driver-reply.ts';
+import type { TypedResult } from '../server-ids.ts';
 
 type ParameterListener = (message: { dataTypeIDs: number[] }) => void;
 type SettingListener = (message: { parameterName: string; parameterValue: string }) => void;

@@ -1,13 +1,13 @@
 // An extension is installed once per database, so concurrent runs share it. Each run holds a shared advisory lock while
 // it uses extensions, and the last run drops the extensions that runs installed.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { DefinitionFailed } from '../definition-failed.js';
-import { dropExtensionsSql, type Extension, installExtensionSql, repeatableUuidSql } from '../sql/extensions.js';
-import { literal } from '../sql/quote.js';
-import type { ServerConnection } from './connection.js';
-import type { RunContext } from './run-context.js';
-import type { ServerDatabase } from './server-session.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { DefinitionFailed } from '../definition-failed.ts';
+import { dropExtensionsSql, type Extension, installExtensionSql, repeatableUuidSql } from '../sql/extensions.ts';
+import { literal } from '../sql/quote.ts';
+import type { ServerConnection } from './connection.ts';
+import type { RunContext } from './run-context.ts';
+import type { ServerDatabase } from './server-session.ts';
 
 const inUseKey = "hashtext('inbox_sim_extensions'), 1";
 const installKey = "hashtext('inbox_sim_extensions'), 2";

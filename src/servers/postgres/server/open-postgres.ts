@@ -1,11 +1,11 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { readAddress, type ServerAddress } from './address.js';
-import { dropAbandoned } from './clean-up.js';
-import { ServerConnection } from './connection.js';
-import { type OpenedServer, PostgresServer, type ServerOptions } from './postgres-server.js';
-import { sharedSchema } from './run-names.js';
-import { readFacts } from './server-facts.js';
-import { commonSettings, readerSettings } from './settings.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { readAddress, type ServerAddress } from './address.ts';
+import { dropAbandoned } from './clean-up.ts';
+import { ServerConnection } from './connection.ts';
+import { type OpenedServer, PostgresServer, type ServerOptions } from './postgres-server.ts';
+import { sharedSchema } from './run-names.ts';
+import { readFacts } from './server-facts.ts';
+import { commonSettings, readerSettings } from './settings.ts';
 
 /**
  * Connects to `url` (`postgres://user:password@host:port/database`), checks that the server is usable, and drops the

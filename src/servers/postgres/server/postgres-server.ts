@@ -1,7 +1,7 @@
-import { assert, assertDefined, Bug } from '../../../common/base/assert.js';
-import type { Host } from '../../../common/base/host.js';
-import { limits as defaultLimits } from '../../../common/base/limits.js';
-import { type Instant, scenarioStart } from '../../../common/base/time.js';
+import { assert, assertDefined, Bug } from '../../../common/base/assert.ts';
+import type { Host } from '../../../common/base/host.ts';
+import { limits as defaultLimits } from '../../../common/base/limits.ts';
+import { type Instant, scenarioStart } from '../../../common/base/time.ts';
 import {
   type Database,
   type DatabaseServer,
@@ -10,33 +10,33 @@ import {
   type SavedState,
   type TableRows,
   UnsupportedError,
-} from '../database.js';
-import { DescriptionCache } from '../describe/description-cache.js';
-import { DriverSql } from '../driver/driver-sql.js';
-import { SchemaMap, SchemaRegistry } from '../schemas/schema-map.js';
-import { SessionSql } from '../schemas/session-sql.js';
-import { keepBuiltInTypes } from '../server-ids.js';
-import { replaceBuiltInsSql, restoreBuiltInsSql } from '../setup-sql.js';
-import { usesTransactionIds } from '../sql/transaction-ids.js';
-import { dropSchemasSql, type TypedTable } from '../table.js';
-import { type EngineLimits, Watchdog } from '../watchdog.js';
-import { Aborter } from './aborter.js';
-import type { ServerAddress } from './address.js';
-import { CallExecutor } from './call-executor.js';
-import { dropRun, terminateBackends, waitForExit } from './clean-up.js';
-import type { ServerConnection } from './connection.js';
-import { defineDatabase, readInitialRows } from './define.js';
-import { describeOnAdmin } from './describe.js';
-import { releaseExtensions } from './extensions.js';
-import { ServerReplicas } from './replicas.js';
-import { ReplyNormalizer } from './reply-normalizer.js';
-import { type RunContext, trackTransactionIds } from './run-context.js';
-import { RunNames } from './run-names.js';
-import { runSchemaSql } from './run-schema.js';
-import type { ServerFacts } from './server-facts.js';
-import type { ServerDatabase } from './server-session.js';
-import { readTables, TableLocked } from './tables.js';
-import { ServerUnavailable } from './unavailable.js';
+} from '../database.ts';
+import { DescriptionCache } from '../describe/description-cache.ts';
+import { DriverSql } from '../driver/driver-sql.ts';
+import { SchemaMap, SchemaRegistry } from '../schemas/schema-map.ts';
+import { SessionSql } from '../schemas/session-sql.ts';
+import { keepBuiltInTypes } from '../server-ids.ts';
+import { replaceBuiltInsSql, restoreBuiltInsSql } from '../setup-sql.ts';
+import { usesTransactionIds } from '../sql/transaction-ids.ts';
+import { dropSchemasSql, type TypedTable } from '../table.ts';
+import { type EngineLimits, Watchdog } from '../watchdog.ts';
+import { Aborter } from './aborter.ts';
+import type { ServerAddress } from './address.ts';
+import { CallExecutor } from './call-executor.ts';
+import { dropRun, terminateBackends, waitForExit } from './clean-up.ts';
+import type { ServerConnection } from './connection.ts';
+import { defineDatabase, readInitialRows } from './define.ts';
+import { describeOnAdmin } from './describe.ts';
+import { releaseExtensions } from './extensions.ts';
+import { ServerReplicas } from './replicas.ts';
+import { ReplyNormalizer } from './reply-normalizer.ts';
+import { type RunContext, trackTransactionIds } from './run-context.ts';
+import { RunNames } from './run-names.ts';
+import { runSchemaSql } from './run-schema.ts';
+import type { ServerFacts } from './server-facts.ts';
+import type { ServerDatabase } from './server-session.ts';
+import { readTables, TableLocked } from './tables.ts';
+import { ServerUnavailable } from './unavailable.ts';
 
 export interface ServerOptions {
   /** Provides the timers for time limits and polling. */

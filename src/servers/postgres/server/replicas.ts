@@ -1,6 +1,6 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Row, RowChange } from '../../../common/model/sql.js';
-import { CommitLog, firstPosition } from '../changes/commit-log.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Row, RowChange } from '../../../common/model/sql.ts';
+import { CommitLog, firstPosition } from '../changes/commit-log.ts';
 import {
   makePassiveSql,
   parseReplicaTables,
@@ -11,12 +11,12 @@ import {
   replicaTablesQuery,
   setPositionSql,
   standbySql,
-} from '../changes/replica-sql.js';
-import { toRowChanges } from '../changes/row-changes.js';
-import type { TypedTable } from '../table.js';
-import { defineDatabase, readInitialRows } from './define.js';
-import type { RunContext } from './run-context.js';
-import type { ServerDatabase } from './server-session.js';
+} from '../changes/replica-sql.ts';
+import { toRowChanges } from '../changes/row-changes.ts';
+import type { TypedTable } from '../table.ts';
+import { defineDatabase, readInitialRows } from './define.ts';
+import type { RunContext } from './run-context.ts';
+import type { ServerDatabase } from './server-session.ts';
 
 interface ReplicaState {
   readonly primary: ServerDatabase;

@@ -1,6 +1,6 @@
-import type { Row, SqlFailure, SqlResult } from '../../../common/model/sql.js';
-import { ServerIds, type TypedResult } from '../server-ids.js';
-import type { RunNames } from './run-names.js';
+import type { Row, SqlFailure, SqlResult } from '../../../common/model/sql.ts';
+import { ServerIds, type TypedResult } from '../server-ids.ts';
+import type { RunNames } from './run-names.ts';
 
 /** Makes a server's replies the same in every run: renumbers ids and restores the scenario's schema and role names. */
 export class ReplyNormalizer {

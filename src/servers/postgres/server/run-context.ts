@@ -1,13 +1,13 @@
-import type { Host } from '../../../common/base/host.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { SchemaRegistry } from '../schemas/schema-map.js';
-import type { EngineLimits } from '../watchdog.js';
-import type { Aborter } from './aborter.js';
-import type { ServerAddress } from './address.js';
-import type { ServerConnection } from './connection.js';
-import type { ReplyNormalizer } from './reply-normalizer.js';
-import type { RunNames } from './run-names.js';
-import type { ServerFacts } from './server-facts.js';
+import type { Host } from '../../../common/base/host.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { SchemaRegistry } from '../schemas/schema-map.ts';
+import type { EngineLimits } from '../watchdog.ts';
+import type { Aborter } from './aborter.ts';
+import type { ServerAddress } from './address.ts';
+import type { ServerConnection } from './connection.ts';
+import type { ReplyNormalizer } from './reply-normalizer.ts';
+import type { RunNames } from './run-names.ts';
+import type { ServerFacts } from './server-facts.ts';
 
 /** Call after SQL that uses transaction ids: gives the normalizer the literals of `texts` and the server's next id. */
 export async function trackTransactionIds(

@@ -1,5 +1,5 @@
-import type { SchemaMap } from '../schemas/schema-map.js';
-import type { DatabaseRoles } from '../setup-sql.js';
+import type { SchemaMap } from '../schemas/schema-map.ts';
+import type { DatabaseRoles } from '../setup-sql.ts';
 
 /** PostgreSQL truncates longer identifiers. */
 const maxNameBytes = 63;

@@ -1,9 +1,9 @@
-import { captureSql } from '../changes/capture.js';
-import { createSchemaProcedureSql } from '../schemas/definition-edits.js';
-import { uuidSql } from '../setup-sql.js';
-import { literal } from '../sql/quote.js';
-import { clockFunctionsSql } from './clock-functions.js';
-import { schemaComment } from './run-names.js';
+import { captureSql } from '../changes/capture.ts';
+import { createSchemaProcedureSql } from '../schemas/definition-edits.ts';
+import { uuidSql } from '../setup-sql.ts';
+import { literal } from '../sql/quote.ts';
+import { clockFunctionsSql } from './clock-functions.ts';
+import { schemaComment } from './run-names.ts';
 
 /** These create large objects, which belong to no schema and would survive cleanup. */
 const refusedFunctions = ['lo_create(oid)', 'lo_creat(integer)', 'lo_from_bytea(oid, bytea)'];

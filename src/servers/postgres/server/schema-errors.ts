@@ -1,7 +1,7 @@
-import { type SqlFailure, textOffset } from '../../../common/model/sql.js';
-import { undefinedNameCodes } from '../schemas/session-sql.js';
-import { type Token, tokenize } from '../sql/lexer.js';
-import { isOperator } from '../sql/split.js';
+import { type SqlFailure, textOffset } from '../../../common/model/sql.ts';
+import { undefinedNameCodes } from '../schemas/session-sql.ts';
+import { type Token, tokenize } from '../sql/lexer.ts';
+import { isOperator } from '../sql/split.ts';
 
 /** Captures the `shop` of `shop.orders` or `"shop".orders`. */
 const leadingQualifier = /^"?([a-z][a-z0-9_]*)"?\./;

@@ -1,8 +1,8 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { literal } from '../sql/quote.js';
-import type { ServerConnection } from './connection.js';
-import { clientCheckSettings, privilegedSettings } from './settings.js';
-import { oldestVersion, ServerUnavailable } from './unavailable.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { literal } from '../sql/quote.ts';
+import type { ServerConnection } from './connection.ts';
+import { clientCheckSettings, privilegedSettings } from './settings.ts';
+import { oldestVersion, ServerUnavailable } from './unavailable.ts';
 
 /** The server's version and configuration, and the privileges of the URL's user. */
 export interface ServerFacts {

@@ -1,21 +1,21 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { Row, RowChange } from '../../../common/model/sql.js';
-import type { BackendReply } from '../backend-reply.js';
-import type { WaitError } from '../backends/process.js';
-import { BaseSession } from '../base-session.js';
-import type { ConversionResult, DriverSession, ResumedStatement, SessionResult } from '../database.js';
-import type { Conversion } from '../driver/binary-format.js';
-import type { DriverSql } from '../driver/driver-sql.js';
-import { mentionsListen } from '../notifications.js';
-import type { SchemaMap } from '../schemas/schema-map.js';
-import type { SessionSql } from '../schemas/session-sql.js';
-import type { SessionCall } from '../session-call.js';
-import type { DatabaseRoles } from '../setup-sql.js';
-import { isWord, splitStatements } from '../sql/split.js';
-import type { WaitTimeouts } from '../wait-timeouts.js';
-import type { ServerConnection } from './connection.js';
-import type { ServerTable } from './tables.js';
-import type { SentStatement, Waiter } from './wait-detector.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Row, RowChange } from '../../../common/model/sql.ts';
+import type { BackendReply } from '../backend-reply.ts';
+import type { WaitError } from '../backends/process.ts';
+import { BaseSession } from '../base-session.ts';
+import type { ConversionResult, DriverSession, ResumedStatement, SessionResult } from '../database.ts';
+import type { Conversion } from '../driver/binary-format.ts';
+import type { DriverSql } from '../driver/driver-sql.ts';
+import { mentionsListen } from '../notifications.ts';
+import type { SchemaMap } from '../schemas/schema-map.ts';
+import type { SessionSql } from '../schemas/session-sql.ts';
+import type { SessionCall } from '../session-call.ts';
+import type { DatabaseRoles } from '../setup-sql.ts';
+import { isWord, splitStatements } from '../sql/split.ts';
+import type { WaitTimeouts } from '../wait-timeouts.ts';
+import type { ServerConnection } from './connection.ts';
+import type { ServerTable } from './tables.ts';
+import type { SentStatement, Waiter } from './wait-detector.ts';
 
 /** A scenario's database on a server. */
 export interface ServerDatabase {

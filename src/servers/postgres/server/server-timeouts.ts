@@ -1,13 +1,13 @@
 // A server does not show the settings of a waiting backend, and can only be made to cancel it with 57014. Where that is
 // not enough to reproduce a timeout, the run stops.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { UnsupportedError } from '../database.js';
-import { literal } from '../sql/quote.js';
-import { expiresBeforeCheck, parkTimeout, parseTimeout, unparkTimeouts, waitErrors } from '../wait-timeouts.js';
-import type { RunContext } from './run-context.js';
-import type { ConnectedSession, SentCall } from './server-session.js';
-import { setRoleSql } from './session-setup.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { UnsupportedError } from '../database.ts';
+import { literal } from '../sql/quote.ts';
+import { expiresBeforeCheck, parkTimeout, parseTimeout, unparkTimeouts, waitErrors } from '../wait-timeouts.ts';
+import type { RunContext } from './run-context.ts';
+import type { ConnectedSession, SentCall } from './server-session.ts';
+import { setRoleSql } from './session-setup.ts';
 
 const setsLockTimeout = /\b(?:set\s+(?:local\s+|session\s+)?|set_config\s*\(\s*')lock_timeout/i;
 /** The conditions that include 55P03 or 40P01. */

@@ -1,11 +1,11 @@
-import { type Instant, isoInstant } from '../../../common/base/time.js';
-import type { Row } from '../../../common/model/sql.js';
-import { UnsupportedError } from '../database.js';
-import { checkedSettings, findChangedSetting, mayResetIdentity } from '../protected-settings.js';
-import { identifier, literal } from '../sql/quote.js';
-import type { ServerConnection, Settings } from './connection.js';
-import type { ServerFacts } from './server-facts.js';
-import type { ServerDatabase, ServerSession } from './server-session.js';
+import { type Instant, isoInstant } from '../../../common/base/time.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import { UnsupportedError } from '../database.ts';
+import { checkedSettings, findChangedSetting, mayResetIdentity } from '../protected-settings.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import type { ServerConnection, Settings } from './connection.ts';
+import type { ServerFacts } from './server-facts.ts';
+import type { ServerDatabase, ServerSession } from './server-session.ts';
 import {
   clientCheckSettings,
   commonSettings,
@@ -13,7 +13,7 @@ import {
   readerSettings,
   sessionSettings,
   version17Settings,
-} from './settings.js';
+} from './settings.ts';
 
 const clockIndex = checkedSettings.indexOf('inbox_sim.now');
 

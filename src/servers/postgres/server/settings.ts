@@ -1,5 +1,5 @@
-import { type Instant, isoInstant } from '../../../common/base/time.js';
-import type { Settings } from './connection.js';
+import { type Instant, isoInstant } from '../../../common/base/time.ts';
+import type { Settings } from './connection.ts';
 
 /** Overrides the server's configuration, so that its replies match PGlite's. */
 export const commonSettings: Settings = {

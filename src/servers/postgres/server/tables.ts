@@ -1,8 +1,8 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { TypedResult } from '../server-ids.js';
-import { identifier, literal } from '../sql/quote.js';
-import type { Table, TypedTable } from '../table.js';
-import type { ServerConnection } from './connection.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { TypedResult } from '../server-ids.ts';
+import { identifier, literal } from '../sql/quote.ts';
+import type { Table, TypedTable } from '../table.ts';
+import type { ServerConnection } from './connection.ts';
 
 export interface ServerTable extends Table {
   /** The ORDER BY clause; empty for a table without columns. */

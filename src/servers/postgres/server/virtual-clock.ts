@@ -2,12 +2,12 @@
 // clock-functions.ts. This file rewrites the SQL that bypasses the search path: keywords, qualified calls and constants
 // such as 'now'.
 
-import { type Instant, isoInstant } from '../../../common/base/time.js';
-import { codeTokens, createOffsetMapper, findBodies, functionNameAt, isString, maxCodeDepth } from '../sql/code.js';
-import type { Token } from '../sql/lexer.js';
-import { applyEdits, type Edit, type RewrittenSql } from '../sql/rewritten-sql.js';
-import { isOperator, isWord, splitStatements } from '../sql/split.js';
-import { clockFunctions, clockKeywords } from './clock-functions.js';
+import { type Instant, isoInstant } from '../../../common/base/time.ts';
+import { codeTokens, createOffsetMapper, findBodies, functionNameAt, isString, maxCodeDepth } from '../sql/code.ts';
+import type { Token } from '../sql/lexer.ts';
+import { applyEdits, type Edit, type RewrittenSql } from '../sql/rewritten-sql.ts';
+import { isOperator, isWord, splitStatements } from '../sql/split.ts';
+import { clockFunctions, clockKeywords } from './clock-functions.ts';
 
 interface Scope {
   /** The schema of the clock functions. */

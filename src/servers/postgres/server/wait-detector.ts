@@ -1,6 +1,6 @@
-import { snapshotHoldersSql } from '../safe-snapshot.js';
-import type { ServerConnection } from './connection.js';
-import type { RunContext } from './run-context.js';
+import { snapshotHoldersSql } from '../safe-snapshot.ts';
+import type { ServerConnection } from './connection.ts';
+import type { RunContext } from './run-context.ts';
 
 /** The pause before each poll. Most statements finish before the first poll. */
 const firstPauseMilliseconds = 5;

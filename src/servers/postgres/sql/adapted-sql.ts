@@ -1,13 +1,13 @@
 // Removes the commands of a dump or a migration that concern the server and its roles. They become spaces, so error
 // positions still match the original.
 
-import { blankOut, toSpaces } from './blank-out.js';
-import { listCommands, readCommand } from './commands.js';
-import { findConfiguredName, hasComputedPath } from './configured-path.js';
-import { isName } from './defined-tables.js';
-import type { Span, Token } from './lexer.js';
-import { clearsPath } from './path-setting.js';
-import { isOperator, isWord } from './split.js';
+import { blankOut, toSpaces } from './blank-out.ts';
+import { listCommands, readCommand } from './commands.ts';
+import { findConfiguredName, hasComputedPath } from './configured-path.ts';
+import { isName } from './defined-tables.ts';
+import type { Span, Token } from './lexer.ts';
+import { clearsPath } from './path-setting.ts';
+import { isOperator, isWord } from './split.ts';
 
 export function withoutPsqlCommands(definition: string): string {
   return definition.replace(/^\\(?:restrict|unrestrict|connect)\b.*$/gm, toSpaces);

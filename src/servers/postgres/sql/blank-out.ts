@@ -1,4 +1,4 @@
-import type { Span } from './lexer.js';
+import type { Span } from './lexer.ts';
 
 /** Replaces the spans with spaces, so that error positions still match the original text. */
 export function blankOut(text: string, spans: readonly Span[]): string {

@@ -1,6 +1,6 @@
-import { isName } from './defined-tables.js';
-import type { Token } from './lexer.js';
-import { isOperator, isWord } from './split.js';
+import { isName } from './defined-tables.ts';
+import type { Token } from './lexer.ts';
+import { isOperator, isWord } from './split.ts';
 
 const expressionClauses = [
   'select',

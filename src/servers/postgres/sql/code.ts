@@ -1,8 +1,8 @@
 // Distinguishes SQL code from data. The body of a function or DO block is a string to the lexer, but it is code. All
 // other strings and all comments are data, regardless of their content.
 
-import { type Token, tokenize } from './lexer.js';
-import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
+import { type Token, tokenize } from './lexer.ts';
+import { isOperator, isWord, type StatementTokens, splitStatements } from './split.ts';
 
 export function isString(token: Token | undefined): boolean {
   return token?.kind === 'string' || token?.kind === 'dollar-string';

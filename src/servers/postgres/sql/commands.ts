@@ -1,11 +1,11 @@
 // Lists the commands of a script at every depth, so that one rule covers statements, function bodies and dynamic SQL.
 
-import { codeTokens, createOffsetMapper, findBodies, functionNameAt, isString, maxCodeDepth } from './code.js';
-import { isName } from './defined-tables.js';
-import { findDynamicStrings, findExecuted } from './dynamic-sql.js';
-import type { Span, Token } from './lexer.js';
-import type { Edit } from './rewritten-sql.js';
-import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
+import { codeTokens, createOffsetMapper, findBodies, functionNameAt, isString, maxCodeDepth } from './code.ts';
+import { isName } from './defined-tables.ts';
+import { findDynamicStrings, findExecuted } from './dynamic-sql.ts';
+import type { Span, Token } from './lexer.ts';
+import type { Edit } from './rewritten-sql.ts';
+import { isOperator, isWord, type StatementTokens, splitStatements } from './split.ts';
 
 /** Its span and its tokens refer to the innermost string. In a body, the span includes the semicolon. */
 export interface SqlCommand extends Span {

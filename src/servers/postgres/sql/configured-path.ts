@@ -1,9 +1,9 @@
 // The search path that a definition gives its sessions with ALTER DATABASE or ALTER ROLE.
 
-import { readCommand, type SqlCommand } from './commands.js';
-import type { Token } from './lexer.js';
-import { defaultPath, findPathSetting, readSet } from './path-setting.js';
-import { isWord } from './split.js';
+import { readCommand, type SqlCommand } from './commands.ts';
+import type { Token } from './lexer.ts';
+import { defaultPath, findPathSetting, readSet } from './path-setting.ts';
+import { isWord } from './split.ts';
 
 export interface ConfiguredPath {
   readonly command: SqlCommand;

@@ -1,6 +1,6 @@
-import { withShownNames } from '../table.js';
-import type { Span, Token } from './lexer.js';
-import { isOperator, isWord, splitStatements } from './split.js';
+import { withShownNames } from '../table.ts';
+import type { Span, Token } from './lexer.ts';
+import { isOperator, isWord, splitStatements } from './split.ts';
 
 interface DefinedTable extends Span {
   readonly schema: string;

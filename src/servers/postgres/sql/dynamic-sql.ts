@@ -1,9 +1,9 @@
 // Finds the strings of a PL/pgSQL body that are certainly SQL. Any other string may be data, and is never edited.
 
-import { functionNameAt, isDynamicSql, isString } from './code.js';
-import { isName } from './defined-tables.js';
-import type { Token } from './lexer.js';
-import { isOperator, isWord } from './split.js';
+import { functionNameAt, isDynamicSql, isString } from './code.ts';
+import { isName } from './defined-tables.ts';
+import type { Token } from './lexer.ts';
+import { isOperator, isWord } from './split.ts';
 
 /** Their arguments become part of the result unchanged. The empty name stands for plain parentheses and arrays. */
 const joiningFunctions = ['', 'array', 'concat', 'concat_ws', 'coalesce', 'string_agg', 'unnest', 'replace'];

@@ -1,9 +1,9 @@
-import { blankOut } from './blank-out.js';
-import { listCommands, readCommand } from './commands.js';
-import { isName, skipModifiers } from './defined-tables.js';
-import type { Span, Token } from './lexer.js';
-import { identifier } from './quote.js';
-import { isWord } from './split.js';
+import { blankOut } from './blank-out.ts';
+import { listCommands, readCommand } from './commands.ts';
+import { isName, skipModifiers } from './defined-tables.ts';
+import type { Span, Token } from './lexer.ts';
+import { identifier } from './quote.ts';
+import { isWord } from './split.ts';
 
 /**
  * An extension is installed once per real database, so the engine installs it here for all of a scenario's databases.

@@ -1,12 +1,12 @@
 // Finds what a definition leaves to its roles. A scenario has none: every session sees rows as their owner does.
 
-import { changesOwner } from './adapted-sql.js';
-import type { SqlCommand } from './commands.js';
-import { listConfiguredPaths } from './configured-path.js';
-import { isName, skipModifiers } from './defined-tables.js';
-import type { Span, Token } from './lexer.js';
-import { findOwners, listPolicies, ownRoles, tableAt } from './policies.js';
-import { isWord } from './split.js';
+import { changesOwner } from './adapted-sql.ts';
+import type { SqlCommand } from './commands.ts';
+import { listConfiguredPaths } from './configured-path.ts';
+import { isName, skipModifiers } from './defined-tables.ts';
+import type { Span, Token } from './lexer.ts';
+import { findOwners, listPolicies, ownRoles, tableAt } from './policies.ts';
+import { isWord } from './split.ts';
 
 export interface RoleEffect extends Span {
   /**

@@ -1,6 +1,6 @@
-import { isString } from './code.js';
-import { tokenize } from './lexer.js';
-import { applyEdits } from './rewritten-sql.js';
+import { isString } from './code.ts';
+import { tokenize } from './lexer.ts';
+import { applyEdits } from './rewritten-sql.ts';
 
 /**
  * Converts the line ends of an SQL file to LF. A CR inside a string is data and stays, unless every line of the file ends

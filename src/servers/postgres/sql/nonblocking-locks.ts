@@ -1,10 +1,10 @@
 // A nonblocking lock request (try-lock, SKIP LOCKED, NOWAIT) comes after the statement's snapshot. The lock's holder can
 // commit in between: the statement then gets the lock, but does not see the holder's writes.
 
-import { codeTokens, functionNameAt } from './code.js';
-import type { Token } from './lexer.js';
-import { replaceTokens } from './replace-tokens.js';
-import { isOperator, isWord } from './split.js';
+import { codeTokens, functionNameAt } from './code.ts';
+import type { Token } from './lexer.ts';
+import { replaceTokens } from './replace-tokens.ts';
+import { isOperator, isWord } from './split.ts';
 
 const isTryLock = (tokens: readonly Token[], index: number) =>
   functionNameAt(tokens, index).startsWith('pg_try_advisory_');

@@ -1,9 +1,9 @@
-import { codeTokens, functionNameAt, isString } from './code.js';
-import { listItemsAt, spanOfTokens } from './commands.js';
-import { isName } from './defined-tables.js';
-import type { Span, Token } from './lexer.js';
-import { settingAt } from './setting-changes.js';
-import { isWord } from './split.js';
+import { codeTokens, functionNameAt, isString } from './code.ts';
+import { listItemsAt, spanOfTokens } from './commands.ts';
+import { isName } from './defined-tables.ts';
+import type { Span, Token } from './lexer.ts';
+import { settingAt } from './setting-changes.ts';
+import { isWord } from './split.ts';
 
 /** The span is the text to replace: the list after SET, the string in `set_config`, or a whole RESET. */
 export interface PathSetting extends Span {

@@ -1,9 +1,9 @@
-import { changesOwner } from './adapted-sql.js';
-import { listItemsAt, type SqlCommand, spanOfTokens } from './commands.js';
-import { isName, nameAt, skipModifiers } from './defined-tables.js';
-import type { Token } from './lexer.js';
-import type { Edit } from './rewritten-sql.js';
-import { isWord } from './split.js';
+import { changesOwner } from './adapted-sql.ts';
+import { listItemsAt, type SqlCommand, spanOfTokens } from './commands.ts';
+import { isName, nameAt, skipModifiers } from './defined-tables.ts';
+import type { Token } from './lexer.ts';
+import type { Edit } from './rewritten-sql.ts';
+import { isWord } from './split.ts';
 
 /** A predefined role that no session is a member of. */
 const otherRole = 'pg_read_server_files';

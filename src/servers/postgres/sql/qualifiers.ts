@@ -1,6 +1,6 @@
-import { codeTokens } from './code.js';
-import { isName } from './defined-tables.js';
-import { isOperator } from './split.js';
+import { codeTokens } from './code.ts';
+import { isName } from './defined-tables.ts';
+import { isOperator } from './split.ts';
 
 /** The first of the databases that qualifies a name, as in `shop.orders`. */
 export function findNamedDatabase(sql: string, databases: readonly string[]): string | undefined {

@@ -1,5 +1,5 @@
-import { codeTokens } from './code.js';
-import type { Token } from './lexer.js';
+import { codeTokens } from './code.ts';
+import type { Token } from './lexer.ts';
 
 /** Replaces each token for which `replace` returns a text. Whitespace and comments stay. */
 export function replaceTokens(

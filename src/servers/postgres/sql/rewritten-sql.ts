@@ -1,5 +1,5 @@
-import { type SqlFailure, textOffset } from '../../../common/model/sql.js';
-import type { Span } from './lexer.js';
+import { type SqlFailure, textOffset } from '../../../common/model/sql.ts';
+import type { Span } from './lexer.ts';
 
 export interface Edit extends Span {
   readonly text: string;

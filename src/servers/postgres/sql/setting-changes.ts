@@ -1,8 +1,8 @@
 // Conservative checks for SQL that changes settings, also in function bodies.
 
-import { findBodies, functionNameAt, isDynamicSql, someCodeToken } from './code.js';
-import type { Token } from './lexer.js';
-import { isOperator, isWord } from './split.js';
+import { findBodies, functionNameAt, isDynamicSql, someCodeToken } from './code.ts';
+import type { Token } from './lexer.ts';
+import { isOperator, isWord } from './split.ts';
 
 type Check = (tokens: readonly Token[], index: number, isBody: boolean) => boolean;
 

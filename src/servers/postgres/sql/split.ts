@@ -1,4 +1,4 @@
-import { type Span, type Token, tokenize } from './lexer.js';
+import { type Span, type Token, tokenize } from './lexer.ts';
 
 /** The tokens of one statement, without comments and the final semicolon. Never empty. */
 export interface StatementTokens extends Span {

@@ -1,10 +1,10 @@
-import { UNSUPPORTED_SQL_CODES } from '../../../common/model/unsupported-sql.js';
-import { blockTokens } from './code.js';
-import { isCopyData, type Span, type Token, tokenize } from './lexer.js';
-import { findPathSetting } from './path-setting.js';
-import { isOperator, isWord, splitStatements } from './split.js';
-import { findUnrepeatable } from './unrepeatable.js';
-import { codesAllowedIn, findUnsupported, refusedCallIn, type SqlContext, type UnsupportedSql } from './unsupported.js';
+import { UNSUPPORTED_SQL_CODES } from '../../../common/model/unsupported-sql.ts';
+import { blockTokens } from './code.ts';
+import { isCopyData, type Span, type Token, tokenize } from './lexer.ts';
+import { findPathSetting } from './path-setting.ts';
+import { isOperator, isWord, splitStatements } from './split.ts';
+import { findUnrepeatable } from './unrepeatable.ts';
+import { codesAllowedIn, findUnsupported, refusedCallIn, type SqlContext, type UnsupportedSql } from './unsupported.ts';
 
 type IsolationLevel = 'read uncommitted' | 'read committed' | 'repeatable read' | 'serializable';
 

@@ -1,7 +1,7 @@
-import { functionNameAt, isString, someCodeToken } from './code.js';
-import { isName } from './defined-tables.js';
-import type { Span, Token } from './lexer.js';
-import { isOperator, isWord } from './split.js';
+import { functionNameAt, isString, someCodeToken } from './code.ts';
+import { isName } from './defined-tables.ts';
+import type { Span, Token } from './lexer.ts';
+import { isOperator, isWord } from './split.ts';
 
 /** The types that are recognized as transaction ids and renumbered for output. */
 const idTypes = ['xid', 'xid8', 'pg_snapshot'];

@@ -1,7 +1,7 @@
-import { functionNameAt } from './code.js';
-import type { Span, Token } from './lexer.js';
-import { replaceTokens } from './replace-tokens.js';
-import { isOperator, isWord } from './split.js';
+import { functionNameAt } from './code.ts';
+import type { Span, Token } from './lexer.ts';
+import { replaceTokens } from './replace-tokens.ts';
+import { isOperator, isWord } from './split.ts';
 
 /** These return a primary's WAL position. In a database with a replica, they are replaced by a count of commits. */
 export const walPositionFunctions = ['pg_current_wal_lsn', 'pg_current_wal_insert_lsn', 'pg_current_wal_flush_lsn'];

@@ -1,13 +1,13 @@
 // Detects unsupported SQL before it runs: statements that would outlive the scenario, reach outside its database or
 // make runs differ.
 
-import { SESSION_STATE_CODES, type UnsupportedSqlCode } from '../../../common/model/unsupported-sql.js';
-import { functionNameAt } from './code.js';
-import { extensionBundles, parseCreateExtension } from './extensions.js';
-import type { Span, Token } from './lexer.js';
-import { findPathSetting } from './path-setting.js';
-import { isOperator, isWord, type StatementTokens } from './split.js';
-import { losesIdType } from './transaction-ids.js';
+import { SESSION_STATE_CODES, type UnsupportedSqlCode } from '../../../common/model/unsupported-sql.ts';
+import { functionNameAt } from './code.ts';
+import { extensionBundles, parseCreateExtension } from './extensions.ts';
+import type { Span, Token } from './lexer.ts';
+import { findPathSetting } from './path-setting.ts';
+import { isOperator, isWord, type StatementTokens } from './split.ts';
+import { losesIdType } from './transaction-ids.ts';
 
 export interface UnsupportedSql extends Span {
   readonly code: UnsupportedSqlCode;

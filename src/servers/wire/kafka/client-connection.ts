@@ -1,17 +1,17 @@
 import type { Socket } from 'node:net';
-import type { ByteBudget } from './byte-budget.js';
-import { ClientSocket } from './client-socket.js';
-import { type AnyReply, type Cluster, type ClusterConnection, ConnectionLost, type PortHost } from './cluster.js';
-import { BrokenMessage, UnsupportedRequest } from './codec/codec-errors.js';
-import { decodeRequest, encodeReply, type WireRequest } from './codec/frames.js';
-import { findFirstError } from './faults/broker-side.js';
-import type { KafkaFaults } from './faults/fault-rule.js';
-import { expectsReply, sendWithFault } from './faults/send-with-fault.js';
-import type { PortRejection } from './port-event.js';
-import type { Credentials } from './sasl/credentials.js';
-import { type SaslAnswer, SaslSession } from './sasl/sasl-session.js';
-import { rejectUnsupportedFeature } from './unsupported-features.js';
-import { supportsRequest, versionsReply, versionsRetryReply } from './versions.js';
+import type { ByteBudget } from './byte-budget.ts';
+import { ClientSocket } from './client-socket.ts';
+import { type AnyReply, type Cluster, type ClusterConnection, ConnectionLost, type PortHost } from './cluster.ts';
+import { BrokenMessage, UnsupportedRequest } from './codec/codec-errors.ts';
+import { decodeRequest, encodeReply, type WireRequest } from './codec/frames.ts';
+import { findFirstError } from './faults/broker-side.ts';
+import type { KafkaFaults } from './faults/fault-rule.ts';
+import { expectsReply, sendWithFault } from './faults/send-with-fault.ts';
+import type { PortRejection } from './port-event.ts';
+import type { Credentials } from './sasl/credentials.ts';
+import { type SaslAnswer, SaslSession } from './sasl/sasl-session.ts';
+import { rejectUnsupportedFeature } from './unsupported-features.ts';
+import { supportsRequest, versionsReply, versionsRetryReply } from './versions.ts';
 
 /**
  * How long to wait for the cluster's reply after the client disconnects. More requests may be queued behind the current

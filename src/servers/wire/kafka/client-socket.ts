@@ -1,10 +1,10 @@
 import type { Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { acceptTls, startsWithTls } from '../tls/handshake.js';
-import type { ByteBudget } from './byte-budget.js';
-import { FrameSplitter } from './frame-splitter.js';
-import type { PortRejection } from './port-event.js';
-import type { PortLimits } from './port-limits.js';
+import { acceptTls, startsWithTls } from '../tls/handshake.ts';
+import type { ByteBudget } from './byte-budget.ts';
+import { FrameSplitter } from './frame-splitter.ts';
+import type { PortRejection } from './port-event.ts';
+import type { PortLimits } from './port-limits.ts';
 
 /**
  * Reading pauses once this many requests or bytes are queued. Until then it continues, so that a disconnect is

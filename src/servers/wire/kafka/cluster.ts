@@ -1,8 +1,8 @@
-import type { NodeState } from '../../kafka/broker/replicas/replica-set.js';
-import type { WireRequest } from './codec/frames.js';
-import type { ApiName, Draft, ReplyBody } from './codec/messages.js';
-import type { PortEvent } from './port-event.js';
-import type { PortLimits } from './port-limits.js';
+import type { NodeState } from '../../kafka/broker/replicas/replica-set.ts';
+import type { WireRequest } from './codec/frames.ts';
+import type { ApiName, Draft, ReplyBody } from './codec/messages.ts';
+import type { PortEvent } from './port-event.ts';
+import type { PortLimits } from './port-limits.ts';
 
 export interface Address {
   readonly host: string;

@@ -1,14 +1,14 @@
 import { on } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RecordBatch } from '../../kafka/protocol/record-batch.js';
-import { createBatch } from '../../kafka/protocol/record-text.js';
-import type { Address, Cluster } from './cluster.js';
-import { encodeBatches } from './codec/batches.js';
-import { type ErrorName, errorName } from './codec/error-codes.js';
-import { decodeReply, encodeRequest } from './codec/frames.js';
-import { coordinatorTypes, type Draft, type ReplyBody, type RequestBody } from './codec/messages.js';
-import { FrameSplitter } from './frame-splitter.js';
+import type { RecordBatch } from '../../kafka/protocol/record-batch.ts';
+import { createBatch } from '../../kafka/protocol/record-text.ts';
+import type { Address, Cluster } from './cluster.ts';
+import { encodeBatches } from './codec/batches.ts';
+import { type ErrorName, errorName } from './codec/error-codes.ts';
+import { decodeReply, encodeRequest } from './codec/frames.ts';
+import { coordinatorTypes, type Draft, type ReplyBody, type RequestBody } from './codec/messages.ts';
+import { FrameSplitter } from './frame-splitter.ts';
 
 /** Distinguishes our requests from the service's. An empty id would not, because some clients use one. */
 export const internalClientId = 'inbox-sim-input';

@@ -1,8 +1,8 @@
-import type { BrokerEvent } from '../../kafka/broker/broker-event.js';
-import type { TlsRejection } from '../tls/tls-rejection.js';
-import type { FaultRule, RequestSummary } from './faults/fault-rule.js';
-import type { PortLimits } from './port-limits.js';
-import type { SaslRejection } from './sasl/mechanism.js';
+import type { BrokerEvent } from '../../kafka/broker/broker-event.ts';
+import type { TlsRejection } from '../tls/tls-rejection.ts';
+import type { FaultRule, RequestSummary } from './faults/fault-rule.ts';
+import type { PortLimits } from './port-limits.ts';
+import type { SaslRejection } from './sasl/mechanism.ts';
 
 /** Why the port or its backing cluster rejected a client. */
 export type PortRejection =

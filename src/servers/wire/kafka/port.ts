@@ -1,13 +1,13 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import { ArmedFaults } from '../armed-faults.js';
-import { ByteBudget } from './byte-budget.js';
-import { ClientConnection, type ConnectionHost } from './client-connection.js';
-import { type Address, type CleanupResult, type Cluster, ConnectionLost } from './cluster.js';
-import { type KafkaFaults, matchesRule } from './faults/fault-rule.js';
-import type { PortEvent } from './port-event.js';
-import { type PortLimits, portLimits } from './port-limits.js';
-import { type Credentials, defaultCredentials } from './sasl/credentials.js';
+import { ArmedFaults } from '../armed-faults.ts';
+import { ByteBudget } from './byte-budget.ts';
+import { ClientConnection, type ConnectionHost } from './client-connection.ts';
+import { type Address, type CleanupResult, type Cluster, ConnectionLost } from './cluster.ts';
+import { type KafkaFaults, matchesRule } from './faults/fault-rule.ts';
+import type { PortEvent } from './port-event.ts';
+import { type PortLimits, portLimits } from './port-limits.ts';
+import { type Credentials, defaultCredentials } from './sasl/credentials.ts';
 
 /** Authentication is optional, so the port never listens on another address. */
 const loopback = '127.0.0.1';

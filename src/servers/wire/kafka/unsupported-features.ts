@@ -1,8 +1,8 @@
-import type { AnyReply } from './cluster.js';
-import { errorReply } from './codec/error-reply.js';
-import type { WireRequest } from './codec/frames.js';
-import type { ApiName } from './codec/messages.js';
-import type { PortRejection } from './port-event.js';
+import type { AnyReply } from './cluster.ts';
+import { errorReply } from './codec/error-reply.ts';
+import type { WireRequest } from './codec/frames.ts';
+import type { ApiName } from './codec/messages.ts';
+import type { PortRejection } from './port-event.ts';
 
 /**
  * These are advertised only so that they can be rejected and reported; otherwise a client would give up without sending

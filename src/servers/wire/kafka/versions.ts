@@ -1,8 +1,8 @@
-import type { Cluster } from './cluster.js';
-import { errorNumber } from './codec/error-codes.js';
-import { encodeReply, type RequestHead } from './codec/frames.js';
-import { type ApiName, apiNames, apis, type Draft, type ReplyBody } from './codec/messages.js';
-import { unsupportedApis } from './unsupported-features.js';
+import type { Cluster } from './cluster.ts';
+import { errorNumber } from './codec/error-codes.ts';
+import { encodeReply, type RequestHead } from './codec/frames.ts';
+import { type ApiName, apiNames, apis, type Draft, type ReplyBody } from './codec/messages.ts';
+import { unsupportedApis } from './unsupported-features.ts';
 
 /** The port answers these APIs itself. */
 const portApis = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate', ...unsupportedApis] as const;

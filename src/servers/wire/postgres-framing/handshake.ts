@@ -1,10 +1,10 @@
 // The start of a connection: https://www.postgresql.org/docs/18/protocol-flow.html#PROTOCOL-FLOW-START-UP
 
-import { int32 } from '../../postgres/framing.js';
-import type { MessageReader } from './message-reader.js';
-import { replyType } from './message-types.js';
-import { encodeMessage, stringField } from './messages.js';
-import { sqlState } from './sql-state.js';
+import { int32 } from '../../postgres/framing.ts';
+import type { MessageReader } from './message-reader.ts';
+import { replyType } from './message-types.ts';
+import { encodeMessage, stringField } from './messages.ts';
+import { sqlState } from './sql-state.ts';
 
 /** Version 3.0. The high 16 bits hold the major version, and the low 16 bits the minor version. */
 export const protocolVersion = 3 << 16;

@@ -1,5 +1,5 @@
-import { headerBytes, sizeAt } from '../../postgres/framing.js';
-import { sqlState } from './sql-state.js';
+import { headerBytes, sizeAt } from '../../postgres/framing.ts';
+import { sqlState } from './sql-state.ts';
 
 /** PostgreSQL's MAX_STARTUP_PACKET_LENGTH. */
 export const maxStartupBytes = 10_000;

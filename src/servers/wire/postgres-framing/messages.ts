@@ -1,8 +1,8 @@
 // The messages that both PostgreSQL ports write.
 
-import type { SqlNotice } from '../../../common/model/sql.js';
-import { withHeader } from '../../postgres/framing.js';
-import { replyType } from './message-types.js';
+import type { SqlNotice } from '../../../common/model/sql.ts';
+import { withHeader } from '../../postgres/framing.ts';
+import { replyType } from './message-types.ts';
 
 type Fields = Readonly<Record<string, string | number | null | undefined>>;
 

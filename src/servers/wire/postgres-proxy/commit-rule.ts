@@ -1,5 +1,5 @@
-import type { RowChange } from '../../../common/model/sql.js';
-import type { ArmedFaults, WireFault, WireRule } from '../armed-faults.js';
+import type { RowChange } from '../../../common/model/sql.ts';
+import type { ArmedFaults, WireFault, WireRule } from '../armed-faults.ts';
 
 /** A transaction that wrote rows and is about to commit. */
 export interface Commit {

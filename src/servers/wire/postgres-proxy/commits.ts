@@ -1,11 +1,11 @@
-import type { RowChange } from '../../../common/model/sql.js';
-import type { CommitFaults, CommitRule } from './commit-rule.js';
-import type { GateDecision, Gatekeeper } from './gatekeeper.js';
-import type { PreparedTransaction, PreparedTransactions } from './prepared-transactions.js';
-import type { ProxyEvent } from './proxy-event.js';
-import { type CommitContext, type InjectedError, injectedError } from './real-errors.js';
-import type { Slots } from './replication/slots.js';
-import type { GateMessage } from './written-rows.js';
+import type { RowChange } from '../../../common/model/sql.ts';
+import type { CommitFaults, CommitRule } from './commit-rule.ts';
+import type { GateDecision, Gatekeeper } from './gatekeeper.ts';
+import type { PreparedTransaction, PreparedTransactions } from './prepared-transactions.ts';
+import type { ProxyEvent } from './proxy-event.ts';
+import { type CommitContext, type InjectedError, injectedError } from './real-errors.ts';
+import type { Slots } from './replication/slots.ts';
+import type { GateMessage } from './written-rows.ts';
 
 export interface CommitHost {
   readonly faults: CommitFaults;

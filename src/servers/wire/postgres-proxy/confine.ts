@@ -2,12 +2,12 @@
 // one user, and the server may belong to the user, so such statements are rewritten and reported. This is enough for
 // typical scripts. Anything that it misses is denied by the server, because the run's role lacks the privileges.
 
-import { type Token, tokenize } from '../../postgres/sql/lexer.js';
-import { identifier, literal } from '../../postgres/sql/quote.js';
-import { isOperator, isWord, type StatementTokens, splitStatements } from '../../postgres/sql/split.js';
-import { needsSuperuser, superuserSetting } from './needs-superuser.js';
-import type { Rewrite } from './rewrites.js';
-import type { Upstream } from './upstream.js';
+import { type Token, tokenize } from '../../postgres/sql/lexer.ts';
+import { identifier, literal } from '../../postgres/sql/quote.ts';
+import { isOperator, isWord, type StatementTokens, splitStatements } from '../../postgres/sql/split.ts';
+import { needsSuperuser, superuserSetting } from './needs-superuser.ts';
+import type { Rewrite } from './rewrites.ts';
+import type { Upstream } from './upstream.ts';
 
 type TargetDatabase = Pick<Upstream, 'database' | 'ownsServer'> & {
   readonly role: { readonly superuser: string } | null;

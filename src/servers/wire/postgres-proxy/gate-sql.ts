@@ -5,7 +5,7 @@
 // commit time, the gate sends its own message and waits for the proxy's decision. The deferred trigger is on a separate
 // table, because a table with pending triggers cannot be altered or truncated.
 
-import { reportLimits } from './proxy-limits.js';
+import { reportLimits } from './proxy-limits.ts';
 
 export const gateSchema = 'inbox_sim';
 

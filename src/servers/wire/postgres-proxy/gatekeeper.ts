@@ -1,10 +1,10 @@
 import { randomInt } from 'node:crypto';
-import type { ServerAddress } from '../../postgres/server/address.js';
-import { ServerConnection } from '../../postgres/server/connection.js';
-import { commonSettings } from '../../postgres/server/settings.js';
-import type { TypedResult } from '../../postgres/server-ids.js';
-import { literal } from '../../postgres/sql/quote.js';
-import { toLockTicket } from './gate-sql.js';
+import type { ServerAddress } from '../../postgres/server/address.ts';
+import { ServerConnection } from '../../postgres/server/connection.ts';
+import { commonSettings } from '../../postgres/server/settings.ts';
+import type { TypedResult } from '../../postgres/server-ids.ts';
+import { literal } from '../../postgres/sql/quote.ts';
+import { toLockTicket } from './gate-sql.ts';
 
 export type GateDecision = 'pass' | 'refuse';
 

@@ -1,11 +1,11 @@
 // Helpers for raw protocol messages: https://www.postgresql.org/docs/18/protocol-message-formats.html
 
 import type { Socket } from 'node:net';
-import { headerBytes, int32 } from '../../postgres/framing.js';
-import { protocolVersion } from '../postgres-framing/handshake.js';
-import { MessageReader, type MessageSource } from '../postgres-framing/message-reader.js';
-import { encodeError, encodeMessage } from '../postgres-framing/messages.js';
-import { brokenMessage, ConnectionRejected, limitExceeded } from './proxy-event.js';
+import { headerBytes, int32 } from '../../postgres/framing.ts';
+import { protocolVersion } from '../postgres-framing/handshake.ts';
+import { MessageReader, type MessageSource } from '../postgres-framing/message-reader.ts';
+import { encodeError, encodeMessage } from '../postgres-framing/messages.ts';
+import { brokenMessage, ConnectionRejected, limitExceeded } from './proxy-event.ts';
 
 /** Names and values are raw bytes held in Latin-1 strings, because the client chooses their encoding. */
 export function startupMessage(parameters: Iterable<readonly [string, string]>): Buffer {

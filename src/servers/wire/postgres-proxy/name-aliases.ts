@@ -1,10 +1,10 @@
 // A client that logged in as `anna` to the database `shop` expects both to exist, as in `GRANT CONNECT ON DATABASE shop`.
 // If the proxy mapped these names at login, it must map them in such statements too.
 
-import { someCodeToken } from '../../postgres/sql/code.js';
-import type { Token } from '../../postgres/sql/lexer.js';
-import { identifier } from '../../postgres/sql/quote.js';
-import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.js';
+import { someCodeToken } from '../../postgres/sql/code.ts';
+import type { Token } from '../../postgres/sql/lexer.ts';
+import { identifier } from '../../postgres/sql/quote.ts';
+import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.ts';
 
 const nameKinds = ['database', 'role'] as const;
 export type NameKind = (typeof nameKinds)[number];

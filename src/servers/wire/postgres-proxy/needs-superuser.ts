@@ -1,5 +1,5 @@
-import type { Token } from '../../postgres/sql/lexer.js';
-import { isWord } from '../../postgres/sql/split.js';
+import type { Token } from '../../postgres/sql/lexer.ts';
+import { isWord } from '../../postgres/sql/split.ts';
 
 /** Superuser-only settings that dumps and fixtures commonly change. */
 export const superuserSetting = /\b(?:session_replication_role|lc_messages|deadlock_timeout|(?:log|track)_[a-z_]+)\b/i;

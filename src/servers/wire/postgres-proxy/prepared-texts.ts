@@ -1,5 +1,5 @@
-import { headerBytes, messageType } from '../../postgres/framing.js';
-import { requestType } from '../postgres-framing/message-types.js';
+import { headerBytes, messageType } from '../../postgres/framing.ts';
+import { requestType } from '../postgres-framing/message-types.ts';
 
 const maxStatements = 1000;
 

@@ -1,10 +1,10 @@
-import type { RowChange } from '../../../common/model/sql.js';
-import { messageType } from '../../postgres/framing.js';
-import { isWord, splitStatements } from '../../postgres/sql/split.js';
-import { requestType } from '../postgres-framing/message-types.js';
-import { encodeMessage } from '../postgres-framing/messages.js';
-import type { Gatekeeper } from './gatekeeper.js';
-import type { ProxyEvent } from './proxy-event.js';
+import type { RowChange } from '../../../common/model/sql.ts';
+import { messageType } from '../../postgres/framing.ts';
+import { isWord, splitStatements } from '../../postgres/sql/split.ts';
+import { requestType } from '../postgres-framing/message-types.ts';
+import { encodeMessage } from '../postgres-framing/messages.ts';
+import type { Gatekeeper } from './gatekeeper.ts';
+import type { ProxyEvent } from './proxy-event.ts';
 
 export interface PreparedTransaction {
   readonly name: string;

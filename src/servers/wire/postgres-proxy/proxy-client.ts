@@ -1,10 +1,10 @@
 import type { Socket } from 'node:net';
-import { type FirstRequest, readFirstRequest } from '../postgres-framing/handshake.js';
-import type { MessageReader } from '../postgres-framing/message-reader.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import { acceptTls, startsWithTls } from '../tls/handshake.js';
-import { createReader } from './messages.js';
-import { ConnectionRejected } from './proxy-event.js';
+import { type FirstRequest, readFirstRequest } from '../postgres-framing/handshake.ts';
+import type { MessageReader } from '../postgres-framing/message-reader.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import { acceptTls, startsWithTls } from '../tls/handshake.ts';
+import { createReader } from './messages.ts';
+import { ConnectionRejected } from './proxy-event.ts';
 
 /** The ALPN name, which libpq requires with `sslnegotiation=direct`. */
 const applicationProtocol = 'postgresql';

@@ -1,9 +1,9 @@
-import { sqlState } from '../postgres-framing/sql-state.js';
-import type { TlsRejection } from '../tls/tls-rejection.js';
-import type { Commit, CommitRule } from './commit-rule.js';
-import type { ProxyLimits } from './proxy-limits.js';
-import type { ConfirmRule } from './replication/confirm-rule.js';
-import type { SlotState } from './replication/slot.js';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import type { TlsRejection } from '../tls/tls-rejection.ts';
+import type { Commit, CommitRule } from './commit-rule.ts';
+import type { ProxyLimits } from './proxy-limits.ts';
+import type { ConfirmRule } from './replication/confirm-rule.ts';
+import type { SlotState } from './replication/slot.ts';
 
 /** Why the proxy closed a connection. `detail` is in English. */
 export type ProxyRejection =

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import pg from 'pg';
-import type { ServerAddress } from '../../postgres/server/address.js';
-import { connectMilliseconds } from '../../postgres/server/connect-timeout.js';
+import type { ServerAddress } from '../../postgres/server/address.ts';
+import { connectMilliseconds } from '../../postgres/server/connect-timeout.ts';
 
 /** An authenticated connection, for code that speaks the wire protocol directly. */
 export interface RawSession {

@@ -2,7 +2,7 @@
 // test/integration/servers/wire/postgres-proxy/real-errors.test.ts compares them with a real server's errors, except
 // for the disk-full error.
 
-import type { Commit } from './commit-rule.js';
+import type { Commit } from './commit-rule.ts';
 
 /**
  * Placeholders that a rule can use instead of a SQLSTATE, which is then chosen per commit. `passing` is a transient

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
-import { messageType } from '../../postgres/framing.js';
-import { replyType } from '../postgres-framing/message-types.js';
-import { send } from './messages.js';
+import { messageType } from '../../postgres/framing.ts';
+import { replyType } from '../postgres-framing/message-types.ts';
+import { send } from './messages.ts';
 
 /** A larger reply is sent in parts, as it would be when the server's own buffer fills up. */
 const maxWithheldBytes = 1024 * 1024;

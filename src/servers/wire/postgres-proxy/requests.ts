@@ -1,12 +1,12 @@
-import { headerBytes, messageType } from '../../postgres/framing.js';
-import { requestType } from '../postgres-framing/message-types.js';
-import { encodeMessage } from '../postgres-framing/messages.js';
-import { confineSql, formatStatement } from './confine.js';
-import { brokenMessage, noReplication } from './proxy-event.js';
-import { withDatabaseName } from './replication/database-name.js';
-import { createsSlot } from './replication/slot-names.js';
-import type { Rewrite } from './rewrites.js';
-import type { Upstream } from './upstream.js';
+import { headerBytes, messageType } from '../../postgres/framing.ts';
+import { requestType } from '../postgres-framing/message-types.ts';
+import { encodeMessage } from '../postgres-framing/messages.ts';
+import { confineSql, formatStatement } from './confine.ts';
+import { brokenMessage, noReplication } from './proxy-event.ts';
+import { withDatabaseName } from './replication/database-name.ts';
+import { createsSlot } from './replication/slot-names.ts';
+import type { Rewrite } from './rewrites.ts';
+import type { Upstream } from './upstream.ts';
 
 /** A password message is valid only during authentication. */
 const allowedTypes: readonly string[] = Object.values(requestType).filter((type) => type !== requestType.password);

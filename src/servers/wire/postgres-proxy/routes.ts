@@ -1,7 +1,7 @@
-import type { ServerAddress } from '../../postgres/server/address.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import { ConnectionRejected } from './proxy-event.js';
-import type { Upstream } from './upstream.js';
+import type { ServerAddress } from '../../postgres/server/address.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import { ConnectionRejected } from './proxy-event.ts';
+import type { Upstream } from './upstream.ts';
 
 /** The names in a client's startup message. */
 export interface Login {

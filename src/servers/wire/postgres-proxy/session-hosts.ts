@@ -1,10 +1,10 @@
-import { PreparedTransactions } from './prepared-transactions.js';
-import type { ProxyEvent } from './proxy-event.js';
-import type { ConfirmFaults } from './replication/confirm-rule.js';
-import { Slots } from './replication/slots.js';
-import type { SessionHost } from './session.js';
-import type { StatementWatcher } from './statements.js';
-import type { Upstream } from './upstream.js';
+import { PreparedTransactions } from './prepared-transactions.ts';
+import type { ProxyEvent } from './proxy-event.ts';
+import type { ConfirmFaults } from './replication/confirm-rule.ts';
+import { Slots } from './replication/slots.ts';
+import type { SessionHost } from './session.ts';
+import type { StatementWatcher } from './statements.ts';
+import type { Upstream } from './upstream.ts';
 
 type SharedHostState = Omit<SessionHost, 'upstream' | 'prepared' | 'slots'>;
 

@@ -1,21 +1,21 @@
 import type { Socket } from 'node:net';
-import { headerBytes, messageType } from '../../postgres/framing.js';
-import { replyType, requestType } from '../postgres-framing/message-types.js';
-import { type CommitHost, CommitInterceptor } from './commits.js';
-import { gateCodes } from './gate-sql.js';
-import { errorMessage, parseErrorFields, send } from './messages.js';
-import { PreparedTexts } from './prepared-texts.js';
-import { buildFailingRequest, parsePreparedName } from './prepared-transactions.js';
-import type { ProxyClient } from './proxy-client.js';
-import type { CommitContext, InjectedError } from './real-errors.js';
-import { chooseShownDatabase } from './replication/database-name.js';
-import { type SlotHost, SlotSession } from './replication/slot-session.js';
-import { ReplyBuffer } from './reply-buffer.js';
-import { readRequest } from './requests.js';
-import type { Startup } from './startup.js';
-import { StatementTracker } from './statements.js';
-import type { ServerSide } from './upstream.js';
-import { WrittenRows } from './written-rows.js';
+import { headerBytes, messageType } from '../../postgres/framing.ts';
+import { replyType, requestType } from '../postgres-framing/message-types.ts';
+import { type CommitHost, CommitInterceptor } from './commits.ts';
+import { gateCodes } from './gate-sql.ts';
+import { errorMessage, parseErrorFields, send } from './messages.ts';
+import { PreparedTexts } from './prepared-texts.ts';
+import { buildFailingRequest, parsePreparedName } from './prepared-transactions.ts';
+import type { ProxyClient } from './proxy-client.ts';
+import type { CommitContext, InjectedError } from './real-errors.ts';
+import { chooseShownDatabase } from './replication/database-name.ts';
+import { type SlotHost, SlotSession } from './replication/slot-session.ts';
+import { ReplyBuffer } from './reply-buffer.ts';
+import { readRequest } from './requests.ts';
+import type { Startup } from './startup.ts';
+import { StatementTracker } from './statements.ts';
+import type { ServerSide } from './upstream.ts';
+import { WrittenRows } from './written-rows.ts';
 
 export interface SessionHost extends CommitHost, SlotHost {
   /** Closes a connection, and reports the reason to the client and the event listener. */

@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
-import { asksForReplication, negotiateVersion } from '../postgres-framing/handshake.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import type { ProxyClient } from './proxy-client.js';
-import { brokenMessage, ConnectionRejected } from './proxy-event.js';
+import { asksForReplication, negotiateVersion } from '../postgres-framing/handshake.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import type { ProxyClient } from './proxy-client.ts';
+import { brokenMessage, ConnectionRejected } from './proxy-event.ts';
 
 export type Startup =
   /** `key` is the body of the session's BackendKeyData. */

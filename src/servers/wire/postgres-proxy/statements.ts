@@ -1,11 +1,11 @@
-import { headerBytes, messageType } from '../../postgres/framing.js';
-import { isWord, splitStatements } from '../../postgres/sql/split.js';
-import { classifyTransactionControl } from '../../postgres/sql/statement.js';
-import { requestType } from '../postgres-framing/message-types.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import { buildFailingRequest, failingRequestMarker } from './prepared-transactions.js';
-import type { SentStatement } from './proxy-event.js';
-import type { InjectedError } from './real-errors.js';
+import { headerBytes, messageType } from '../../postgres/framing.ts';
+import { isWord, splitStatements } from '../../postgres/sql/split.ts';
+import { classifyTransactionControl } from '../../postgres/sql/statement.ts';
+import { requestType } from '../postgres-framing/message-types.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import { buildFailingRequest, failingRequestMarker } from './prepared-transactions.ts';
+import type { SentStatement } from './proxy-event.ts';
+import type { InjectedError } from './real-errors.ts';
 
 /** A Query or Execute that is about to be forwarded to the server. */
 export interface Statement {

@@ -1,11 +1,11 @@
 import type { Socket } from 'node:net';
-import { type ServerAddress, withoutSecrets } from '../../postgres/server/address.js';
-import type { MessageReader } from '../postgres-framing/message-reader.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import { createReader, startupMessage } from './messages.js';
-import { ConnectionRejected } from './proxy-event.js';
-import { openRawSession } from './raw-session.js';
-import type { Rewrites } from './rewrites.js';
+import { type ServerAddress, withoutSecrets } from '../../postgres/server/address.ts';
+import type { MessageReader } from '../postgres-framing/message-reader.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import { createReader, startupMessage } from './messages.ts';
+import { ConnectionRejected } from './proxy-event.ts';
+import { openRawSession } from './raw-session.ts';
+import type { Rewrites } from './rewrites.ts';
 
 /** The role that the setup and the service use when the URL's user is a superuser. The role names need no quoting. */
 export interface RunRole {

@@ -1,7 +1,7 @@
-import type { RowChange } from '../../../common/model/sql.js';
-import { parseRowText } from '../../postgres/changes/row-text.js';
-import { reportLimits } from './proxy-limits.js';
-import { reportedName, type Upstream } from './upstream.js';
+import type { RowChange } from '../../../common/model/sql.ts';
+import { parseRowText } from '../../postgres/changes/row-text.ts';
+import { reportLimits } from './proxy-limits.ts';
+import { reportedName, type Upstream } from './upstream.ts';
 
 type RowMessage = [
   transaction: string,

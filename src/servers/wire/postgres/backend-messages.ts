@@ -1,9 +1,9 @@
 // The messages that a server sends: https://www.postgresql.org/docs/18/protocol-message-formats.html
 
-import type { HostSession, TypedColumn } from '../../../common/model/external-handler.js';
-import { int16, int32, valueFields } from '../../postgres/framing.js';
-import { encodeError, encodeMessage, stringField } from '../postgres-framing/messages.js';
-import type { WireError } from './wire-error.js';
+import type { HostSession, TypedColumn } from '../../../common/model/external-handler.ts';
+import { int16, int32, valueFields } from '../../postgres/framing.ts';
+import { encodeError, encodeMessage, stringField } from '../postgres-framing/messages.ts';
+import type { WireError } from './wire-error.ts';
 
 /** `pg_type.typlen` of the common fixed-size types. Other types are reported as variable, which is -1. */
 const oidsBySize = [

@@ -1,7 +1,7 @@
-import type { BoundValue } from '../../postgres/backend-reply.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import { decodeText, type MessageBody } from './message-body.js';
-import { sqlError } from './wire-error.js';
+import type { BoundValue } from '../../postgres/backend-reply.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import { decodeText, type MessageBody } from './message-body.ts';
+import { sqlError } from './wire-error.ts';
 
 /** A client's Bind message. */
 export class BindMessage {

@@ -1,12 +1,12 @@
 import type { Socket } from 'node:net';
-import { headerBytes, messageType } from '../../postgres/framing.js';
-import { type FirstRequest, readFirstRequest } from '../postgres-framing/handshake.js';
-import { MessageReader, type MessageSource } from '../postgres-framing/message-reader.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import { MessageBody } from './message-body.js';
-import { Disconnected, fatalError } from './wire-error.js';
-import type { WireHints } from './wire-hints.js';
-import { wireLimits } from './wire-limits.js';
+import { headerBytes, messageType } from '../../postgres/framing.ts';
+import { type FirstRequest, readFirstRequest } from '../postgres-framing/handshake.ts';
+import { MessageReader, type MessageSource } from '../postgres-framing/message-reader.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import { MessageBody } from './message-body.ts';
+import { Disconnected, fatalError } from './wire-error.ts';
+import type { WireHints } from './wire-hints.ts';
+import { wireLimits } from './wire-limits.ts';
 
 export interface ClientMessage {
   readonly type: string;

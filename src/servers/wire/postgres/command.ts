@@ -1,6 +1,6 @@
-import type { Token } from '../../postgres/sql/lexer.js';
-import { isWord, splitStatements } from '../../postgres/sql/split.js';
-import { type CursorCommand, parseCursorCommand } from './cursor-command.js';
+import type { Token } from '../../postgres/sql/lexer.ts';
+import { isWord, splitStatements } from '../../postgres/sql/split.ts';
+import { type CursorCommand, parseCursorCommand } from './cursor-command.ts';
 
 /** One statement of a client's query. */
 export interface Command {

@@ -3,9 +3,9 @@
 // client's. SQL that stores them or compares them with stored rows keeps the real values, because defaults and triggers
 // use those too.
 
-import type { Span, Token } from '../../postgres/sql/lexer.js';
-import { identifier, literal } from '../../postgres/sql/quote.js';
-import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.js';
+import type { Span, Token } from '../../postgres/sql/lexer.ts';
+import { identifier, literal } from '../../postgres/sql/quote.ts';
+import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.ts';
 
 export interface ConnectionIdentity {
   readonly user: string;

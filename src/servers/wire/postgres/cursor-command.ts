@@ -1,5 +1,5 @@
-import type { Token } from '../../postgres/sql/lexer.js';
-import { isWord } from '../../postgres/sql/split.js';
+import type { Token } from '../../postgres/sql/lexer.ts';
+import { isWord } from '../../postgres/sql/split.ts';
 
 /** A direction of FETCH or MOVE. The count of ALL is infinite. */
 export interface Direction {

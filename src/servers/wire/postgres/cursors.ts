@@ -1,15 +1,15 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { StatementDescription } from '../../../common/model/external-handler.js';
-import { identifier } from '../../postgres/sql/quote.js';
-import { isWord } from '../../postgres/sql/split.js';
-import { isQuery } from '../../postgres/sql/statement.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import { type Command, parseCommands } from './command.js';
-import { noValues } from './host-calls.js';
-import { type BoundStatement, Portal, type StoredResult } from './portal.js';
-import { chooseBinaryColumns } from './result-rows.js';
-import { sqlError } from './wire-error.js';
-import { type EndsBatch, type WireSession, withoutRows } from './wire-session.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { StatementDescription } from '../../../common/model/external-handler.ts';
+import { identifier } from '../../postgres/sql/quote.ts';
+import { isWord } from '../../postgres/sql/split.ts';
+import { isQuery } from '../../postgres/sql/statement.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import { type Command, parseCommands } from './command.ts';
+import { noValues } from './host-calls.ts';
+import { type BoundStatement, Portal, type StoredResult } from './portal.ts';
+import { chooseBinaryColumns } from './result-rows.ts';
+import { sqlError } from './wire-error.ts';
+import { type EndsBatch, type WireSession, withoutRows } from './wire-session.ts';
 
 type Columns = StatementDescription['columns'];
 

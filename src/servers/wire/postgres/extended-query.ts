@@ -1,15 +1,15 @@
-import type { SqlValue } from '../../../common/model/sql.js';
-import { requestType } from '../postgres-framing/message-types.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import * as backend from './backend-messages.js';
-import { BindMessage, binaryFlags } from './bind-message.js';
-import type { ClientSocket } from './client-socket.js';
-import { parseCommands } from './command.js';
-import { Cursors } from './cursors.js';
-import type { MessageBody } from './message-body.js';
-import { sendRows } from './result-rows.js';
-import { sqlError } from './wire-error.js';
-import type { WireSession } from './wire-session.js';
+import type { SqlValue } from '../../../common/model/sql.ts';
+import { requestType } from '../postgres-framing/message-types.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import * as backend from './backend-messages.ts';
+import { BindMessage, binaryFlags } from './bind-message.ts';
+import type { ClientSocket } from './client-socket.ts';
+import { parseCommands } from './command.ts';
+import { Cursors } from './cursors.ts';
+import type { MessageBody } from './message-body.ts';
+import { sendRows } from './result-rows.ts';
+import { sqlError } from './wire-error.ts';
+import type { WireSession } from './wire-session.ts';
 
 /** Drivers close a portal and a statement between Execute and Sync. Past this many, the batch counts as a pipeline. */
 const maxSkippedCloses = 4;

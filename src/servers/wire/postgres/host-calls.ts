@@ -4,12 +4,12 @@ import type {
   HostResult,
   HostSession,
   StatementDescription,
-} from '../../../common/model/external-handler.js';
-import { closesSession } from '../../../common/model/sql.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import type { Command } from './command.js';
-import { type ConnectionIdentity, withConnectionNames } from './connection-identity.js';
-import { Disconnected, WireError } from './wire-error.js';
+} from '../../../common/model/external-handler.ts';
+import { closesSession } from '../../../common/model/sql.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import type { Command } from './command.ts';
+import { type ConnectionIdentity, withConnectionNames } from './connection-identity.ts';
+import { Disconnected, WireError } from './wire-error.ts';
 
 type QueryPart = Pick<Command, 'text' | 'prefix'>;
 export type BoundValues = Pick<HostRequest, 'parameters' | 'parameterTypes' | 'binaryColumns'>;

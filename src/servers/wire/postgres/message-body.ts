@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import { sqlError } from './wire-error.js';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import { sqlError } from './wire-error.ts';
 
 /** Reads the fields of a client's message in order. Every method throws a `WireError` on malformed input. */
 export class MessageBody {

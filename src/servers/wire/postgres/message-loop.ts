@@ -1,12 +1,12 @@
-import { requestType } from '../postgres-framing/message-types.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import { errorResponse, parameterStatus, readyForQuery } from './backend-messages.js';
-import type { ClientSocket } from './client-socket.js';
-import { ExtendedQuery } from './extended-query.js';
-import type { MessageBody } from './message-body.js';
-import { runSimpleQuery } from './simple-query.js';
-import { fatalError, sqlError, WireError } from './wire-error.js';
-import type { WireSession } from './wire-session.js';
+import { requestType } from '../postgres-framing/message-types.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import { errorResponse, parameterStatus, readyForQuery } from './backend-messages.ts';
+import type { ClientSocket } from './client-socket.ts';
+import { ExtendedQuery } from './extended-query.ts';
+import type { MessageBody } from './message-body.ts';
+import { runSimpleQuery } from './simple-query.ts';
+import { fatalError, sqlError, WireError } from './wire-error.ts';
+import type { WireSession } from './wire-session.ts';
 
 type Handler = (body: MessageBody) => void | Promise<void>;
 

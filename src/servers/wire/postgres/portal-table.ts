@@ -1,5 +1,5 @@
-import type { Command } from './command.js';
-import type { Portal } from './portal.js';
+import type { Command } from './command.ts';
+import type { Portal } from './portal.ts';
 
 interface DeclaredCursor {
   readonly isBinary: boolean;

@@ -1,10 +1,10 @@
-import type { HostResult, StatementDescription } from '../../../common/model/external-handler.js';
-import type { Row } from '../../../common/model/sql.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import type { Command } from './command.js';
-import type { Direction } from './cursor-command.js';
-import type { BoundValues } from './host-calls.js';
-import { sqlError } from './wire-error.js';
+import type { HostResult, StatementDescription } from '../../../common/model/external-handler.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import type { Command } from './command.ts';
+import type { Direction } from './cursor-command.ts';
+import type { BoundValues } from './host-calls.ts';
+import { sqlError } from './wire-error.ts';
 
 /** A statement with its parameters and result formats. */
 export interface BoundStatement extends Pick<StatementDescription, 'columns'> {

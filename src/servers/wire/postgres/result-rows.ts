@@ -1,13 +1,13 @@
 // The host returns rows as text, which the trace needs, and the port converts the columns that a client wants in the
 // binary format. Where the text would lose something, the host is asked for the binary value instead.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import type { SqlValue } from '../../../common/model/sql.js';
-import { decodeHex } from '../../postgres/driver/binary-format.js';
-import { holdsAnonymousRecords } from '../../postgres/driver/binary-records.js';
-import { dataRow } from './backend-messages.js';
-import type { HostCalls } from './host-calls.js';
-import type { BoundStatement, StoredResult } from './portal.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { SqlValue } from '../../../common/model/sql.ts';
+import { decodeHex } from '../../postgres/driver/binary-format.ts';
+import { holdsAnonymousRecords } from '../../postgres/driver/binary-records.ts';
+import { dataRow } from './backend-messages.ts';
+import type { HostCalls } from './host-calls.ts';
+import type { BoundStatement, StoredResult } from './portal.ts';
 
 /** Built-in types have lower OIDs. A user-defined type may contain any other type. */
 const firstUserType = 16384;

@@ -1,10 +1,10 @@
-import { identifier, literal } from '../../postgres/sql/quote.js';
-import { isWord } from '../../postgres/sql/split.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import type { Command } from './command.js';
-import type { HostCalls } from './host-calls.js';
-import { fatalError } from './wire-error.js';
-import type { WireHints } from './wire-hints.js';
+import { identifier, literal } from '../../postgres/sql/quote.ts';
+import { isWord } from '../../postgres/sql/split.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import type { Command } from './command.ts';
+import type { HostCalls } from './host-calls.ts';
+import { fatalError } from './wire-error.ts';
+import type { WireHints } from './wire-hints.ts';
 
 /**
  * Drivers fill these from the machine's locale and time zone. The session keeps its own values, so that a run is the

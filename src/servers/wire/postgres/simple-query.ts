@@ -1,14 +1,14 @@
-import type { SqlFailure } from '../../../common/model/sql.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import { commandComplete, emptyQueryResponse, rowDescription } from './backend-messages.js';
-import type { ClientSocket } from './client-socket.js';
-import { type Command, parseCommands } from './command.js';
-import { Cursors } from './cursors.js';
-import { noValues } from './host-calls.js';
-import type { MessageBody } from './message-body.js';
-import { sendRows } from './result-rows.js';
-import { sqlError, WireError } from './wire-error.js';
-import type { WireSession } from './wire-session.js';
+import type { SqlFailure } from '../../../common/model/sql.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import { commandComplete, emptyQueryResponse, rowDescription } from './backend-messages.ts';
+import type { ClientSocket } from './client-socket.ts';
+import { type Command, parseCommands } from './command.ts';
+import { Cursors } from './cursors.ts';
+import { noValues } from './host-calls.ts';
+import type { MessageBody } from './message-body.ts';
+import { sendRows } from './result-rows.ts';
+import { sqlError, WireError } from './wire-error.ts';
+import type { WireSession } from './wire-session.ts';
 
 /** Answers a Query message, except for the final ReadyForQuery. */
 export async function runSimpleQuery(client: ClientSocket, session: WireSession, body: MessageBody): Promise<void> {

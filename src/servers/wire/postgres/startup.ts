@@ -1,13 +1,13 @@
 import { timingSafeEqual } from 'node:crypto';
-import { asksForReplication, negotiateVersion } from '../postgres-framing/handshake.js';
-import { requestType } from '../postgres-framing/message-types.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import { passwordRequest } from './backend-messages.js';
-import type { ClientSocket } from './client-socket.js';
-import { MessageBody } from './message-body.js';
-import { fatalError } from './wire-error.js';
-import type { WireHints } from './wire-hints.js';
-import { wireLimits } from './wire-limits.js';
+import { asksForReplication, negotiateVersion } from '../postgres-framing/handshake.ts';
+import { requestType } from '../postgres-framing/message-types.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import { passwordRequest } from './backend-messages.ts';
+import type { ClientSocket } from './client-socket.ts';
+import { MessageBody } from './message-body.ts';
+import { fatalError } from './wire-error.ts';
+import type { WireHints } from './wire-hints.ts';
+import { wireLimits } from './wire-limits.ts';
 
 export interface Credentials {
   readonly user: string;

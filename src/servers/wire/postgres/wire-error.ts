@@ -1,4 +1,4 @@
-import type { SqlFailure } from '../../../common/model/sql.js';
+import type { SqlFailure } from '../../../common/model/sql.ts';
 
 /** An error that the client receives as an ErrorResponse. */
 export class WireError extends Error {

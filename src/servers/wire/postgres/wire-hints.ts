@@ -1,8 +1,8 @@
 // Hints for the errors that only inbox-sim raises. The messages stay in English like PostgreSQL's, because drivers
 // match on some of them.
 
-import type { Language } from '../../../common/model/text.js';
-import { wireLimits } from './wire-limits.js';
+import type { Language } from '../../../common/model/text.ts';
+import { wireLimits } from './wire-limits.ts';
 
 const mebibytes = wireLimits.messageBytes / 1024 / 1024;
 

@@ -1,4 +1,4 @@
-import { maxStartupBytes } from '../postgres-framing/message-reader.js';
+import { maxStartupBytes } from '../postgres-framing/message-reader.ts';
 
 /** The limits of the PostgreSQL port that an external handler connects to. */
 export const wireLimits = {

@@ -1,19 +1,19 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import type { SqlHost } from '../../../common/model/external-handler.js';
-import type { Language } from '../../../common/model/text.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import { authenticationOk, backendKeyData, errorResponse, parameterStatus } from './backend-messages.js';
-import { ClientSocket } from './client-socket.js';
-import { HostCalls } from './host-calls.js';
-import { runMessageLoop } from './message-loop.js';
-import { SessionSettings } from './session-settings.js';
-import { type Credentials, readStartup } from './startup.js';
-import { Disconnected, fatalError, WireError } from './wire-error.js';
-import { type WireHints, wireHints } from './wire-hints.js';
-import { wireLimits } from './wire-limits.js';
-import { WireSession } from './wire-session.js';
+import type { SqlHost } from '../../../common/model/external-handler.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import { authenticationOk, backendKeyData, errorResponse, parameterStatus } from './backend-messages.ts';
+import { ClientSocket } from './client-socket.ts';
+import { HostCalls } from './host-calls.ts';
+import { runMessageLoop } from './message-loop.ts';
+import { SessionSettings } from './session-settings.ts';
+import { type Credentials, readStartup } from './startup.ts';
+import { Disconnected, fatalError, WireError } from './wire-error.ts';
+import { type WireHints, wireHints } from './wire-hints.ts';
+import { wireLimits } from './wire-limits.ts';
+import { WireSession } from './wire-session.ts';
 
 export interface WireServer {
   /** The TCP port on 127.0.0.1. */

@@ -1,12 +1,12 @@
-import type { HostResult, StatementDescription } from '../../../common/model/external-handler.js';
-import { isWord } from '../../postgres/sql/split.js';
-import { sqlState } from '../postgres-framing/sql-state.js';
-import { type Command, needsTransactionBlock } from './command.js';
-import type { BoundValues, HostCalls } from './host-calls.js';
-import { PortalTable } from './portal-table.js';
-import type { SessionSettings } from './session-settings.js';
-import { sqlError, WireError } from './wire-error.js';
-import type { WireHints } from './wire-hints.js';
+import type { HostResult, StatementDescription } from '../../../common/model/external-handler.ts';
+import { isWord } from '../../postgres/sql/split.ts';
+import { sqlState } from '../postgres-framing/sql-state.ts';
+import { type Command, needsTransactionBlock } from './command.ts';
+import type { BoundValues, HostCalls } from './host-calls.ts';
+import { PortalTable } from './portal-table.ts';
+import type { SessionSettings } from './session-settings.ts';
+import { sqlError, WireError } from './wire-error.ts';
+import type { WireHints } from './wire-hints.ts';
 
 export interface PreparedStatement extends StatementDescription {
   /** Null for an empty query. */

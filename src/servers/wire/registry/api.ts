@@ -1,15 +1,15 @@
 // The part of Confluent's REST API that serializers use:
 // https://docs.confluent.io/platform/current/schema-registry/develop/api.html
 
-import { isJsonObject, parseJson } from '../../../common/model/json.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { InvalidSchema, removeComments } from './avro/schema.js';
-import { schemaProblems } from './avro/texts.js';
-import { filterSubjects, isSet, selectPage } from './list-filters.js';
-import { isSerialized } from './protobuf/descriptor.js';
-import { printProtoFile } from './protobuf/print.js';
-import { schemaTypes } from './schema-files.js';
-import type { Reference, SchemaDefinition, SchemaStore, StoredSchema, SubjectVersion } from './store.js';
+import { isJsonObject, parseJson } from '../../../common/model/json.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { InvalidSchema, removeComments } from './avro/schema.ts';
+import { schemaProblems } from './avro/texts.ts';
+import { filterSubjects, isSet, selectPage } from './list-filters.ts';
+import { isSerialized } from './protobuf/descriptor.ts';
+import { printProtoFile } from './protobuf/print.ts';
+import { schemaTypes } from './schema-files.ts';
+import type { Reference, SchemaDefinition, SchemaStore, StoredSchema, SubjectVersion } from './store.ts';
 
 export interface RegistryRequest {
   readonly method: string;

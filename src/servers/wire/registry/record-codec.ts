@@ -1,20 +1,20 @@
 // Converts between JSON and the registry's wire format: a zero byte, the schema id, and the encoded value.
 
-import { isJsonObject, parseJson } from '../../../common/model/json.js';
-import { typeMember } from '../../../common/model/schema-marks.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { BinaryCodec } from './avro/binary.js';
-import { datumFromJson, Mismatch } from './avro/from-json.js';
-import { schemaProblems } from './avro/texts.js';
-import { datumToJson } from './avro/to-json.js';
-import type { AvroType } from './avro/types.js';
-import { protobufToJson } from './protobuf/decode.js';
-import { protobufFromJson } from './protobuf/from-json.js';
-import { ProtobufSchema } from './protobuf/schema.js';
-import { headerSize, toProtobufBody } from './protobuf/wire.js';
-import { listRecordNames } from './schema-names.js';
-import type { SchemaStore, StoredSchema } from './store.js';
-import { decodeProblems, Undecodable } from './undecodable.js';
+import { isJsonObject, parseJson } from '../../../common/model/json.ts';
+import { typeMember } from '../../../common/model/schema-marks.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { BinaryCodec } from './avro/binary.ts';
+import { datumFromJson, Mismatch } from './avro/from-json.ts';
+import { schemaProblems } from './avro/texts.ts';
+import { datumToJson } from './avro/to-json.ts';
+import type { AvroType } from './avro/types.ts';
+import { protobufToJson } from './protobuf/decode.ts';
+import { protobufFromJson } from './protobuf/from-json.ts';
+import { ProtobufSchema } from './protobuf/schema.ts';
+import { headerSize, toProtobufBody } from './protobuf/wire.ts';
+import { listRecordNames } from './schema-names.ts';
+import type { SchemaStore, StoredSchema } from './store.ts';
+import { decodeProblems, Undecodable } from './undecodable.ts';
 
 /** Confluent's serializers write a value that is only bytes without its length. */
 const isUnframed = ({ kind }: AvroType): boolean => kind === 'bytes';

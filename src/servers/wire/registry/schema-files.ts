@@ -1,13 +1,13 @@
 // A schema as the user gives it: the file that has it, and the files that it refers to.
 
-import { isJsonObject, parseJson } from '../../../common/model/json.js';
-import { datumFromJson, Mismatch } from './avro/from-json.js';
-import { parseAvroSchema } from './avro/schema.js';
-import type { AvroType } from './avro/types.js';
-import { protobufToJson } from './protobuf/decode.js';
-import { protobufFromJson } from './protobuf/from-json.js';
-import { ProtobufSchema } from './protobuf/schema.js';
-import { toProtobufBody } from './protobuf/wire.js';
+import { isJsonObject, parseJson } from '../../../common/model/json.ts';
+import { datumFromJson, Mismatch } from './avro/from-json.ts';
+import { parseAvroSchema } from './avro/schema.ts';
+import type { AvroType } from './avro/types.ts';
+import { protobufToJson } from './protobuf/decode.ts';
+import { protobufFromJson } from './protobuf/from-json.ts';
+import { ProtobufSchema } from './protobuf/schema.ts';
+import { toProtobufBody } from './protobuf/wire.ts';
 
 export const schemaTypes = ['AVRO', 'PROTOBUF', 'JSON'] as const;
 export type SchemaType = (typeof schemaTypes)[number];

@@ -1,11 +1,11 @@
 // Finds the names by which clients refer to a schema.
 
 import { posix } from 'node:path';
-import { isJsonObject, parseJson } from '../../../common/model/json.js';
-import { listUsedTexts } from './avro/schema.js';
-import { wellKnownPaths } from './protobuf/proto-file.js';
-import { ProtobufSchema, parseProtobufSchema } from './protobuf/schema.js';
-import type { SchemaFiles, SchemaType } from './schema-files.js';
+import { isJsonObject, parseJson } from '../../../common/model/json.ts';
+import { listUsedTexts } from './avro/schema.ts';
+import { wellKnownPaths } from './protobuf/proto-file.ts';
+import { ProtobufSchema, parseProtobufSchema } from './protobuf/schema.ts';
+import type { SchemaFiles, SchemaType } from './schema-files.ts';
 
 const jsonReference = /"\$ref"\s*:\s*"([^"#\n]+)/g;
 

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { Address } from '../kafka/cluster.js';
-import { RegistryApi, type RegistryProblem } from './api.js';
-import type { SchemaStore } from './store.js';
+import type { Address } from '../kafka/cluster.ts';
+import { RegistryApi, type RegistryProblem } from './api.ts';
+import type { SchemaStore } from './store.ts';
 
 /** The rest of a longer body is dropped. It is large enough for the longest schema, with its quotes escaped. */
 const maxBodyBytes = 8 * 1024 * 1024;

@@ -1,14 +1,14 @@
 // The schemas and subjects of a registry.
 
-import { compareStrings } from '../../../common/base/compare.js';
-import { isJsonObject, parseJson } from '../../../common/model/json.js';
-import { InvalidSchema, parseAvroSchema } from './avro/schema.js';
-import { schemaProblems } from './avro/texts.js';
-import { type AvroType, avroLimits } from './avro/types.js';
-import type { Numbering } from './protobuf/indexes.js';
-import { ProtobufSchema, parseProtobufSchema } from './protobuf/schema.js';
-import type { SchemaFiles, SchemaType } from './schema-files.js';
-import { hasMissingImport } from './schema-names.js';
+import { compareStrings } from '../../../common/base/compare.ts';
+import { isJsonObject, parseJson } from '../../../common/model/json.ts';
+import { InvalidSchema, parseAvroSchema } from './avro/schema.ts';
+import { schemaProblems } from './avro/texts.ts';
+import { type AvroType, avroLimits } from './avro/types.ts';
+import type { Numbering } from './protobuf/indexes.ts';
+import { ProtobufSchema, parseProtobufSchema } from './protobuf/schema.ts';
+import type { SchemaFiles, SchemaType } from './schema-files.ts';
+import { hasMissingImport } from './schema-names.ts';
 
 export interface Reference {
   readonly name: string;

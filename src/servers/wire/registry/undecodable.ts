@@ -1,4 +1,4 @@
-import type { LocalText } from '../../../common/model/text.js';
+import type { LocalText } from '../../../common/model/text.ts';
 
 /** A value that names a registered schema, but cannot be read with it. */
 export class Undecodable {

@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { TLSSocket } from 'node:tls';
-import { loadCertificates } from './authority.js';
-import type { TlsRejection } from './tls-rejection.js';
+import { loadCertificates } from './authority.ts';
+import type { TlsRejection } from './tls-rejection.ts';
 
 /** Without `socket` and `rejection`, we closed the connection, or the client left before it got an answer. */
 export type TlsOutcome = { readonly socket: TLSSocket } | { readonly socket: null; readonly rejection?: TlsRejection };

@@ -1,10 +1,10 @@
 import { type Command, Option } from 'commander';
-import { exitCodesHelp } from '../../../cli/help.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
-import { addEngineOptions, forceOption, languageOption } from '../../../cli/shared-options.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import { programOption, programTimeoutOption } from '../external-handler/program-options.js';
-import type { CompareFlags } from './compare-flags.js';
+import { exitCodesHelp } from '../../../cli/help.ts';
+import { cliMessages } from '../../../cli/messages/cli-messages.ts';
+import { addEngineOptions, forceOption, languageOption } from '../../../cli/shared-options.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import { programOption, programTimeoutOption } from '../external-handler/program-options.ts';
+import type { CompareFlags } from './compare-flags.ts';
 
 export function addCompare(program: Command, setExitCode: (code: number) => void): void {
   const { help } = simulatorMessages();
@@ -29,7 +29,7 @@ export function addCompare(program: Command, setExitCode: (code: number) => void
     .action(
       async (scenario: string, left: string, right: string | undefined, flags: CompareFlags, command: Command) => {
         if (right === undefined && !flags.program) command.error("error: missing required argument 'other'");
-        setExitCode(await (await import('./compare.js')).compare(scenario, left, right, flags));
+        setExitCode(await (await import('./compare.ts')).compare(scenario, left, right, flags));
       },
     );
 }

@@ -1,5 +1,5 @@
-import type { LimitOptions } from '../../../servers/postgres/limit-options.js';
-import type { ProgramFlags } from '../external-handler/program-options.js';
+import type { LimitOptions } from '../../../servers/postgres/limit-options.ts';
+import type { ProgramFlags } from '../external-handler/program-options.ts';
 
 export interface CompareFlags extends LimitOptions, ProgramFlags {
   readonly format: 'text' | 'json';

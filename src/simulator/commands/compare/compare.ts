@@ -1,5 +1,5 @@
-import { withCommand } from '../scenario-command.js';
-import type { CompareFlags } from './compare-flags.js';
+import { withCommand } from '../scenario-command.ts';
+import type { CompareFlags } from './compare-flags.ts';
 
 /** Starts PostgreSQL, then loads and runs the rest of the command. Returns the exit code. */
 export async function compare(
@@ -9,7 +9,7 @@ export async function compare(
   flags: CompareFlags,
 ): Promise<number> {
   return withCommand(target, flags, async (command) => {
-    const { compareVariants } = await import('./compare-variants.js');
+    const { compareVariants } = await import('./compare-variants.ts');
     return compareVariants(command, [left, right]);
   });
 }

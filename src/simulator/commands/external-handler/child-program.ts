@@ -1,9 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { StatusLine } from '../../../cli/terminal/status-line.js';
-import { limits } from '../../../common/base/limits.js';
-import { formatDuration } from '../../../common/base/time.js';
-import { currentLanguage } from '../../../common/messages/language.js';
+import { StatusLine } from '../../../cli/terminal/status-line.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { formatDuration } from '../../../common/base/time.ts';
+import { currentLanguage } from '../../../common/messages/language.ts';
 import type {
   DeliveredRecord,
   ExternalHandler,
@@ -11,14 +11,14 @@ import type {
   ProgramFailure,
   RunningProgram,
   SqlHost,
-} from '../../../common/model/external-handler.js';
-import { intendedAnswer } from '../../../common/model/intended-answer.js';
-import { serveWire } from '../../../servers/wire/postgres/wire-server.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import { maskConnection, parseAnswer, programEnvironment, serializeRecord } from './contract.js';
-import { LineReader } from './line-reader.js';
-import { ProcessGroup } from './process-group.js';
-import { WatchedHost } from './watched-host.js';
+} from '../../../common/model/external-handler.ts';
+import { intendedAnswer } from '../../../common/model/intended-answer.ts';
+import { serveWire } from '../../../servers/wire/postgres/wire-server.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import { maskConnection, parseAnswer, programEnvironment, serializeRecord } from './contract.ts';
+import { LineReader } from './line-reader.ts';
+import { ProcessGroup } from './process-group.ts';
+import { WatchedHost } from './watched-host.ts';
 
 export interface ChildOptions {
   /** Overrides both the startup timeout and the answer timeout, in milliseconds. */

@@ -1,6 +1,6 @@
 // The input and output protocol of an external handler. See docs/reference/testing/external-handlers.md.
 
-import type { DeliveredRecord, ProgramAnswer } from '../../../common/model/external-handler.js';
+import type { DeliveredRecord, ProgramAnswer } from '../../../common/model/external-handler.ts';
 
 export interface Connection {
   readonly port: number;

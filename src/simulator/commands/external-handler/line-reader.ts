@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import { limits } from '../../../common/base/limits.js';
+import { limits } from '../../../common/base/limits.ts';
 
 const { lineChars } = limits.externalHandler;
 const maxBufferedChars = 4 * lineChars;

@@ -1,9 +1,9 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import type { Writable } from 'node:stream';
-import { ProcessReaper, removeFolder } from '../../../common/processes/process-reaper.js';
-import { identifyGroup, killMilliseconds, ProcessTree } from '../../../common/processes/process-tree.js';
-import { toCmdSyntax } from '../../../common/text/windows-shell.js';
-import { goBuildFolder } from './go-build-folder.js';
+import { ProcessReaper, removeFolder } from '../../../common/processes/process-reaper.ts';
+import { identifyGroup, killMilliseconds, ProcessTree } from '../../../common/processes/process-tree.ts';
+import { toCmdSyntax } from '../../../common/text/windows-shell.ts';
+import { goBuildFolder } from './go-build-folder.ts';
 
 export interface ProcessExit {
   readonly code: number | null;

@@ -1,14 +1,14 @@
-import { UsageError } from '../../../common/model/errors.js';
-import type { ExternalHandler } from '../../../common/model/external-handler.js';
-import { adaptExample } from '../../../common/text/shell.js';
-import type { LoadedScenario } from '../../load/load.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import { programOf } from '../../programs/registry.js';
-import { replacedProgram, withExternalHandlers } from '../../scenario/external-handlers.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { ProcessSpec } from '../../scenario/setup.js';
-import { childProgram } from './child-program.js';
-import type { ProgramFlags } from './program-options.js';
+import { UsageError } from '../../../common/model/errors.ts';
+import type { ExternalHandler } from '../../../common/model/external-handler.ts';
+import { adaptExample } from '../../../common/text/shell.ts';
+import type { LoadedScenario } from '../../load/load.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import { programOf } from '../../programs/registry.ts';
+import { replacedProgram, withExternalHandlers } from '../../scenario/external-handlers.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { ProcessSpec } from '../../scenario/setup.ts';
+import { childProgram } from './child-program.ts';
+import type { ProgramFlags } from './program-options.ts';
 
 /** Replaces the programs that `--program` names. @throws UsageError if it does not fit the scenario. */
 export function applyProgramFlags(loaded: LoadedScenario, flags: ProgramFlags): LoadedScenario {

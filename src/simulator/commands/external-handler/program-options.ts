@@ -1,12 +1,12 @@
 // Keep the imports of this file light: help loads it.
 
 import { InvalidArgumentError, Option } from 'commander';
-import { parseTimeout } from '../../../cli/flag-parsers.js';
-import { limits } from '../../../common/base/limits.js';
-import { formatDuration } from '../../../common/base/time.js';
-import { adaptExample } from '../../../common/text/shell.js';
-import type { ModuleFlags } from '../../../javascript/commands/module-option.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
+import { parseTimeout } from '../../../cli/flag-parsers.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { formatDuration } from '../../../common/base/time.ts';
+import { adaptExample } from '../../../common/text/shell.ts';
+import type { ModuleFlags } from '../../../javascript/commands/module-option.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
 
 export interface ProgramFlags extends ModuleFlags {
   /** Each `[process=]COMMAND` as the user typed it. */

@@ -1,4 +1,4 @@
-import type { HostSession, SqlHost } from '../../../common/model/external-handler.js';
+import type { HostSession, SqlHost } from '../../../common/model/external-handler.ts';
 
 /** Tracks whether a handler is waiting for the database, and disconnects a killed handler from it. */
 export class WatchedHost implements SqlHost {

@@ -1,6 +1,6 @@
-import type { Run } from '../../engine/run.js';
-import type { LocatedViolation } from '../../invariants/violations/locate-violations.js';
-import { buildLookahead, type Lookahead } from '../../report/narration/violation.js';
+import type { Run } from '../../engine/run.ts';
+import type { LocatedViolation } from '../../invariants/violations/locate-violations.ts';
+import { buildLookahead, type Lookahead } from '../../report/narration/violation.ts';
 
 /** Returns the violations first revealed by step `stepNumber`. `previousRun` is the run without that step. */
 export function newViolations(run: Run, previousRun: Run | undefined, stepNumber: number): Lookahead {

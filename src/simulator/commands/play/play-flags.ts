@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
-import { parseMemoryLimit, parseTimeout } from '../../../cli/flag-parsers.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
-import { languageOption, postgresOption } from '../../../cli/shared-options.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
+import { parseMemoryLimit, parseTimeout } from '../../../cli/flag-parsers.ts';
+import { cliMessages } from '../../../cli/messages/cli-messages.ts';
+import { languageOption, postgresOption } from '../../../cli/shared-options.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
 
 /** Defines the `play` command. The caller attaches its action. */
 export function definePlay(program: Command): Command {

@@ -1,18 +1,18 @@
 import { createInterface } from 'node:readline';
-import { startEngine } from '../../../cli/engine.js';
-import { exitCodes } from '../../../cli/exit-codes.js';
-import { raiseSigint } from '../../../cli/interrupt.js';
-import { programTemplate } from '../../../cli/new/templates/program.js';
-import { standardOutput } from '../../../cli/output.js';
-import { LineInput } from '../../../cli/terminal/line-input.js';
-import { detectDisplay, resolveLanguage } from '../../../cli/terminal/terminal.js';
-import type { Language } from '../../../common/model/text.js';
-import type { EngineOptions, PostgresEngine } from '../../../servers/engine.js';
-import { withoutScenarioTimeout } from '../../../servers/postgres/limit-options.js';
-import type { LoadedScenario } from '../../load/load.js';
-import { readScenario, type ScenarioFile } from '../../load/scenario-files.js';
-import { checkVariant } from '../../load/variants.js';
-import { loadAndWarn } from '../load.js';
+import { startEngine } from '../../../cli/engine.ts';
+import { exitCodes } from '../../../cli/exit-codes.ts';
+import { raiseSigint } from '../../../cli/interrupt.ts';
+import { programTemplate } from '../../../cli/new/templates/program.ts';
+import { standardOutput } from '../../../cli/output.ts';
+import { LineInput } from '../../../cli/terminal/line-input.ts';
+import { detectDisplay, resolveLanguage } from '../../../cli/terminal/terminal.ts';
+import type { Language } from '../../../common/model/text.ts';
+import type { EngineOptions, PostgresEngine } from '../../../servers/engine.ts';
+import { withoutScenarioTimeout } from '../../../servers/postgres/limit-options.ts';
+import type { LoadedScenario } from '../../load/load.ts';
+import { readScenario, type ScenarioFile } from '../../load/scenario-files.ts';
+import { checkVariant } from '../../load/variants.ts';
+import { loadAndWarn } from '../load.ts';
 
 export interface PlayFlags extends EngineOptions {
   readonly variant?: string;
@@ -39,7 +39,7 @@ async function runSandbox(
   { server, description }: PostgresEngine,
   flags: PlayFlags,
 ): Promise<number> {
-  const { Sandbox } = await import('./sandbox.js');
+  const { Sandbox } = await import('./sandbox.ts');
   const output = standardOutput(process.stdout);
   const guestDatabase = scenario.databases.find(({ replica }) => replica === null)?.name;
   const base = {

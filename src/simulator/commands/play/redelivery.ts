@@ -1,8 +1,8 @@
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { restartPosition } from '../../trace/restart-position.js';
-import { eventsOf, groupBySteps } from '../../trace/steps.js';
-import { WorldState } from '../../trace/world-state.js';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { restartPosition } from '../../trace/restart-position.ts';
+import { eventsOf, groupBySteps } from '../../trace/steps.ts';
+import { WorldState } from '../../trace/world-state.ts';
 
 /**
  * Suggests how to redeliver a record whose outcome was `unknown` in the given step. The consumer has read past it,

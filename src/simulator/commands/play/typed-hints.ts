@@ -1,13 +1,13 @@
-import type { Diagnostic } from '../../../common/model/diagnostic.js';
-import { FAULT_KINDS, takesValue } from '../../../common/model/fault.js';
-import type { Language } from '../../../common/model/text.js';
-import { findSimilarNames } from '../../../common/yaml/nearest.js';
-import { explainStepFailure } from '../../../explore/error-texts.js';
-import type { ManualRunFailure } from '../../../explore/stepping/manual-run.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import { maxSendsInUnit } from '../../scenario/max-sends.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { processVerbs, sqlKeywords, transactionalActors, transactionVerbs, type Verb, verbs } from './typed-step.js';
+import type { Diagnostic } from '../../../common/model/diagnostic.ts';
+import { FAULT_KINDS, takesValue } from '../../../common/model/fault.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { findSimilarNames } from '../../../common/yaml/nearest.ts';
+import { explainStepFailure } from '../../../explore/error-texts.ts';
+import type { ManualRunFailure } from '../../../explore/stepping/manual-run.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import { maxSendsInUnit } from '../../scenario/max-sends.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { processVerbs, sqlKeywords, transactionalActors, transactionVerbs, type Verb, verbs } from './typed-step.ts';
 
 type Examples = { [Key in Verb | 'fault' | 'until']?: string | undefined };
 

@@ -1,6 +1,6 @@
-import { FAULT_KINDS, takesValue } from '../../../common/model/fault.js';
-import { STEP_MODIFIERS } from '../../../common/model/names.js';
-import { allOperations } from '../../programs/operations.js';
+import { FAULT_KINDS, takesValue } from '../../../common/model/fault.ts';
+import { STEP_MODIFIERS } from '../../../common/model/names.ts';
+import { allOperations } from '../../programs/operations.ts';
 
 const modifierKey = `(?:${STEP_MODIFIERS.join('|')}):(?!:)`;
 const faultKind = FAULT_KINDS.map((kind) => kind.replace('-', '[- ]')).join('|');

@@ -1,9 +1,9 @@
-import { actorStepTraits, canStandAlone } from '../../../common/model/actor-step-traits.js';
-import { ACTOR_STEPS, type ActorStep, WORLD_STEPS, type WorldStep } from '../../../common/model/names.js';
-import { toCurrentName } from '../../scenario/former-names.js';
-import { guestName } from '../../scenario/generate/scenario-yaml.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { findOperation, splitModifiers } from './typed-modifiers.js';
+import { actorStepTraits, canStandAlone } from '../../../common/model/actor-step-traits.ts';
+import { ACTOR_STEPS, type ActorStep, WORLD_STEPS, type WorldStep } from '../../../common/model/names.ts';
+import { toCurrentName } from '../../scenario/former-names.ts';
+import { guestName } from '../../scenario/generate/scenario-yaml.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { findOperation, splitModifiers } from './typed-modifiers.ts';
 
 export type Verb = WorldStep | ActorStep;
 

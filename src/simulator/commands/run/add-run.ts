@@ -1,13 +1,13 @@
 import { type Command, Option } from 'commander';
-import { parseTimeout } from '../../../cli/flag-parsers.js';
-import { exitCodesHelp } from '../../../cli/help.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
-import { addEngineOptions, forceOption, languageOption, separatorOption } from '../../../cli/shared-options.js';
-import { courseMessages } from '../../../course/messages/course-messages.js';
-import { entryOption, moduleOption, withModuleFlag } from '../../../javascript/commands/module-option.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import { programOption, programTimeoutOption } from '../external-handler/program-options.js';
-import { RUN_FORMATS, type RunFlags, solutionConflicts, splitOperands } from './run-flags.js';
+import { parseTimeout } from '../../../cli/flag-parsers.ts';
+import { exitCodesHelp } from '../../../cli/help.ts';
+import { cliMessages } from '../../../cli/messages/cli-messages.ts';
+import { addEngineOptions, forceOption, languageOption, separatorOption } from '../../../cli/shared-options.ts';
+import { courseMessages } from '../../../course/messages/course-messages.ts';
+import { entryOption, moduleOption, withModuleFlag } from '../../../javascript/commands/module-option.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import { programOption, programTimeoutOption } from '../external-handler/program-options.ts';
+import { RUN_FORMATS, type RunFlags, solutionConflicts, splitOperands } from './run-flags.ts';
 
 export function addRun(program: Command, setExitCode: (code: number) => void): void {
   const { help } = simulatorMessages();
@@ -53,7 +53,7 @@ export function addRun(program: Command, setExitCode: (code: number) => void): v
     .addHelpText('after', exitCodesHelp(help.exitCodes.run))
     .action(async (_: string, flags: RunFlags) => {
       const { scenario, moreSolutions } = splitOperands(run.args, program.args.slice(1));
-      const start = async () => (await import('./run.js')).run(scenario, { ...flags, variants, moreSolutions });
+      const start = async () => (await import('./run.ts')).run(scenario, { ...flags, variants, moreSolutions });
       setExitCode(await withModuleFlag(flags, { target: scenario, showsConsole: true }, start));
     });
 }

@@ -1,8 +1,8 @@
-import type { Prompter } from '../../../cli/terminal/prompter.js';
-import type { Language } from '../../../common/model/text.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import type { Prompter } from '../../../cli/terminal/prompter.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.ts';
 
 /** Prompts only if the scenario has several branches. @throws PromptCancelled */
 export async function chooseBranch({ branches }: Scenario, lang: Language, prompter: Prompter): Promise<BranchSpec> {

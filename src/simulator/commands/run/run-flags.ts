@@ -1,7 +1,7 @@
-import type { Separator } from '../../../common/text/csv.js';
-import type { LimitOptions } from '../../../servers/postgres/limit-options.js';
-import type { TableChoice } from '../../report/formatter.js';
-import type { ProgramFlags } from '../external-handler/program-options.js';
+import type { Separator } from '../../../common/text/csv.ts';
+import type { LimitOptions } from '../../../servers/postgres/limit-options.ts';
+import type { TableChoice } from '../../report/formatter.ts';
+import type { ProgramFlags } from '../external-handler/program-options.ts';
 
 export const RUN_FORMATS = ['text', 'json', 'html', 'svg', 'mermaid', 'markdown', 'csv'] as const;
 

@@ -1,15 +1,15 @@
-import { writeStderr } from '../../../cli/stderr.js';
-import { assert, assertDefined } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import { courseCommandMessages } from '../../../course/messages/course-command-messages.js';
-import { extractPictures } from '../../json-trace/pictures.js';
-import { renderMarkdown } from '../../report/formats/markdown.js';
-import { renderMermaid } from '../../report/formats/mermaid.js';
-import { renderSvg } from '../../report/formats/svg.js';
-import { renderHtml } from '../../report/html/page.js';
-import { renderJson, traceDocument } from '../../report/json-trace.js';
-import type { Report } from '../../report/report.js';
-import type { RunFlags } from './run-flags.js';
+import { writeStderr } from '../../../cli/stderr.ts';
+import { assert, assertDefined } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { courseCommandMessages } from '../../../course/messages/course-command-messages.ts';
+import { extractPictures } from '../../json-trace/pictures.ts';
+import { renderMarkdown } from '../../report/formats/markdown.ts';
+import { renderMermaid } from '../../report/formats/mermaid.ts';
+import { renderSvg } from '../../report/formats/svg.ts';
+import { renderHtml } from '../../report/html/page.ts';
+import { renderJson, traceDocument } from '../../report/json-trace.ts';
+import type { Report } from '../../report/report.ts';
+import type { RunFlags } from './run-flags.ts';
 
 const pictureRenderers = { svg: renderSvg, mermaid: renderMermaid, markdown: renderMarkdown };
 

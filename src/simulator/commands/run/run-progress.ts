@@ -1,4 +1,4 @@
-import { hasStatusLine, StatusLine } from '../../../cli/terminal/status-line.js';
+import { hasStatusLine, StatusLine } from '../../../cli/terminal/status-line.ts';
 
 /**
  * Shows the current step on stderr while the report has nothing to print. `text` returns null before the first step.

@@ -1,46 +1,46 @@
-import { exitCodes } from '../../../cli/exit-codes.js';
-import { openNamedOutput } from '../../../cli/files/named-output.js';
-import { onInterrupt, withoutSignalHandlers } from '../../../cli/interrupt.js';
-import type { Output } from '../../../cli/output.js';
-import { writeStderr } from '../../../cli/stderr.js';
-import { Pager, pagerPrompt } from '../../../cli/terminal/pager.js';
-import { PromptCancelled } from '../../../cli/terminal/prompt-cancelled.js';
-import { detectDisplay } from '../../../cli/terminal/terminal.js';
-import { UsageError } from '../../../common/model/errors.js';
-import type { Language } from '../../../common/model/text.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { openLessonProgress } from '../../../course/commands/lesson-record.js';
-import { isMenuChild, rowsForNextStep } from '../../../course/commands/menu-child.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { suggestCommand } from '../../api/suggest-command.js';
-import { findPathSuccessor } from '../../catalog/course.js';
-import { currentCourse } from '../../catalog/current-course.js';
-import { findListings } from '../../engine/listings/find-listings.js';
-import { overallVerdict, type Run, runBranch } from '../../engine/run.js';
-import type { LoadedScenario } from '../../load/load.js';
-import { checkVariant } from '../../load/variants.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import { wordings } from '../../messages/wordings.js';
-import { unsupportedSentence } from '../../report/errors/failures.js';
-import type { TextOptions } from '../../report/formatter.js';
-import type { ReportOptions } from '../../report/report.js';
-import { RunReport } from '../../report/run-report/run-report.js';
-import { abortReasonText } from '../../run/error-texts.js';
-import { type BranchResults, renderNotes, renderRunWarnings, runSupportedBranches } from '../../run/run-branches.js';
-import { runVariants } from '../../run/run-variants.js';
-import { listExternalHandlers } from '../../scenario/external-handlers.js';
-import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
-import { BranchesRefused } from '../../suite/run-all-branches.js';
-import { allowUnavoidableViolations } from '../../suite/unavoidable-violations.js';
-import { applyProgramFlags, checkVariantNotReplaced } from '../external-handler/program-flag.js';
-import { loadAndWarn, loadQuietly } from '../load.js';
-import { withReportOutput } from '../report-output.js';
-import type { ScenarioCommand } from '../scenario-command.js';
-import { scenarioInputPaths } from '../scenario-inputs.js';
-import { asksForReport, findClassOnlyOption, type RunFlags } from './run-flags.js';
-import { showStepProgress } from './run-progress.js';
-import { StepBuffer } from './step-buffer.js';
-import type { Stepper } from './stepper.js';
+import { exitCodes } from '../../../cli/exit-codes.ts';
+import { openNamedOutput } from '../../../cli/files/named-output.ts';
+import { onInterrupt, withoutSignalHandlers } from '../../../cli/interrupt.ts';
+import type { Output } from '../../../cli/output.ts';
+import { writeStderr } from '../../../cli/stderr.ts';
+import { Pager, pagerPrompt } from '../../../cli/terminal/pager.ts';
+import { PromptCancelled } from '../../../cli/terminal/prompt-cancelled.ts';
+import { detectDisplay } from '../../../cli/terminal/terminal.ts';
+import { UsageError } from '../../../common/model/errors.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { openLessonProgress } from '../../../course/commands/lesson-record.ts';
+import { isMenuChild, rowsForNextStep } from '../../../course/commands/menu-child.ts';
+import type { DatabaseServer } from '../../../servers/postgres/database.ts';
+import { suggestCommand } from '../../api/suggest-command.ts';
+import { findPathSuccessor } from '../../catalog/course.ts';
+import { currentCourse } from '../../catalog/current-course.ts';
+import { findListings } from '../../engine/listings/find-listings.ts';
+import { overallVerdict, type Run, runBranch } from '../../engine/run.ts';
+import type { LoadedScenario } from '../../load/load.ts';
+import { checkVariant } from '../../load/variants.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import { wordings } from '../../messages/wordings.ts';
+import { unsupportedSentence } from '../../report/errors/failures.ts';
+import type { TextOptions } from '../../report/formatter.ts';
+import type { ReportOptions } from '../../report/report.ts';
+import { RunReport } from '../../report/run-report/run-report.ts';
+import { abortReasonText } from '../../run/error-texts.ts';
+import { type BranchResults, renderNotes, renderRunWarnings, runSupportedBranches } from '../../run/run-branches.ts';
+import { runVariants } from '../../run/run-variants.ts';
+import { listExternalHandlers } from '../../scenario/external-handlers.ts';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.ts';
+import { BranchesRefused } from '../../suite/run-all-branches.ts';
+import { allowUnavoidableViolations } from '../../suite/unavoidable-violations.ts';
+import { applyProgramFlags, checkVariantNotReplaced } from '../external-handler/program-flag.ts';
+import { loadAndWarn, loadQuietly } from '../load.ts';
+import { withReportOutput } from '../report-output.ts';
+import type { ScenarioCommand } from '../scenario-command.ts';
+import { scenarioInputPaths } from '../scenario-inputs.ts';
+import { asksForReport, findClassOnlyOption, type RunFlags } from './run-flags.ts';
+import { showStepProgress } from './run-progress.ts';
+import { StepBuffer } from './step-buffer.ts';
+import type { Stepper } from './stepper.ts';
 
 /** The inputs that all modes of `run` share. */
 interface RunContext {
@@ -60,9 +60,9 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     [flags.solution, flags.save, flags.hint].some((flag) => flag !== undefined) || findClassOnlyOption(flags) !== null;
   const gradesModule = (flags.module || flags.entry) && original.scenario.challenge && !asksForReport(flags);
   if (hasGradingFlag || gradesModule)
-    return (await import('../../../course/commands/solution/run-solution.js')).runSolution(command, original);
+    return (await import('../../../course/commands/solution/run-solution.ts')).runSolution(command, original);
   if (original.scenario.challenge && !asksForReport(flags))
-    return (await import('../../../course/commands/challenge/challenge.js')).playChallenge(command, original);
+    return (await import('../../../course/commands/challenge/challenge.ts')).playChallenge(command, original);
   const scenarioOrReplay = flags.replay === undefined ? original : await loadReplay(original, flags.replay, flags);
   const loaded = applyProgramFlags(scenarioOrReplay, flags);
   const { scenario } = loaded;
@@ -97,7 +97,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     if (format !== 'text') {
       if (unsupported && !hasBranch(scenario, runs, textOptions.branch)) throw unsupported;
       await engine.close();
-      const { renderFormat } = await import('./run-formats.js');
+      const { renderFormat } = await import('./run-formats.ts');
       output.write(await withoutSignalHandlers(() => renderFormat(format, reports, textOptions.branch)));
     }
     await output.finish();
@@ -154,7 +154,7 @@ function hasBranch({ branches }: Scenario, runs: readonly Run[], requestedBranch
 /** Applies a replay token from `explore` to the scenario. @throws UsageError if the token does not fit. */
 async function loadReplay(original: LoadedScenario, token: string, flags: RunFlags): Promise<LoadedScenario> {
   const { file, scenario, lang } = original;
-  const { applyReplayToken } = await import('../../../explore/replay.js');
+  const { applyReplayToken } = await import('../../../explore/replay.ts');
   const applied = applyReplayToken(file.text, scenario, token, flags.program !== undefined);
   if ('problem' in applied) throw new UsageError(simulatorMessages().replay[applied.problem](scenario.id));
   const replay = { ...file, name: `${file.name} --replay`, text: applied.text };
@@ -169,10 +169,10 @@ async function loadReplay(original: LoadedScenario, token: string, flags: RunFla
 /** Runs `--step`. The exit code reflects the run's verdict only if the user reaches the end without changes. */
 async function stepThrough({ loaded, server, flags, options, textOptions, output }: RunContext): Promise<number> {
   const { scenario, file, lang } = loaded;
-  const { createPrompter } = await import('../../../cli/terminal/prompter.js');
-  const { chooseBranch } = await import('./choose-branch.js');
-  const { Stepper } = await import('./stepper.js');
-  const { StepScreen } = await import('./step-screen.js');
+  const { createPrompter } = await import('../../../cli/terminal/prompter.ts');
+  const { chooseBranch } = await import('./choose-branch.ts');
+  const { Stepper } = await import('./stepper.ts');
+  const { StepScreen } = await import('./step-screen.ts');
   const prompter = createPrompter(flags.plain === true);
   let stepper: Stepper | null = null;
   try {
@@ -217,7 +217,7 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
   try {
     const { runs, unsupported } = await runSupportedBranches(loaded, server, { variant: flags.variant });
     if (unsupported && !hasBranch(scenario, runs, textOptions.branch)) throw unsupported;
-    const { predict } = await import('../../../course/commands/quiz/predict.js');
+    const { predict } = await import('../../../course/commands/quiz/predict.ts');
     const report = new RunReport(scenario, options, { ...textOptions, branch: textOptions.branch ?? 'all' });
     const quitCode = await predict(report, runs, {
       output,

@@ -1,8 +1,8 @@
-import { UsageError } from '../../../common/model/errors.js';
-import { rememberLanguage } from '../../../course/commands/chosen-language.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import { withCommand } from '../scenario-command.js';
-import type { RunFlags } from './run-flags.js';
+import { UsageError } from '../../../common/model/errors.ts';
+import { rememberLanguage } from '../../../course/commands/chosen-language.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import { withCommand } from '../scenario-command.ts';
+import type { RunFlags } from './run-flags.ts';
 
 /** Starts PostgreSQL, then loads and runs the rest of the command. Returns the exit code. */
 export async function run(target: string, flags: RunFlags): Promise<number> {
@@ -10,7 +10,7 @@ export async function run(target: string, flags: RunFlags): Promise<number> {
     throw new UsageError(simulatorMessages().needsTerminal('--step'));
   rememberLanguage(flags);
   return withCommand(target, flags, async (command) => {
-    const { runScenario } = await import('./run-scenario.js');
+    const { runScenario } = await import('./run-scenario.ts');
     return runScenario(command);
   });
 }

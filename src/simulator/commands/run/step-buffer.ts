@@ -1,12 +1,12 @@
-import { findListings } from '../../engine/listings/find-listings.js';
-import type { Run } from '../../engine/run.js';
-import { collapsesRoutines } from '../../report/narration/routines.js';
-import { buildLookahead } from '../../report/narration/violation.js';
-import type { RunReport } from '../../report/run-report/run-report.js';
-import { listExternalHandlers } from '../../scenario/external-handlers.js';
-import type { Scenario, Step } from '../../scenario/scenario.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { WorldState } from '../../trace/world-state.js';
+import { findListings } from '../../engine/listings/find-listings.ts';
+import type { Run } from '../../engine/run.ts';
+import { collapsesRoutines } from '../../report/narration/routines.ts';
+import { buildLookahead } from '../../report/narration/violation.ts';
+import type { RunReport } from '../../report/run-report/run-report.ts';
+import { listExternalHandlers } from '../../scenario/external-handlers.ts';
+import type { Scenario, Step } from '../../scenario/scenario.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { WorldState } from '../../trace/world-state.ts';
 
 /**
  * A longer branch prints its earlier steps while it is still running. Their violations then appear only at the end of

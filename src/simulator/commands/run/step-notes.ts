@@ -1,16 +1,16 @@
-import { faultText } from '../../../common/model/fault-text.js';
-import { isSqlOperation } from '../../../common/model/names.js';
-import { countAtSite } from '../../../common/model/operation-site.js';
-import type { Language } from '../../../common/model/text.js';
-import type { ManualRun } from '../../../explore/stepping/manual-run.js';
-import type { Stop } from '../../../explore/stepping/stops.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import { wordings } from '../../messages/wordings.js';
-import type { OperationOccurrence } from '../../scenario/generate/schedule.js';
-import type { Step } from '../../scenario/scenario.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { findMissingValue } from '../../trace/missing-value.js';
-import { eventsOf, groupBySteps } from '../../trace/steps.js';
+import { faultText } from '../../../common/model/fault-text.ts';
+import { isSqlOperation } from '../../../common/model/names.ts';
+import { countAtSite } from '../../../common/model/operation-site.ts';
+import type { Language } from '../../../common/model/text.ts';
+import type { ManualRun } from '../../../explore/stepping/manual-run.ts';
+import type { Stop } from '../../../explore/stepping/stops.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import { wordings } from '../../messages/wordings.ts';
+import type { OperationOccurrence } from '../../scenario/generate/schedule.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { findMissingValue } from '../../trace/missing-value.ts';
+import { eventsOf, groupBySteps } from '../../trace/steps.ts';
 
 /** One line for each fault of the step that has not fired before `stop`. */
 export function armedFaults({ faults }: Step, { sentOperations }: Stop): string[] {

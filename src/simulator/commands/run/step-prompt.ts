@@ -1,14 +1,14 @@
-import { escapeControlChars } from '../../../common/text/visible.js';
-import type { ManualRun } from '../../../explore/stepping/manual-run.js';
-import type { Stop } from '../../../explore/stepping/stops.js';
-import { findCodePosition } from '../../engine/listings/trace-code.js';
-import { isActorStep } from '../../engine/steps/actor-steps.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import { stepText } from '../../report/listing/step-text.js';
-import { operationName } from '../../report/narration/reply.js';
-import { sqlText } from '../../report/narration/sql.js';
-import type { Step } from '../../scenario/scenario.js';
-import { eventsOf } from '../../trace/steps.js';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import type { ManualRun } from '../../../explore/stepping/manual-run.ts';
+import type { Stop } from '../../../explore/stepping/stops.ts';
+import { findCodePosition } from '../../engine/listings/trace-code.ts';
+import { isActorStep } from '../../engine/steps/actor-steps.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import { stepText } from '../../report/listing/step-text.ts';
+import { operationName } from '../../report/narration/reply.ts';
+import { sqlText } from '../../report/narration/sql.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import { eventsOf } from '../../trace/steps.ts';
 
 /** Says what happens after `stop`. With `quotesCode`, it includes the line of a listing, and not only its number. */
 export function describeNext({ scenario, run }: ManualRun, stop: Stop, step: Step, quotesCode: boolean): string {

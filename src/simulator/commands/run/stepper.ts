@@ -1,13 +1,13 @@
-import { writeStderr } from '../../../cli/stderr.js';
-import { unlessDismissed } from '../../../cli/terminal/prompt-cancelled.js';
-import type { Choice, Prompter } from '../../../cli/terminal/prompter.js';
-import { rowMenuLines } from '../../../cli/terminal/row-menu.js';
-import { assert, assertDefined } from '../../../common/base/assert.js';
-import { faultTexts } from '../../../common/model/fault-descriptions.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { explainStepFailure } from '../../../explore/error-texts.js';
-import { selectedBranch } from '../../../explore/free-run/setup.js';
-import { createChosenFault } from '../../../explore/stepping/chosen-fault.js';
+import { writeStderr } from '../../../cli/stderr.ts';
+import { unlessDismissed } from '../../../cli/terminal/prompt-cancelled.ts';
+import type { Choice, Prompter } from '../../../cli/terminal/prompter.ts';
+import { rowMenuLines } from '../../../cli/terminal/row-menu.ts';
+import { assert, assertDefined } from '../../../common/base/assert.ts';
+import { faultTexts } from '../../../common/model/fault-descriptions.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { explainStepFailure } from '../../../explore/error-texts.ts';
+import { selectedBranch } from '../../../explore/free-run/setup.ts';
+import { createChosenFault } from '../../../explore/stepping/chosen-fault.ts';
 import {
   guestStep,
   insertBefore,
@@ -19,21 +19,21 @@ import {
   stepsUpTo,
   withFault,
   withoutNarration,
-} from '../../../explore/stepping/manual-run.js';
-import { isStepOfDeadParticipant, withRestart } from '../../../explore/stepping/restart.js';
-import { findStops, type Stop } from '../../../explore/stepping/stops.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { isActorStep } from '../../engine/steps/actor-steps.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import { listExternalHandlers } from '../../scenario/external-handlers.js';
-import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
-import type { ScheduledStep } from '../../scenario/generate/schedule.js';
-import { withBranchCode } from '../../scenario/scenario.js';
-import { eventsOf } from '../../trace/steps.js';
-import { ScenarioSaver } from '../scenario-saver.js';
-import { armedFaults } from './step-notes.js';
-import { describeNext } from './step-prompt.js';
-import type { StepScreen } from './step-screen.js';
+} from '../../../explore/stepping/manual-run.ts';
+import { isStepOfDeadParticipant, withRestart } from '../../../explore/stepping/restart.ts';
+import { findStops, type Stop } from '../../../explore/stepping/stops.ts';
+import type { DatabaseServer } from '../../../servers/postgres/database.ts';
+import { isActorStep } from '../../engine/steps/actor-steps.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import { listExternalHandlers } from '../../scenario/external-handlers.ts';
+import type { BaseScenario } from '../../scenario/generate/scenario-yaml.ts';
+import type { ScheduledStep } from '../../scenario/generate/schedule.ts';
+import { withBranchCode } from '../../scenario/scenario.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import { ScenarioSaver } from '../scenario-saver.ts';
+import { armedFaults } from './step-notes.ts';
+import { describeNext } from './step-prompt.ts';
+import type { StepScreen } from './step-screen.ts';
 
 /** An undo record for a change by the user. */
 interface UserChange {

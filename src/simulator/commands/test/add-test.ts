@@ -1,10 +1,10 @@
 import { type Command, Option } from 'commander';
-import { exitCodesHelp } from '../../../cli/help.js';
-import { addEngineOptions, forceOption, languageOption } from '../../../cli/shared-options.js';
-import { entryOption, moduleOption, withModuleFlag } from '../../../javascript/commands/module-option.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import { SUITE_REPORTERS } from '../../report/reporters/reporter.js';
-import { programOption, programTimeoutOption } from '../external-handler/program-options.js';
+import { exitCodesHelp } from '../../../cli/help.ts';
+import { addEngineOptions, forceOption, languageOption } from '../../../cli/shared-options.ts';
+import { entryOption, moduleOption, withModuleFlag } from '../../../javascript/commands/module-option.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import { SUITE_REPORTERS } from '../../report/reporters/reporter.ts';
+import { programOption, programTimeoutOption } from '../external-handler/program-options.ts';
 import {
   defaultMutantCount,
   parseFilter,
@@ -13,7 +13,7 @@ import {
   parseReporter,
   parseWorkers,
   type TestFlags,
-} from './test-flags.js';
+} from './test-flags.ts';
 
 export function addTest(program: Command, setExitCode: (code: number) => void): void {
   const { help } = simulatorMessages();
@@ -49,7 +49,7 @@ export function addTest(program: Command, setExitCode: (code: number) => void): 
     .addOption(languageOption())
     .addHelpText('after', exitCodesHelp(help.exitCodes.test))
     .action(async (paths: string[], flags: TestFlags) => {
-      const start = async () => (await import('./test.js')).test({ ...flags, paths });
+      const start = async () => (await import('./test.ts')).test({ ...flags, paths });
       setExitCode(await withModuleFlag(flags, { target: null, showsConsole: false }, start));
     });
 }

@@ -1,10 +1,10 @@
 import { readdirSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { scenarioIdIn } from '../../../cli/files/scenario-id.js';
-import { isYaml } from '../../../cli/files/yaml-name.js';
-import { normalizeSource } from '../../../common/yaml/normalize-source.js';
-import { readScenario } from '../../load/scenario-files.js';
-import { detectFileKind } from '../../scenario/expand/definitions.js';
+import { scenarioIdIn } from '../../../cli/files/scenario-id.ts';
+import { isYaml } from '../../../cli/files/yaml-name.ts';
+import { normalizeSource } from '../../../common/yaml/normalize-source.ts';
+import { readScenario } from '../../load/scenario-files.ts';
+import { detectFileKind } from '../../scenario/expand/definitions.ts';
 
 /**
  * Detects duplicate scenario ids. Snapshots are named by id, so a copied scenario would share the original's snapshot.

@@ -1,25 +1,25 @@
 import { isAbsolute, relative, resolve } from 'node:path';
-import { writeStderr } from '../../../cli/stderr.js';
-import { limits } from '../../../common/base/limits.js';
-import { type Diagnostic, isEffectWarning, isWarning } from '../../../common/model/diagnostic.js';
-import { UsageError } from '../../../common/model/errors.js';
-import type { Language } from '../../../common/model/text.js';
-import { blankUnsafe, escapeControlChars } from '../../../common/text/visible.js';
-import { normalizeSource } from '../../../common/yaml/normalize-source.js';
-import { mutantTexts } from '../../../course/challenge/mutants/texts.js';
-import { checkFile } from '../../load/load.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import { wordings } from '../../messages/wordings.js';
-import { includedPrefix } from '../../report/errors/diagnostic-location.js';
-import { diagnosticSentence, diagnosticWordings, spanFrame } from '../../report/errors/diagnostics.js';
-import { LineIndex } from '../../report/errors/line-index.js';
-import type { CaseResult, Finding } from '../../report/reporters/result.js';
-import { createCase, declaredCases, findVariantCase, type SuiteCase } from '../../suite/cases.js';
-import { programReplacer } from '../external-handler/program-flag.js';
-import type { ProgramFlags } from '../external-handler/program-options.js';
-import { scenarioInputPaths } from '../scenario-inputs.js';
-import { readTarget } from '../scenario-paths.js';
-import { ScenarioIds } from './scenario-ids.js';
+import { writeStderr } from '../../../cli/stderr.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { type Diagnostic, isEffectWarning, isWarning } from '../../../common/model/diagnostic.ts';
+import { UsageError } from '../../../common/model/errors.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { blankUnsafe, escapeControlChars } from '../../../common/text/visible.ts';
+import { normalizeSource } from '../../../common/yaml/normalize-source.ts';
+import { mutantTexts } from '../../../course/challenge/mutants/texts.ts';
+import { checkFile } from '../../load/load.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import { wordings } from '../../messages/wordings.ts';
+import { includedPrefix } from '../../report/errors/diagnostic-location.ts';
+import { diagnosticSentence, diagnosticWordings, spanFrame } from '../../report/errors/diagnostics.ts';
+import { LineIndex } from '../../report/errors/line-index.ts';
+import type { CaseResult, Finding } from '../../report/reporters/result.ts';
+import { createCase, declaredCases, findVariantCase, type SuiteCase } from '../../suite/cases.ts';
+import { programReplacer } from '../external-handler/program-flag.ts';
+import type { ProgramFlags } from '../external-handler/program-options.ts';
+import { scenarioInputPaths } from '../scenario-inputs.ts';
+import { readTarget } from '../scenario-paths.ts';
+import { ScenarioIds } from './scenario-ids.ts';
 
 export interface SuiteFile {
   /** The path for messages: separated by `/`, and relative if the file is inside the current folder. */

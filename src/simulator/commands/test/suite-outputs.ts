@@ -1,17 +1,17 @@
-import { type OutputRules, openNamedOutput } from '../../../cli/files/named-output.js';
-import { type Output, standardOutput } from '../../../cli/output.js';
-import { detectDisplay } from '../../../cli/terminal/terminal.js';
-import type { Language } from '../../../common/model/text.js';
-import { escapeCiCommands } from '../../../common/text/visible.js';
-import { wordings } from '../../messages/wordings.js';
-import { defaultReporter } from '../../report/reporters/default.js';
-import { githubReporter } from '../../report/reporters/github.js';
-import { jsonReporter } from '../../report/reporters/json.js';
-import { junitReporter } from '../../report/reporters/junit.js';
-import type { SuiteReporter } from '../../report/reporters/reporter.js';
-import { tapReporter } from '../../report/reporters/tap.js';
-import { toRepositoryPath } from './repository-path.js';
-import type { ReporterTarget } from './test-flags.js';
+import { type OutputRules, openNamedOutput } from '../../../cli/files/named-output.ts';
+import { type Output, standardOutput } from '../../../cli/output.ts';
+import { detectDisplay } from '../../../cli/terminal/terminal.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { escapeCiCommands } from '../../../common/text/visible.ts';
+import { wordings } from '../../messages/wordings.ts';
+import { defaultReporter } from '../../report/reporters/default.ts';
+import { githubReporter } from '../../report/reporters/github.ts';
+import { jsonReporter } from '../../report/reporters/json.ts';
+import { junitReporter } from '../../report/reporters/junit.ts';
+import type { SuiteReporter } from '../../report/reporters/reporter.ts';
+import { tapReporter } from '../../report/reporters/tap.ts';
+import { toRepositoryPath } from './repository-path.ts';
+import type { ReporterTarget } from './test-flags.ts';
 
 /** Forwards each call to all reporters, and writes their text to their outputs. */
 export interface SuiteOutputs extends SuiteReporter {

@@ -1,11 +1,11 @@
 import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
-import { parseInteger } from '../../../cli/flag-parsers.js';
-import { cliMessages } from '../../../cli/messages/cli-messages.js';
-import { parseDuration } from '../../../common/base/time.js';
-import type { LimitOptions } from '../../../servers/postgres/limit-options.js';
-import { type ReporterName, SUITE_REPORTERS } from '../../report/reporters/reporter.js';
-import type { ProgramFlags } from '../external-handler/program-options.js';
+import { parseInteger } from '../../../cli/flag-parsers.ts';
+import { cliMessages } from '../../../cli/messages/cli-messages.ts';
+import { parseDuration } from '../../../common/base/time.ts';
+import type { LimitOptions } from '../../../servers/postgres/limit-options.ts';
+import { type ReporterName, SUITE_REPORTERS } from '../../report/reporters/reporter.ts';
+import type { ProgramFlags } from '../external-handler/program-options.ts';
 
 export interface TestFlags extends LimitOptions, ProgramFlags {
   /** The arguments as the user typed them. */

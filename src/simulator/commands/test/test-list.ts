@@ -1,11 +1,11 @@
-import { exitCodes } from '../../../cli/exit-codes.js';
-import { withoutSignalHandlers } from '../../../cli/interrupt.js';
-import { standardOutput } from '../../../cli/output.js';
-import type { Language } from '../../../common/model/text.js';
-import { toEscapedJson } from '../../../common/text/escaped-json.js';
-import { padEnd, widthOf } from '../../../common/text/layout.js';
-import { loadSuite } from './suite-files.js';
-import type { TestFlags } from './test-flags.js';
+import { exitCodes } from '../../../cli/exit-codes.ts';
+import { withoutSignalHandlers } from '../../../cli/interrupt.ts';
+import { standardOutput } from '../../../cli/output.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { toEscapedJson } from '../../../common/text/escaped-json.ts';
+import { padEnd, widthOf } from '../../../common/text/layout.ts';
+import { loadSuite } from './suite-files.ts';
+import type { TestFlags } from './test-flags.ts';
 
 /** Lists the cases without running them; as JSON with `--reporter json`. Returns the exit code. */
 export async function listCases(targets: readonly string[], flags: TestFlags, lang: Language): Promise<number> {

@@ -1,31 +1,31 @@
-import { exitCodeByStatus } from '../../../cli/exit-codes.js';
-import { interruptSignal, withoutSignalHandlers } from '../../../cli/interrupt.js';
-import { isInCi } from '../../../cli/terminal/terminal.js';
-import { bugText } from '../../../cli/version.js';
-import { unlessAborted } from '../../../common/api/abort.js';
-import { ModuleStopped, SetupAborted, UsageError } from '../../../common/model/errors.js';
-import type { Language } from '../../../common/model/text.js';
-import type { CaseContext } from '../../../course/commands/challenge/challenge-case.js';
-import type { PostgresEngine } from '../../../servers/engine.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { flagArguments, pathArgument, suggestCommand } from '../../api/suggest-command.js';
-import { wordings } from '../../messages/wordings.js';
-import { includedEntry } from '../../report/errors/included-location.js';
-import { linkedFindings } from '../../report/findings/causes.js';
-import { type SuiteSummary, worstStatus } from '../../report/reporters/reporter.js';
-import { type CaseResult, type Finding, toCaseResult } from '../../report/reporters/result.js';
-import { explainError } from '../../run/error-texts.js';
-import { listExternalHandlers } from '../../scenario/external-handlers.js';
-import { renderSnapshotAsync } from '../../stored/snapshot/snapshot.js';
-import { executeCase } from '../../suite/execute-case.js';
-import { runInOrder } from '../../suite/in-order.js';
-import { BranchesRefused } from '../../suite/run-all-branches.js';
-import { endAllSessions, usesServerWideState } from '../../suite/server-wide.js';
-import type { SnapshotPolicy } from '../../suite/snapshot.js';
-import { findObsoleteSnapshots, type ObsoleteSnapshot, openSnapshotFile, removeSnapshots } from './snapshot-files.js';
-import { loadSuite, type SuiteEntry, singleLineFrame } from './suite-files.js';
-import { openSuiteOutputs, type SuiteOutputs } from './suite-outputs.js';
-import type { TestFlags } from './test-flags.js';
+import { exitCodeByStatus } from '../../../cli/exit-codes.ts';
+import { interruptSignal, withoutSignalHandlers } from '../../../cli/interrupt.ts';
+import { isInCi } from '../../../cli/terminal/terminal.ts';
+import { bugText } from '../../../cli/version.ts';
+import { unlessAborted } from '../../../common/api/abort.ts';
+import { ModuleStopped, SetupAborted, UsageError } from '../../../common/model/errors.ts';
+import type { Language } from '../../../common/model/text.ts';
+import type { CaseContext } from '../../../course/commands/challenge/challenge-case.ts';
+import type { PostgresEngine } from '../../../servers/engine.ts';
+import type { DatabaseServer } from '../../../servers/postgres/database.ts';
+import { flagArguments, pathArgument, suggestCommand } from '../../api/suggest-command.ts';
+import { wordings } from '../../messages/wordings.ts';
+import { includedEntry } from '../../report/errors/included-location.ts';
+import { linkedFindings } from '../../report/findings/causes.ts';
+import { type SuiteSummary, worstStatus } from '../../report/reporters/reporter.ts';
+import { type CaseResult, type Finding, toCaseResult } from '../../report/reporters/result.ts';
+import { explainError } from '../../run/error-texts.ts';
+import { listExternalHandlers } from '../../scenario/external-handlers.ts';
+import { renderSnapshotAsync } from '../../stored/snapshot/snapshot.ts';
+import { executeCase } from '../../suite/execute-case.ts';
+import { runInOrder } from '../../suite/in-order.ts';
+import { BranchesRefused } from '../../suite/run-all-branches.ts';
+import { endAllSessions, usesServerWideState } from '../../suite/server-wide.ts';
+import type { SnapshotPolicy } from '../../suite/snapshot.ts';
+import { findObsoleteSnapshots, type ObsoleteSnapshot, openSnapshotFile, removeSnapshots } from './snapshot-files.ts';
+import { loadSuite, type SuiteEntry, singleLineFrame } from './suite-files.ts';
+import { openSuiteOutputs, type SuiteOutputs } from './suite-outputs.ts';
+import type { TestFlags } from './test-flags.ts';
 
 /** Runs the suite once, spreading its cases over `engines`. Returns the exit code. */
 export async function runSuite(
@@ -70,7 +70,7 @@ export async function runEntries(
   const needsExclusiveServer = (entry: SuiteEntry) =>
     isServerShared && entry.kind === 'case' && usesServerWideState(entry.suiteCase);
   const mutantTester = flags.mutants
-    ? new (await import('../../../course/commands/challenge/mutant-tester.js')).MutantTester(signal, flags.budget)
+    ? new (await import('../../../course/commands/challenge/mutant-tester.ts')).MutantTester(signal, flags.budget)
     : null;
   const partialResults = new Map<SuiteEntry, CaseResult>();
   const deliver = (result: CaseResult) => {
@@ -150,7 +150,7 @@ async function runEntry(entry: SuiteEntry, flags: TestFlags, context: CaseContex
       lang,
     );
     if (suiteCase.scenario.challenge && !flags.program) {
-      const { withChallengeProblems } = await import('../../../course/commands/challenge/challenge-case.js');
+      const { withChallengeProblems } = await import('../../../course/commands/challenge/challenge-case.ts');
       return await withChallengeProblems(result, entry, execution.runs, context);
     }
     return flags.program ? withRunCommand(result, entry, flags, lang) : result;

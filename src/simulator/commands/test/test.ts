@@ -1,9 +1,9 @@
-import { startEngines } from '../../../cli/engine.js';
-import { resolveLanguage } from '../../../cli/terminal/terminal.js';
-import { UsageError } from '../../../common/model/errors.js';
-import { simulatorMessages } from '../../messages/simulator-messages.js';
-import { expandTargets } from '../scenario-paths.js';
-import type { TestFlags } from './test-flags.js';
+import { startEngines } from '../../../cli/engine.ts';
+import { resolveLanguage } from '../../../cli/terminal/terminal.ts';
+import { UsageError } from '../../../common/model/errors.ts';
+import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import { expandTargets } from '../scenario-paths.ts';
+import type { TestFlags } from './test-flags.ts';
 
 /** Runs scenarios as a test suite; by default, those in the current folder. Returns the exit code. */
 export async function test(givenFlags: TestFlags): Promise<number> {
@@ -16,17 +16,17 @@ export async function test(givenFlags: TestFlags): Promise<number> {
     throw new UsageError(simulatorMessages().needsTerminal('--watch'));
   }
   if (flags.list) {
-    const { listCases } = await import('./test-list.js');
+    const { listCases } = await import('./test-list.ts');
     return listCases(expandTargets(paths), flags, lang);
   }
   // PostgreSQL is slow to start, so start it before reading the scenarios.
   const engines = startEngines(flags, flags.workers);
   try {
     if (flags.watch) {
-      const { watchSuite } = await import('./test-watch.js');
+      const { watchSuite } = await import('./test-watch.ts');
       return await watchSuite(paths, flags, lang, engines);
     }
-    const { runSuite } = await import('./test-suite.js');
+    const { runSuite } = await import('./test-suite.ts');
     return await runSuite(expandTargets(paths), flags, lang, engines);
   } finally {
     await Promise.allSettled(engines.map(async (engine) => (await engine).close()));

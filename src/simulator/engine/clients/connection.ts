@@ -1,10 +1,10 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { RowChange } from '../../../common/model/sql.js';
-import type { Database, ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.js';
-import { type Failure, failureResult, type ReleaseHandler, type ServerResult } from '../operations/server-call.js';
-import type { LockWaits } from '../world/lock-waits.js';
-import { SessionTimeouts, type Timeout } from './session-timeouts.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { RowChange } from '../../../common/model/sql.ts';
+import type { Database, ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.ts';
+import { type Failure, failureResult, type ReleaseHandler, type ServerResult } from '../operations/server-call.ts';
+import type { LockWaits } from '../world/lock-waits.ts';
+import { SessionTimeouts, type Timeout } from './session-timeouts.ts';
 
 /** What a connection needs from a statement that waits for a lock. */
 interface BlockedStatement {

@@ -1,9 +1,9 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { SqlOperation } from '../../../common/model/names.js';
-import { sessionName } from '../../../common/model/session-name.js';
-import type { Database } from '../../../servers/postgres/database.js';
-import type { SqlWorld } from '../operations/sql-call.js';
-import type { Connection } from './connection.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { SqlOperation } from '../../../common/model/names.ts';
+import { sessionName } from '../../../common/model/session-name.ts';
+import type { Database } from '../../../servers/postgres/database.ts';
+import type { SqlWorld } from '../operations/sql-call.ts';
+import type { Connection } from './connection.ts';
 
 /**
  * A participant's database connections, by session name. They last until it crashes or stops. The default session is

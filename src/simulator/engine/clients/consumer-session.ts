@@ -1,20 +1,20 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { Outcome } from '../../../common/model/names.js';
-import type { LogRecord } from '../../../common/model/record.js';
-import type { TopicPartition } from '../../../servers/kafka/client/topic-partition.js';
-import { brokerSettings } from '../../../servers/kafka/config/broker-config.js';
-import { Consumer } from '../../../servers/kafka/consumer/consumer.js';
-import type { ConsumerEvent } from '../../../servers/kafka/consumer/consumer-event.js';
-import type { ConsumedRecord } from '../../programs/ports.js';
-import type { ConsumerSpec, GroupSpec } from '../../scenario/setup.js';
-import type { PartitionSelection } from '../../scenario/steps/consuming.js';
-import type { RecordConcluded, TraceEvent } from '../../trace/event.js';
-import type { OffsetCommitted } from '../../trace/store-event.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { RetryPolicy } from '../operations/server-call.js';
-import { offsetCommittedEvent } from '../world/broker-events.js';
-import type { KafkaWorld } from '../world/kafka-world.js';
-import { PolledRecords } from './polled-records.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Outcome } from '../../../common/model/names.ts';
+import type { LogRecord } from '../../../common/model/record.ts';
+import type { TopicPartition } from '../../../servers/kafka/client/topic-partition.ts';
+import { brokerSettings } from '../../../servers/kafka/config/broker-config.ts';
+import { Consumer } from '../../../servers/kafka/consumer/consumer.ts';
+import type { ConsumerEvent } from '../../../servers/kafka/consumer/consumer-event.ts';
+import type { ConsumedRecord } from '../../programs/ports.ts';
+import type { ConsumerSpec, GroupSpec } from '../../scenario/setup.ts';
+import type { PartitionSelection } from '../../scenario/steps/consuming.ts';
+import type { RecordConcluded, TraceEvent } from '../../trace/event.ts';
+import type { OffsetCommitted } from '../../trace/store-event.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { RetryPolicy } from '../operations/server-call.ts';
+import { offsetCommittedEvent } from '../world/broker-events.ts';
+import type { KafkaWorld } from '../world/kafka-world.ts';
+import { PolledRecords } from './polled-records.ts';
 
 type HandledRecord = Omit<LogRecord, 'timestamp'>;
 

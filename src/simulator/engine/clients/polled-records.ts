@@ -1,6 +1,6 @@
-import { type PartitionOffset, recordName } from '../../../common/model/record.js';
-import { partitionName, type TopicPartition } from '../../../servers/kafka/client/topic-partition.js';
-import type { ConsumedRecord } from '../../programs/ports.js';
+import { type PartitionOffset, recordName } from '../../../common/model/record.ts';
+import { partitionName, type TopicPartition } from '../../../servers/kafka/client/topic-partition.ts';
+import type { ConsumedRecord } from '../../programs/ports.ts';
 
 /** The records of a consumer's last poll that the application has not finished. */
 export class PolledRecords {

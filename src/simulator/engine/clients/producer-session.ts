@@ -1,17 +1,17 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
-import { numberedRecord } from '../../../common/model/numbered-record.js';
-import type { NewRecord } from '../../../common/model/record.js';
-import { partitionName } from '../../../servers/kafka/client/topic-partition.js';
-import { findIdempotenceConflict } from '../../../servers/kafka/config/client-config.js';
-import { type EnqueuedRecord, Producer } from '../../../servers/kafka/producer/producer.js';
-import type { RecordTemplate } from '../../scenario/link/record.js';
-import type { ConfigValues } from '../../scenario/setup.js';
-import type { ProducerState } from '../../trace/transaction-event.js';
-import type { RetryPolicy } from '../operations/server-call.js';
-import { evaluate, evaluateNumber, evaluatePayload, type Scope } from '../participants/memory.js';
-import type { KafkaWorld } from '../world/kafka-world.js';
-import { withSpreadPartition } from './spread.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import { numberedRecord } from '../../../common/model/numbered-record.ts';
+import type { NewRecord } from '../../../common/model/record.ts';
+import { partitionName } from '../../../servers/kafka/client/topic-partition.ts';
+import { findIdempotenceConflict } from '../../../servers/kafka/config/client-config.ts';
+import { type EnqueuedRecord, Producer } from '../../../servers/kafka/producer/producer.ts';
+import type { RecordTemplate } from '../../scenario/link/record.ts';
+import type { ConfigValues } from '../../scenario/setup.ts';
+import type { ProducerState } from '../../trace/transaction-event.ts';
+import type { RetryPolicy } from '../operations/server-call.ts';
+import { evaluate, evaluateNumber, evaluatePayload, type Scope } from '../participants/memory.ts';
+import type { KafkaWorld } from '../world/kafka-world.ts';
+import { withSpreadPartition } from './spread.ts';
 
 export interface PreparedRecord {
   readonly record: NewRecord;

@@ -1,10 +1,10 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { Session, SessionResult } from '../../../servers/postgres/database.js';
-import { functionNameAt, someCodeToken } from '../../../servers/postgres/sql/code.js';
-import { isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
-import { describeStatement } from '../../../servers/postgres/sql/statement.js';
-import { parkTimeout, parseTimeout, unparkTimeout, waitErrors } from '../../../servers/postgres/wait-timeouts.js';
-import type { Failure } from '../operations/server-call.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Session, SessionResult } from '../../../servers/postgres/database.ts';
+import { functionNameAt, someCodeToken } from '../../../servers/postgres/sql/code.ts';
+import { isWord, splitStatements } from '../../../servers/postgres/sql/split.ts';
+import { describeStatement } from '../../../servers/postgres/sql/statement.ts';
+import { parkTimeout, parseTimeout, unparkTimeout, waitErrors } from '../../../servers/postgres/wait-timeouts.ts';
+import type { Failure } from '../operations/server-call.ts';
 
 /** When a timeout expires, PostgreSQL cancels the statement or ends the session. */
 const timeoutActions = {

@@ -1,5 +1,5 @@
-import type { NewRecord } from '../../../common/model/record.js';
-import type { WorldState } from '../../trace/world-state.js';
+import type { NewRecord } from '../../../common/model/record.ts';
+import type { WorldState } from '../../trace/world-state.ts';
 
 /**
  * Picks the partition in a topic with `spread`. It reads only the log, so that it does not matter which producer sends

@@ -1,8 +1,8 @@
-import { isoInstant } from '../../../common/base/time.js';
-import type { Row, SqlValue } from '../../../common/model/sql.js';
-import type { ExpectedRecord, ExpectedRow } from '../../scenario/expectation.js';
-import type { RecordRef } from '../../trace/event.js';
-import type { StoredRecord } from '../../trace/partition-state.js';
+import { isoInstant } from '../../../common/base/time.ts';
+import type { Row, SqlValue } from '../../../common/model/sql.ts';
+import type { ExpectedRecord, ExpectedRow } from '../../scenario/expectation.ts';
+import type { RecordRef } from '../../trace/event.ts';
+import type { StoredRecord } from '../../trace/partition-state.ts';
 
 /** Expected and actual values, printed so that equal values give equal lines. */
 export type ComparisonLines = [expected: string[], found: string[]];

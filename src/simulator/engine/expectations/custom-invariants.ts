@@ -1,7 +1,7 @@
-import type { Database } from '../../../servers/postgres/database.js';
-import type { CustomInvariantSpec } from '../../scenario/setup.js';
-import type { QueryAnswered } from '../../trace/store-event.js';
-import { ScenarioFailed, type ScenarioProblem } from '../scenario-failed.js';
+import type { Database } from '../../../servers/postgres/database.ts';
+import type { CustomInvariantSpec } from '../../scenario/setup.ts';
+import type { QueryAnswered } from '../../trace/store-event.ts';
+import { ScenarioFailed, type ScenarioProblem } from '../scenario-failed.ts';
 
 /** SQLSTATE read_only_sql_transaction. */
 const readOnlySqlState = '25006';

@@ -1,6 +1,6 @@
-import { type DataInvariantSpec, requiredColumns } from '../../invariants/data/spec.js';
-import type { DatabaseInfo } from '../../trace/event.js';
-import { ScenarioFailed, type ScenarioProblem } from '../scenario-failed.js';
+import { type DataInvariantSpec, requiredColumns } from '../../invariants/data/spec.ts';
+import type { DatabaseInfo } from '../../trace/event.ts';
+import { ScenarioFailed, type ScenarioProblem } from '../scenario-failed.ts';
 
 /** @throws ScenarioFailed if the invariant names a table or column that does not exist. */
 export function checkInvariantColumns(spec: DataInvariantSpec, databases: readonly DatabaseInfo[]): void {

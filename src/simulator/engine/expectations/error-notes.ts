@@ -1,9 +1,9 @@
-import { isSqlOperation } from '../../../common/model/names.js';
-import type { Step } from '../../scenario/scenario.js';
-import type { OperationDone } from '../../trace/event.js';
-import { findMissingValue } from '../../trace/missing-value.js';
-import type { ErrorNote, Recorder } from '../recorder.js';
-import { unexpectedErrors } from './step-expectations.js';
+import { isSqlOperation } from '../../../common/model/names.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import type { OperationDone } from '../../trace/event.ts';
+import { findMissingValue } from '../../trace/missing-value.ts';
+import type { ErrorNote, Recorder } from '../recorder.ts';
+import { unexpectedErrors } from './step-expectations.ts';
 
 /** Notes on the unexpected SQL errors of a finished step. A repeated message, as with `each`, gives one note. */
 export function errorNotes(

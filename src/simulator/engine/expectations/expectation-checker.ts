@@ -1,20 +1,20 @@
-import { lsnText } from '../../../common/model/lsn.js';
-import type { SqlValue } from '../../../common/model/sql.js';
+import { lsnText } from '../../../common/model/lsn.ts';
+import type { SqlValue } from '../../../common/model/sql.ts';
 import {
   type ExpectedPartitionValue,
   type ExpectedRecord,
   type ExpectedViolations,
   expectedViolationsFor,
   type StateExpectation,
-} from '../../scenario/expectation.js';
-import type { Expectation } from '../../trace/event.js';
-import { isRebalancing } from '../../trace/group-event.js';
-import type { PartitionState } from '../../trace/partition-state.js';
-import type { RebalanceTime } from '../../trace/wait-event.js';
-import type { Recorder } from '../recorder.js';
-import { printNames, printRecords, printRows, recordFields } from './comparison-text.js';
-import { checkKafkaState, printAssignment } from './kafka-expectations.js';
-import { normalizeValues } from './typed-rows.js';
+} from '../../scenario/expectation.ts';
+import type { Expectation } from '../../trace/event.ts';
+import { isRebalancing } from '../../trace/group-event.ts';
+import type { PartitionState } from '../../trace/partition-state.ts';
+import type { RebalanceTime } from '../../trace/wait-event.ts';
+import type { Recorder } from '../recorder.ts';
+import { printNames, printRecords, printRows, recordFields } from './comparison-text.ts';
+import { checkKafkaState, printAssignment } from './kafka-expectations.ts';
+import { normalizeValues } from './typed-rows.ts';
 
 type Comparison = Omit<Expectation, 'kind' | 'met'>;
 

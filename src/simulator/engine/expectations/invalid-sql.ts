@@ -1,19 +1,19 @@
 // Invalid SQL is an error in the scenario, even if a program handles the error like any other.
 
-import { findInstanceSpec } from '../../../common/model/instance-name.js';
-import { isSqlOperation } from '../../../common/model/names.js';
-import type { FailedSchedule, ReplayableError } from '../../../common/model/program-module.js';
-import { textOffset } from '../../../common/model/sql.js';
-import { findStatement, parseCode, toCodeOffset } from '../../programs/inline/code.js';
-import type { CodeRole } from '../../programs/inline/commands.js';
-import { requestTexts } from '../../programs/request.js';
-import { invalidStatementCodes, listDeclaredErrors } from '../../scenario/declared-errors.js';
-import type { Scenario, Step } from '../../scenario/scenario.js';
-import type { OperationDone, TraceEvent } from '../../trace/event.js';
-import { findMissingValue, findRejectedName, type MissingValue } from '../../trace/missing-value.js';
-import type { SqlErrorHint } from '../recorder.js';
-import { ScenarioFailed } from '../scenario-failed.js';
-import type { World } from '../world/world.js';
+import { findInstanceSpec } from '../../../common/model/instance-name.ts';
+import { isSqlOperation } from '../../../common/model/names.ts';
+import type { FailedSchedule, ReplayableError } from '../../../common/model/program-module.ts';
+import { textOffset } from '../../../common/model/sql.ts';
+import { findStatement, parseCode, toCodeOffset } from '../../programs/inline/code.ts';
+import type { CodeRole } from '../../programs/inline/commands.ts';
+import { requestTexts } from '../../programs/request.ts';
+import { invalidStatementCodes, listDeclaredErrors } from '../../scenario/declared-errors.ts';
+import type { Scenario, Step } from '../../scenario/scenario.ts';
+import type { OperationDone, TraceEvent } from '../../trace/event.ts';
+import { findMissingValue, findRejectedName, type MissingValue } from '../../trace/missing-value.ts';
+import type { SqlErrorHint } from '../recorder.ts';
+import { ScenarioFailed } from '../scenario-failed.ts';
+import type { World } from '../world/world.ts';
 
 export interface InvalidStatement {
   readonly operation: OperationDone;

@@ -1,7 +1,7 @@
-import type { ExpectedOffset, ExpectedPartitions, KafkaExpectation } from '../../scenario/expectation.js';
-import { inSyncBrokers } from '../../trace/log-event.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { WorldState } from '../../trace/world-state.js';
+import type { ExpectedOffset, ExpectedPartitions, KafkaExpectation } from '../../scenario/expectation.ts';
+import { inSyncBrokers } from '../../trace/log-event.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
 
 type Compare = (line: number, subject: string, expected: readonly string[], found: readonly string[]) => void;
 

@@ -1,14 +1,14 @@
-import { sum } from '../../../common/base/sum.js';
-import { toJson } from '../../../common/model/response.js';
-import { parseRowCount } from '../../../common/model/sql.js';
-import { exceptionOf } from '../../../servers/kafka/errors.js';
-import type { ExpectedResponse, ExpectedValue, StepExpectation } from '../../scenario/expectation.js';
-import type { Step } from '../../scenario/scenario.js';
-import type { OperationDone, OperationError, RecordRef, TraceEvent } from '../../trace/event.js';
-import { receivedResponse } from '../../trace/step-facts.js';
-import { isActorStep } from '../steps/actor-steps.js';
-import { printRecords, printRows, recordFields } from './comparison-text.js';
-import type { ExpectationChecker } from './expectation-checker.js';
+import { sum } from '../../../common/base/sum.ts';
+import { toJson } from '../../../common/model/response.ts';
+import { parseRowCount } from '../../../common/model/sql.ts';
+import { exceptionOf } from '../../../servers/kafka/errors.ts';
+import type { ExpectedResponse, ExpectedValue, StepExpectation } from '../../scenario/expectation.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import type { OperationDone, OperationError, RecordRef, TraceEvent } from '../../trace/event.ts';
+import { receivedResponse } from '../../trace/step-facts.ts';
+import { isActorStep } from '../steps/actor-steps.ts';
+import { printRecords, printRows, recordFields } from './comparison-text.ts';
+import type { ExpectationChecker } from './expectation-checker.ts';
 
 /**
  * Checks a finished step against its `expect`. `events` holds everything since the step began, because a late reply

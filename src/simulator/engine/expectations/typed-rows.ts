@@ -1,6 +1,6 @@
-import type { Row, SqlValue, TableInfo } from '../../../common/model/sql.js';
-import type { ExpectedRow } from '../../scenario/expectation.js';
-import { canonicalValue, columnType } from '../../trace/values/value-type.js';
+import type { Row, SqlValue, TableInfo } from '../../../common/model/sql.ts';
+import type { ExpectedRow } from '../../scenario/expectation.ts';
+import { canonicalValue, columnType } from '../../trace/values/value-type.ts';
 
 /** Gives the equal values of each column one spelling, that of the table, so that the rows can be compared as text. */
 export function normalizeValues(

@@ -1,7 +1,7 @@
-import { parseRowCount } from '../../../common/model/sql.js';
-import type { Step } from '../../scenario/scenario.js';
-import type { OperationDone, TraceEvent } from '../../trace/event.js';
-import type { ExpectationChecker } from './expectation-checker.js';
+import { parseRowCount } from '../../../common/model/sql.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import type { OperationDone, TraceEvent } from '../../trace/event.ts';
+import type { ExpectationChecker } from './expectation-checker.ts';
 
 /**
  * Checks `expect.blocked` and `expect.resumed`. Unlike other expectations, these do not wait for the step's reply.

@@ -1,8 +1,8 @@
 // Determines how the built-in variant handles a run's records, by replaying them in a fresh world without faults.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { isApplied } from '../../../common/model/names.js';
-import { recordName } from '../../../common/model/record.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { isApplied } from '../../../common/model/names.ts';
+import { recordName } from '../../../common/model/record.ts';
 import {
   type BuiltInReference,
   type BuiltInResult,
@@ -10,19 +10,19 @@ import {
   matchesBuiltIn,
   type ReferenceRow,
   recordContentKey,
-} from '../../invariants/matches-built-in.js';
-import type { NamedVerdict } from '../../invariants/registry.js';
-import { programOf } from '../../programs/registry.js';
-import type { ProcessSpec } from '../../scenario/setup.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { fetchedRecords } from '../../trace/fetched-records.js';
-import { eventsOf } from '../../trace/steps.js';
-import type { RecordAppended } from '../../trace/store-event.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { FaultPlan } from '../operations/fault-plan.js';
-import { Recorder } from '../recorder.js';
-import { World, type WorldOptions } from '../world/world.js';
+} from '../../invariants/matches-built-in.ts';
+import type { NamedVerdict } from '../../invariants/registry.ts';
+import { programOf } from '../../programs/registry.ts';
+import type { ProcessSpec } from '../../scenario/setup.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { fetchedRecords } from '../../trace/fetched-records.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import type { RecordAppended } from '../../trace/store-event.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { FaultPlan } from '../operations/fault-plan.ts';
+import { Recorder } from '../recorder.ts';
+import { World, type WorldOptions } from '../world/world.ts';
 
 /**
  * How many leading records to replay even if they were never delivered. They still show whether the built-in variant

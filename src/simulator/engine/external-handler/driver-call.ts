@@ -1,15 +1,15 @@
-import type { HostReply, HostRequest } from '../../../common/model/external-handler.js';
-import type { SqlOperation } from '../../../common/model/names.js';
-import { parseRowCount, type SqlResult } from '../../../common/model/sql.js';
-import { type ResumedStatement, type SessionResult, UnsupportedError } from '../../../servers/postgres/database.js';
-import { mentionsListen } from '../../../servers/postgres/notifications.js';
-import { isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
-import { isQuery } from '../../../servers/postgres/sql/statement.js';
-import { postgresDriver } from '../operations/client-library.js';
-import { type ClientLibrary, type Failure, failureResult, type ServerResult } from '../operations/server-call.js';
-import { SqlCall, type SqlWorld } from '../operations/sql-call.js';
-import type { DriverConnection, ProgramCall } from './driver-sessions.js';
-import type { ErrorReply } from './unsupported-reply.js';
+import type { HostReply, HostRequest } from '../../../common/model/external-handler.ts';
+import type { SqlOperation } from '../../../common/model/names.ts';
+import { parseRowCount, type SqlResult } from '../../../common/model/sql.ts';
+import { type ResumedStatement, type SessionResult, UnsupportedError } from '../../../servers/postgres/database.ts';
+import { mentionsListen } from '../../../servers/postgres/notifications.ts';
+import { isWord, splitStatements } from '../../../servers/postgres/sql/split.ts';
+import { isQuery } from '../../../servers/postgres/sql/statement.ts';
+import { postgresDriver } from '../operations/client-library.ts';
+import { type ClientLibrary, type Failure, failureResult, type ServerResult } from '../operations/server-call.ts';
+import { SqlCall, type SqlWorld } from '../operations/sql-call.ts';
+import type { DriverConnection, ProgramCall } from './driver-sessions.ts';
+import type { ErrorReply } from './unsupported-reply.ts';
 
 export interface DriverRequest extends HostRequest {
   readonly isDescribe: boolean;

@@ -1,8 +1,8 @@
-import type { HostReply, HostSession } from '../../../common/model/external-handler.js';
-import type { SqlResult } from '../../../common/model/sql.js';
-import { type Database, type DriverSession, UnsupportedError } from '../../../servers/postgres/database.js';
-import type { Connection } from '../clients/connection.js';
-import type { ServerCall } from '../operations/server-call.js';
+import type { HostReply, HostSession } from '../../../common/model/external-handler.ts';
+import type { SqlResult } from '../../../common/model/sql.ts';
+import { type Database, type DriverSession, UnsupportedError } from '../../../servers/postgres/database.ts';
+import type { Connection } from '../clients/connection.ts';
+import type { ServerCall } from '../operations/server-call.ts';
 
 /** A connection that an external handler has opened. */
 export interface DriverConnection {

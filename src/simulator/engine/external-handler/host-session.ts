@@ -4,13 +4,13 @@ import type {
   HostResult,
   HostSession,
   StatementDescription,
-} from '../../../common/model/external-handler.js';
-import type { SqlResult } from '../../../common/model/sql.js';
-import { type DriverSession, UnsupportedError } from '../../../servers/postgres/database.js';
-import { toHostResult, toStatementShape } from '../../../servers/postgres/driver/driver-reply.js';
-import { type DriverHost, type DriverRequest, queryCanceledFailure } from './driver-call.js';
-import type { DriverConnection } from './driver-sessions.js';
-import type { Task } from './task-queue.js';
+} from '../../../common/model/external-handler.ts';
+import type { SqlResult } from '../../../common/model/sql.ts';
+import { type DriverSession, UnsupportedError } from '../../../servers/postgres/database.ts';
+import { toHostResult, toStatementShape } from '../../../servers/postgres/driver/driver-reply.ts';
+import { type DriverHost, type DriverRequest, queryCanceledFailure } from './driver-call.ts';
+import type { DriverConnection } from './driver-sessions.ts';
+import type { Task } from './task-queue.ts';
 
 export interface SessionHost extends DriverHost {
   readonly isBetweenRecords: boolean;

@@ -1,12 +1,12 @@
 // Derives operation names from an external handler's SQL.
 
-import type { SqlOperation } from '../../../common/model/names.js';
-import type { TableInfo } from '../../../common/model/sql.js';
-import { blockTokens } from '../../../servers/postgres/sql/code.js';
-import type { Token } from '../../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
-import { describeStatement, isQuery } from '../../../servers/postgres/sql/statement.js';
-import type { Program } from '../../programs/program.js';
+import type { SqlOperation } from '../../../common/model/names.ts';
+import type { TableInfo } from '../../../common/model/sql.ts';
+import { blockTokens } from '../../../servers/postgres/sql/code.ts';
+import type { Token } from '../../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.ts';
+import { describeStatement, isQuery } from '../../../servers/postgres/sql/statement.ts';
+import type { Program } from '../../programs/program.ts';
 
 const housekeepingCommands = ['set', 'reset', 'show', 'discard', 'deallocate', 'unlisten', 'close'];
 

@@ -1,7 +1,7 @@
-import { sessionName } from '../../../common/model/session-name.js';
-import type { Connection } from '../clients/connection.js';
-import type { DriverConnection } from './driver-sessions.js';
-import type { QueuedSession } from './host-session.js';
+import { sessionName } from '../../../common/model/session-name.ts';
+import type { Connection } from '../clients/connection.ts';
+import type { DriverConnection } from './driver-sessions.ts';
+import type { QueuedSession } from './host-session.ts';
 
 /** The connections that an external handler opened since it last started. */
 export class ProgramConnections {

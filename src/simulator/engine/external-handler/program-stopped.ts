@@ -1,4 +1,4 @@
-import type { ProgramFailed } from '../../trace/program-event.js';
+import type { ProgramFailed } from '../../trace/program-event.ts';
 
 /** Ends a run whose external handler cannot continue. */
 export class ProgramStopped extends Error {

@@ -1,11 +1,11 @@
 // Recognizes which of an external handler's statements relate to the current record.
 
-import type { DeliveredRecord } from '../../../common/model/external-handler.js';
-import type { SqlOperation } from '../../../common/model/names.js';
-import { tokenize } from '../../../servers/postgres/sql/lexer.js';
-import { isWord } from '../../../servers/postgres/sql/split.js';
-import { isQuery } from '../../../servers/postgres/sql/statement.js';
-import type { DriverRequest } from './driver-call.js';
+import type { DeliveredRecord } from '../../../common/model/external-handler.ts';
+import type { SqlOperation } from '../../../common/model/names.ts';
+import { tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import { isWord } from '../../../servers/postgres/sql/split.ts';
+import { isQuery } from '../../../servers/postgres/sql/statement.ts';
+import type { DriverRequest } from './driver-call.ts';
 
 /** Functions that a handler calls to lock the event's hash, or to check whether a failed COMMIT took effect. */
 const handlerFunctions = ['pg_advisory_xact_lock', 'pg_xact_status', 'txid_status'];

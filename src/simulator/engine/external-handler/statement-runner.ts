@@ -1,14 +1,14 @@
-import { limits } from '../../../common/base/limits.js';
-import type { ProgramAnswer } from '../../../common/model/external-handler.js';
-import type { SqlResult } from '../../../common/model/sql.js';
-import type { ProgramProblem } from '../../trace/program-event.js';
-import type { ServerCall } from '../operations/server-call.js';
-import { DriverCall, type DriverRequest, type StatementClassification } from './driver-call.js';
-import type { DriverConnection, ProgramCall } from './driver-sessions.js';
-import type { QueuedSession, SessionHost } from './host-session.js';
-import type { ProgramConnections } from './program-connections.js';
-import type { TaskQueue } from './task-queue.js';
-import type { StatementClassifier } from './triage.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { ProgramAnswer } from '../../../common/model/external-handler.ts';
+import type { SqlResult } from '../../../common/model/sql.ts';
+import type { ProgramProblem } from '../../trace/program-event.ts';
+import type { ServerCall } from '../operations/server-call.ts';
+import { DriverCall, type DriverRequest, type StatementClassification } from './driver-call.ts';
+import type { DriverConnection, ProgramCall } from './driver-sessions.ts';
+import type { QueuedSession, SessionHost } from './host-session.ts';
+import type { ProgramConnections } from './program-connections.ts';
+import type { TaskQueue } from './task-queue.ts';
+import type { StatementClassifier } from './triage.ts';
 
 /** The current unit of work. */
 export interface Turn {

@@ -1,15 +1,15 @@
 // Separates record-handling statements from everything else that an external handler sends: startup checks, metrics,
 // pollers and driver housekeeping. The decision is based on what a statement does, so it does not depend on timing.
 
-import type { DeliveredRecord, ExternalHandler } from '../../../common/model/external-handler.js';
-import type { SqlOperation } from '../../../common/model/names.js';
-import type { TableInfo } from '../../../common/model/sql.js';
-import { isQuery } from '../../../servers/postgres/sql/statement.js';
-import type { Program } from '../../programs/program.js';
-import type { DriverRequest, StatementClassification } from './driver-call.js';
-import { type DriverConnection, newTransaction } from './driver-sessions.js';
-import { inferOperationName } from './operation-name.js';
-import { type RecordValues, recordValues, relatesToRecord } from './record-statements.js';
+import type { DeliveredRecord, ExternalHandler } from '../../../common/model/external-handler.ts';
+import type { SqlOperation } from '../../../common/model/names.ts';
+import type { TableInfo } from '../../../common/model/sql.ts';
+import { isQuery } from '../../../servers/postgres/sql/statement.ts';
+import type { Program } from '../../programs/program.ts';
+import type { DriverRequest, StatementClassification } from './driver-call.ts';
+import { type DriverConnection, newTransaction } from './driver-sessions.ts';
+import { inferOperationName } from './operation-name.ts';
+import { type RecordValues, recordValues, relatesToRecord } from './record-statements.ts';
 
 type StatementRole = StatementClassification['role'];
 

@@ -1,6 +1,6 @@
-import type { HostReply } from '../../../common/model/external-handler.js';
-import type { Language, LocalText } from '../../../common/model/text.js';
-import type { UnsupportedError } from '../../../servers/postgres/database.js';
+import type { HostReply } from '../../../common/model/external-handler.ts';
+import type { Language, LocalText } from '../../../common/model/text.ts';
+import type { UnsupportedError } from '../../../servers/postgres/database.ts';
 
 export type ErrorReply = HostReply<never> & { readonly kind: 'error' };
 

@@ -1,7 +1,7 @@
-import type { CodeRole } from '../../programs/inline/commands.js';
-import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
-import type { ProcessSpec } from '../../scenario/setup.js';
-import { processVariant } from '../participants/variant.js';
+import type { CodeRole } from '../../programs/inline/commands.ts';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.ts';
+import type { ProcessSpec } from '../../scenario/setup.ts';
+import { processVariant } from '../participants/variant.ts';
 
 export interface Listing {
   readonly text: string;

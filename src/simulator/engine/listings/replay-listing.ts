@@ -1,16 +1,16 @@
 // A listing cannot lie: the interpreter of inline code runs it on the recorded replies, and it must send what really ran.
 
-import { parseJson } from '../../../common/model/json.js';
-import type { Operation } from '../../../common/model/names.js';
-import { type NewRecord, recordName } from '../../../common/model/record.js';
-import { type Code, hasTrait, type Instruction, parseBeginModes } from '../../programs/inline/code.js';
-import { CodeExecution, type CodePorts } from '../../programs/inline/execution.js';
-import { recordFields } from '../../programs/inline/programs.js';
-import { fromJson } from '../../programs/inline/values.js';
-import { type ConsumedRecord, SqlError } from '../../programs/ports.js';
-import type { OperationDone } from '../../trace/event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { StatementMatcher } from './same-statement.js';
+import { parseJson } from '../../../common/model/json.ts';
+import type { Operation } from '../../../common/model/names.ts';
+import { type NewRecord, recordName } from '../../../common/model/record.ts';
+import { type Code, hasTrait, type Instruction, parseBeginModes } from '../../programs/inline/code.ts';
+import { CodeExecution, type CodePorts } from '../../programs/inline/execution.ts';
+import { recordFields } from '../../programs/inline/programs.ts';
+import { fromJson } from '../../programs/inline/values.ts';
+import { type ConsumedRecord, SqlError } from '../../programs/ports.ts';
+import type { OperationDone } from '../../trace/event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { StatementMatcher } from './same-statement.ts';
 
 export interface ReplayedIteration {
   /** The instruction behind each operation that the iteration used, in order; null for the rollback after an error. */

@@ -1,5 +1,5 @@
-import { type Code, CodeProblem, parseCode } from '../../programs/inline/code.js';
-import type { Listing } from './find-listings.js';
+import { type Code, CodeProblem, parseCode } from '../../programs/inline/code.ts';
+import type { Listing } from './find-listings.ts';
 
 /** The position of a comment that follows a blank line. */
 const headingPattern = /(?<=\n\n)(?=--)/;

@@ -1,5 +1,5 @@
-import type { SentSql } from '../../../common/model/sql.js';
-import { withoutComments } from '../../scenario/sql-summary.js';
+import type { SentSql } from '../../../common/model/sql.ts';
+import { withoutComments } from '../../scenario/sql-summary.ts';
 
 /** Compares the statements of one unit of work with those of a listing, ignoring layout and how values are passed. */
 export class StatementMatcher {

@@ -1,7 +1,7 @@
-import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.js';
-import type { OperationDone, ProcessChanged, RecordRef, TraceEvent } from '../../trace/event.js';
-import { fetchedRecords } from '../../trace/fetched-records.js';
-import { eventsOf } from '../../trace/steps.js';
+import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.ts';
+import type { OperationDone, ProcessChanged, RecordRef, TraceEvent } from '../../trace/event.ts';
+import { fetchedRecords } from '../../trace/fetched-records.ts';
+import { eventsOf } from '../../trace/steps.ts';
 
 /** A process's unit of work, or an actor's operations from one fetch or restart to the next. */
 export interface Segment {

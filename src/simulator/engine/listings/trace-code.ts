@@ -1,16 +1,16 @@
 // Maps the operations and crashes of a finished run to lines of code.
 
-import { effectOnRequest, isCrash } from '../../../common/model/fault.js';
-import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
-import { recordName } from '../../../common/model/record.js';
-import { type Code, type Instruction, lastLineOf, listInstructions } from '../../programs/inline/code.js';
-import type { CodePosition } from '../../trace/code-position.js';
-import type { OperationDone, ProcessChanged, RecordRef, TraceEvent } from '../../trace/event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { Listing } from './find-listings.js';
-import { type ReplayedIteration, replayListing } from './replay-listing.js';
-import { parseRoutines } from './routines.js';
-import { listCountedOperations, listReceivedRecords, type Segment, splitIntoSegments } from './segments.js';
+import { effectOnRequest, isCrash } from '../../../common/model/fault.ts';
+import { IMPLICIT_COMMIT } from '../../../common/model/names.ts';
+import { recordName } from '../../../common/model/record.ts';
+import { type Code, type Instruction, lastLineOf, listInstructions } from '../../programs/inline/code.ts';
+import type { CodePosition } from '../../trace/code-position.ts';
+import type { OperationDone, ProcessChanged, RecordRef, TraceEvent } from '../../trace/event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { Listing } from './find-listings.ts';
+import { type ReplayedIteration, replayListing } from './replay-listing.ts';
+import { parseRoutines } from './routines.ts';
+import { listCountedOperations, listReceivedRecords, type Segment, splitIntoSegments } from './segments.ts';
 
 export interface CodeTrace {
   readonly listings: ReadonlyMap<string, Listing>;

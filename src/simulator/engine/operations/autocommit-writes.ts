@@ -1,8 +1,8 @@
 // Recognizes the statements whose implicit commit matters to other sessions.
 
-import { codeTokens, functionNameAt, someCodeToken } from '../../../servers/postgres/sql/code.js';
-import { isOperator, isWord } from '../../../servers/postgres/sql/split.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import { codeTokens, functionNameAt, someCodeToken } from '../../../servers/postgres/sql/code.ts';
+import { isOperator, isWord } from '../../../servers/postgres/sql/split.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 
 const resultsByScenario = new WeakMap<Scenario, Map<string, boolean>>();
 

@@ -1,9 +1,9 @@
 // The client side of a call: how each client library turns the server's behavior into a value or error for the
 // application.
 
-import type { SqlResult } from '../../../common/model/sql.js';
-import { EffectError, KafkaError, SqlError } from '../../programs/ports.js';
-import type { ClientLibrary } from './server-call.js';
+import type { SqlResult } from '../../../common/model/sql.ts';
+import { EffectError, KafkaError, SqlError } from '../../programs/ports.ts';
+import type { ClientLibrary } from './server-call.ts';
 
 /** If `checksCommitTag` is set, a COMMIT fails unless its command tag is COMMIT. */
 export function postgresDriver(

@@ -1,23 +1,23 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { LogRecord, PartitionOffset } from '../../../common/model/record.js';
-import { pollException } from '../../../servers/kafka/client/exceptions.js';
-import type { SentCommit } from '../../../servers/kafka/client/offset-commit.js';
-import { partitionName } from '../../../servers/kafka/client/topic-partition.js';
-import type { ConsumedRecord } from '../../programs/ports.js';
-import type { PartitionSelection } from '../../scenario/steps/consuming.js';
-import type { OperationResult, RecordRef } from '../../trace/event.js';
-import type { EmptyFetchReason } from '../../trace/group-event.js';
-import type { ConsumerSession } from '../clients/consumer-session.js';
-import { estimateRebalance } from '../world/group-waits.js';
-import { kafkaClient, silentKafkaClient } from './client-library.js';
-import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { LogRecord, PartitionOffset } from '../../../common/model/record.ts';
+import { pollException } from '../../../servers/kafka/client/exceptions.ts';
+import type { SentCommit } from '../../../servers/kafka/client/offset-commit.ts';
+import { partitionName } from '../../../servers/kafka/client/topic-partition.ts';
+import type { ConsumedRecord } from '../../programs/ports.ts';
+import type { PartitionSelection } from '../../scenario/steps/consuming.ts';
+import type { OperationResult, RecordRef } from '../../trace/event.ts';
+import type { EmptyFetchReason } from '../../trace/group-event.ts';
+import type { ConsumerSession } from '../clients/consumer-session.ts';
+import { estimateRebalance } from '../world/group-waits.ts';
+import { kafkaClient, silentKafkaClient } from './client-library.ts';
+import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.ts';
 import {
   type ClientLibrary,
   type RetryPolicy,
   type ServerCall,
   type ServerResult,
   successResult,
-} from './server-call.js';
+} from './server-call.ts';
 
 /** Programs get one record at a time. They poll again when their batch is used up. */
 export function fetchOne(consumer: ConsumerSession): ServerCall {

@@ -1,7 +1,7 @@
-import type { SqlValue } from '../../../common/model/sql.js';
-import type { Recorder } from '../recorder.js';
-import { effectClient } from './client-library.js';
-import { failureResult, type ServerCall, type ServerResult, successResult } from './server-call.js';
+import type { SqlValue } from '../../../common/model/sql.ts';
+import type { Recorder } from '../recorder.ts';
+import { effectClient } from './client-library.ts';
+import { failureResult, type ServerCall, type ServerResult, successResult } from './server-call.ts';
 
 /**
  * A call to an external system, such as sending an email or charging a card. It takes effect on arrival and cannot be

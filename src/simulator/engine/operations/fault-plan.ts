@@ -1,7 +1,7 @@
-import type { Fault } from '../../../common/model/fault.js';
-import type { Operation } from '../../../common/model/names.js';
-import { matchesSite, type OperationSite } from '../../../common/model/operation-site.js';
-import type { PlannedFault } from '../../scenario/scenario.js';
+import type { Fault } from '../../../common/model/fault.ts';
+import type { Operation } from '../../../common/model/names.ts';
+import { matchesSite, type OperationSite } from '../../../common/model/operation-site.ts';
+import type { PlannedFault } from '../../scenario/scenario.ts';
 
 /** The faults of one step, handed out as its operations are sent. Occurrences count from 1 within the step. */
 export class FaultPlan {

@@ -1,8 +1,8 @@
-import type { ItemRead, ItemWrite } from '../../../common/model/item.js';
-import type { ReadsItem, WritesItem } from '../../scenario/scenario.js';
-import type { ClientView, OperationResult, ServerView } from '../../trace/event.js';
-import { evaluate, type Scope } from '../participants/memory.js';
-import type { ServerResult } from './server-call.js';
+import type { ItemRead, ItemWrite } from '../../../common/model/item.ts';
+import type { ReadsItem, WritesItem } from '../../scenario/scenario.ts';
+import type { ClientView, OperationResult, ServerView } from '../../trace/event.ts';
+import { evaluate, type Scope } from '../participants/memory.ts';
+import type { ServerResult } from './server-call.ts';
 
 /** The evaluated `writes` and `reads` of a step, for the invariants read-your-writes and monotonic-reads. */
 export interface ItemAccess {

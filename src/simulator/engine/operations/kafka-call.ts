@@ -1,8 +1,8 @@
-import type { KafkaOperation, TransactionOperation } from '../../../common/model/names.js';
-import { type ClientExceptionName, injectedMessage, KafkaRejection } from '../../../servers/kafka/errors.js';
-import type { KafkaWorld } from '../world/kafka-world.js';
-import { kafkaClient } from './client-library.js';
-import { type ClientLibrary, type Failure, failureResult, type ServerCall, type ServerResult } from './server-call.js';
+import type { KafkaOperation, TransactionOperation } from '../../../common/model/names.ts';
+import { type ClientExceptionName, injectedMessage, KafkaRejection } from '../../../servers/kafka/errors.ts';
+import type { KafkaWorld } from '../world/kafka-world.ts';
+import { kafkaClient } from './client-library.ts';
+import { type ClientLibrary, type Failure, failureResult, type ServerCall, type ServerResult } from './server-call.ts';
 
 /**
  * The base class of all Kafka requests, which the simulated client passes to `Broker.handle`. Unlike in PostgreSQL, a

@@ -1,10 +1,10 @@
-import { Bug } from '../../../common/base/assert.js';
-import type { LocalCall } from '../../../common/model/names.js';
-import { KafkaRejection } from '../../../servers/kafka/errors.js';
-import type { ProducerState } from '../../trace/transaction-event.js';
-import type { ProducerSession } from '../clients/producer-session.js';
-import { clientWithPrepare } from './kafka-call.js';
-import type { ServerCall } from './server-call.js';
+import { Bug } from '../../../common/base/assert.ts';
+import type { LocalCall } from '../../../common/model/names.ts';
+import { KafkaRejection } from '../../../servers/kafka/errors.ts';
+import type { ProducerState } from '../../trace/transaction-event.ts';
+import type { ProducerSession } from '../clients/producer-session.ts';
+import { clientWithPrepare } from './kafka-call.ts';
+import type { ServerCall } from './server-call.ts';
 
 /** Makes a call that sends no request. Returns a failing operation if the client rejects the call, otherwise null. */
 export function tryLocalCall(name: LocalCall, call: () => void, producerState?: ProducerState): ServerCall | null {

@@ -1,9 +1,9 @@
-import type { Fault } from '../../../common/model/fault.js';
-import { KafkaError } from '../../programs/ports.js';
-import type { ClientView, OperationDone, ServerView } from '../../trace/event.js';
-import { itemAccessResult } from './item-access.js';
-import type { Sender } from './sender.js';
-import type { ServerCall, ServerResult } from './server-call.js';
+import type { Fault } from '../../../common/model/fault.ts';
+import { KafkaError } from '../../programs/ports.ts';
+import type { ClientView, OperationDone, ServerView } from '../../trace/event.ts';
+import { itemAccessResult } from './item-access.ts';
+import type { Sender } from './sender.ts';
+import type { ServerCall, ServerResult } from './server-call.ts';
 
 /** When an operation's event occurs: on sending, after a delay, or after a lock wait. */
 export type ResultTiming = 'at-once' | 'late' | 'after-waiting';

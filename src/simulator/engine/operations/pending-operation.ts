@@ -1,16 +1,16 @@
 // An operation between its request and its result, and the ways in which it ends for its sender.
 
-import type { Instant } from '../../../common/base/time.js';
-import type { Fault } from '../../../common/model/fault.js';
-import type { ClientView } from '../../trace/event.js';
-import type { ModuleWork } from '../../trace/module-work.js';
-import { eventsOf } from '../../trace/steps.js';
-import type { Recorder } from '../recorder.js';
-import type { InFlightMessages } from '../world/in-flight.js';
-import type { LockWaits } from '../world/lock-waits.js';
-import type { WaitingCalls } from '../world/waiting-calls.js';
-import { operationEvent, type ResultTiming, type SentOperation } from './operation-event.js';
-import type { NoReply, ServerCall, ServerResult } from './server-call.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Fault } from '../../../common/model/fault.ts';
+import type { ClientView } from '../../trace/event.ts';
+import type { ModuleWork } from '../../trace/module-work.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import type { Recorder } from '../recorder.ts';
+import type { InFlightMessages } from '../world/in-flight.ts';
+import type { LockWaits } from '../world/lock-waits.ts';
+import type { WaitingCalls } from '../world/waiting-calls.ts';
+import { operationEvent, type ResultTiming, type SentOperation } from './operation-event.ts';
+import type { NoReply, ServerCall, ServerResult } from './server-call.ts';
 
 /** What the sender gets from an operation. After `waiting`, the final result comes through `resume`. */
 export type ClientResult =

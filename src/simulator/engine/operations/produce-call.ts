@@ -1,13 +1,13 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { LogRecord } from '../../../common/model/record.js';
-import type { SqlValue } from '../../../common/model/sql.js';
-import { produceException } from '../../../servers/kafka/client/exceptions.js';
-import { injectedMessage, KafkaRejection } from '../../../servers/kafka/errors.js';
-import type { Acknowledgement, EnqueuedRecord } from '../../../servers/kafka/producer/producer.js';
-import type { ProducerSession } from '../clients/producer-session.js';
-import type { KafkaWorld } from '../world/kafka-world.js';
-import { clientWithPrepare, injectedFailure, KafkaCall, toFailure } from './kafka-call.js';
-import { failureResult, type RetryPolicy, type ServerResult, successResult, unsentResult } from './server-call.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { LogRecord } from '../../../common/model/record.ts';
+import type { SqlValue } from '../../../common/model/sql.ts';
+import { produceException } from '../../../servers/kafka/client/exceptions.ts';
+import { injectedMessage, KafkaRejection } from '../../../servers/kafka/errors.ts';
+import type { Acknowledgement, EnqueuedRecord } from '../../../servers/kafka/producer/producer.ts';
+import type { ProducerSession } from '../clients/producer-session.ts';
+import type { KafkaWorld } from '../world/kafka-world.ts';
+import { clientWithPrepare, injectedFailure, KafkaCall, toFailure } from './kafka-call.ts';
+import { failureResult, type RetryPolicy, type ServerResult, successResult, unsentResult } from './server-call.ts';
 
 /** The offset that a producer reports with acks=0. */
 const unknownOffset = -1;

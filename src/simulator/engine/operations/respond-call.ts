@@ -1,6 +1,6 @@
-import { Bug } from '../../../common/base/assert.js';
-import { type Response, responseText } from '../../../common/model/response.js';
-import { type ServerCall, successResult } from './server-call.js';
+import { Bug } from '../../../common/base/assert.ts';
+import { type Response, responseText } from '../../../common/model/response.ts';
+import { type ServerCall, successResult } from './server-call.ts';
 
 /**
  * An endpoint's response. Here the endpoint is the server, so `lost-reply` means that its client gets nothing. The

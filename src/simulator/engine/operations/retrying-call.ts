@@ -1,16 +1,16 @@
 // What a simulated Kafka client does while a call gets no final reply (rules P4, C10).
 
-import type { Instant } from '../../../common/base/time.js';
-import type { WaitingCall } from '../world/waiting-calls.js';
-import type { ResultTiming } from './operation-event.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { WaitingCall } from '../world/waiting-calls.ts';
+import type { ResultTiming } from './operation-event.ts';
 import {
   type ClientResult,
   type PendingOperation,
   receiveNothing,
   receiveReply,
   recordOperation,
-} from './pending-operation.js';
-import { type RetryPolicy, type ServerResult, unsentResult } from './server-call.js';
+} from './pending-operation.ts';
+import { type RetryPolicy, type ServerResult, unsentResult } from './server-call.ts';
 
 /** Gives the sender its result, or lets it wait if its client tries again. `result` is null if the server is down. */
 export async function receiveOrRetry(

@@ -7,10 +7,10 @@ import {
   isError,
   isLoss,
   outlastsRetries,
-} from '../../../common/model/fault.js';
-import type { ClientView } from '../../trace/event.js';
-import type { FaultPlan } from './fault-plan.js';
-import type { ResultTiming } from './operation-event.js';
+} from '../../../common/model/fault.ts';
+import type { ClientView } from '../../trace/event.ts';
+import type { FaultPlan } from './fault-plan.ts';
+import type { ResultTiming } from './operation-event.ts';
 import {
   type ClientResult,
   errorOf,
@@ -19,10 +19,10 @@ import {
   receiveNothing,
   receiveReply,
   recordOperation,
-} from './pending-operation.js';
-import { receiveOrRetry, watchDelay } from './retrying-call.js';
-import type { Sender } from './sender.js';
-import { retriesLosses, type ServerCall, type ServerResult, unsentResult } from './server-call.js';
+} from './pending-operation.ts';
+import { receiveOrRetry, watchDelay } from './retrying-call.ts';
+import type { Sender } from './sender.ts';
+import { retriesLosses, type ServerCall, type ServerResult, unsentResult } from './server-call.ts';
 
 /**
  * Runs one operation: the client sends the request, the server executes it, the client receives the reply. A fault from

@@ -1,5 +1,5 @@
-import type { FreezeGate } from '../participants/freeze-gate.js';
-import type { ItemAccess } from './item-access.js';
+import type { FreezeGate } from '../participants/freeze-gate.ts';
+import type { ItemAccess } from './item-access.ts';
 
 /** The participant that sends an operation. */
 export interface Sender {

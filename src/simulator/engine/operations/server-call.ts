@@ -1,10 +1,10 @@
-import type { Arrival } from '../../../common/model/fault.js';
-import type { Operation } from '../../../common/model/names.js';
-import type { SentSql, SqlValue } from '../../../common/model/sql.js';
-import type { OperationResult } from '../../trace/event.js';
-import type { ProducerState } from '../../trace/transaction-event.js';
-import type { RebalanceTime } from '../../trace/wait-event.js';
-import type { LoggedConnection } from '../session-log.js';
+import type { Arrival } from '../../../common/model/fault.ts';
+import type { Operation } from '../../../common/model/names.ts';
+import type { SentSql, SqlValue } from '../../../common/model/sql.ts';
+import type { OperationResult } from '../../trace/event.ts';
+import type { ProducerState } from '../../trace/transaction-event.ts';
+import type { RebalanceTime } from '../../trace/wait-event.ts';
+import type { LoggedConnection } from '../session-log.ts';
 
 /** The error with which a request was rejected. */
 export interface Failure {

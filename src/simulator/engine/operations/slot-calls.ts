@@ -1,8 +1,8 @@
-import type { Arrival } from '../../../common/model/fault.js';
-import type { PostgresState, SlotOperation } from '../../../common/model/names.js';
-import type { Slot, SlotStream, Slots } from '../world/slots.js';
-import { replicationDriver } from './client-library.js';
-import { type ClientLibrary, failureResult, type ServerCall, type ServerResult, successResult } from './server-call.js';
+import type { Arrival } from '../../../common/model/fault.ts';
+import type { PostgresState, SlotOperation } from '../../../common/model/names.ts';
+import type { Slot, SlotStream, Slots } from '../world/slots.ts';
+import { replicationDriver } from './client-library.ts';
+import { type ClientLibrary, failureResult, type ServerCall, type ServerResult, successResult } from './server-call.ts';
 
 interface SlotWorld {
   readonly slots: Slots;

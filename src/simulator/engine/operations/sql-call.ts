@@ -1,14 +1,14 @@
-import type { Arrival } from '../../../common/model/fault.js';
-import type { PostgresState, SqlOperation } from '../../../common/model/names.js';
-import { closesSession, type SentSql, type SqlValue, textOffset } from '../../../common/model/sql.js';
-import type { Database, ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.js';
-import { fitIntegers } from '../../programs/inline/parameters.js';
-import type { TypedStatement } from '../../programs/ports.js';
-import type { Connection } from '../clients/connection.js';
-import type { DriverSessions } from '../external-handler/driver-sessions.js';
-import type { Replication } from '../world/replication.js';
-import { postgresDriver } from './client-library.js';
-import type { OperationWorld } from './pending-operation.js';
+import type { Arrival } from '../../../common/model/fault.ts';
+import type { PostgresState, SqlOperation } from '../../../common/model/names.ts';
+import { closesSession, type SentSql, type SqlValue, textOffset } from '../../../common/model/sql.ts';
+import type { Database, ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.ts';
+import { fitIntegers } from '../../programs/inline/parameters.ts';
+import type { TypedStatement } from '../../programs/ports.ts';
+import type { Connection } from '../clients/connection.ts';
+import type { DriverSessions } from '../external-handler/driver-sessions.ts';
+import type { Replication } from '../world/replication.ts';
+import { postgresDriver } from './client-library.ts';
+import type { OperationWorld } from './pending-operation.ts';
 import {
   type ClientLibrary,
   type Failure,
@@ -16,7 +16,7 @@ import {
   type ReleaseHandler,
   type ServerCall,
   type ServerResult,
-} from './server-call.js';
+} from './server-call.ts';
 
 /** A statement and its parameters. BEGIN, COMMIT and ROLLBACK are statements too. */
 export interface SqlRequest {

@@ -1,11 +1,11 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { TransactionOperation } from '../../../common/model/names.js';
-import type { TransactionCall as Call, TransactionRequest } from '../../../servers/kafka/producer/transactions.js';
-import type { OperationResult } from '../../trace/event.js';
-import type { ProducerSession } from '../clients/producer-session.js';
-import { kafkaClient } from './client-library.js';
-import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.js';
-import { type ClientLibrary, type RetryPolicy, type ServerResult, successResult } from './server-call.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { TransactionOperation } from '../../../common/model/names.ts';
+import type { TransactionCall as Call, TransactionRequest } from '../../../servers/kafka/producer/transactions.ts';
+import type { OperationResult } from '../../trace/event.ts';
+import type { ProducerSession } from '../clients/producer-session.ts';
+import { kafkaClient } from './client-library.ts';
+import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.ts';
+import { type ClientLibrary, type RetryPolicy, type ServerResult, successResult } from './server-call.ts';
 
 /** A transactional producer's blocking call to a coordinator. */
 export class TransactionCall extends KafkaCall {

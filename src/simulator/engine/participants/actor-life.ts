@@ -1,7 +1,7 @@
-import type { LogRecord } from '../../../common/model/record.js';
-import type { ProducerSession } from '../clients/producer-session.js';
-import type { ActorMemory } from './memory.js';
-import type { Incarnation } from './participant.js';
+import type { LogRecord } from '../../../common/model/record.ts';
+import type { ProducerSession } from '../clients/producer-session.ts';
+import type { ActorMemory } from './memory.ts';
+import type { Incarnation } from './participant.ts';
 
 export interface ActorIncarnation extends Incarnation {
   readonly memory: ActorMemory;

@@ -1,22 +1,22 @@
-import { yieldIfDue } from '../../../common/base/event-loop.js';
-import { type ActorStep, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
-import { sessionName } from '../../../common/model/session-name.js';
-import type { SqlResult } from '../../../common/model/sql.js';
-import { parseTemplate, referencesOf, referenceText } from '../../../common/yaml/template.js';
-import type { Database } from '../../../servers/postgres/database.js';
-import type { Step } from '../../scenario/scenario.js';
-import type { ActorSpec, GroupSpec } from '../../scenario/setup.js';
-import type { ActorAction } from '../../scenario/steps/registry.js';
-import type { ConsumerSession } from '../clients/consumer-session.js';
-import { ProducerSession } from '../clients/producer-session.js';
-import { expectsErrors } from '../expectations/step-expectations.js';
-import type { FaultPlan } from '../operations/fault-plan.js';
-import { evaluateItemAccess, type ItemAccess, missingColumn } from '../operations/item-access.js';
-import type { ClientResult } from '../operations/pending-operation.js';
-import { sendWithFault } from '../operations/send-with-fault.js';
-import { type ActorRequest, runActorStep } from '../steps/actor-steps.js';
-import { currentStepOrigin, type StepOrigin, skipStep } from '../steps/skip-step.js';
-import type { ActorIncarnation } from './actor-life.js';
+import { yieldIfDue } from '../../../common/base/event-loop.ts';
+import { type ActorStep, TRANSACTION_OPERATIONS } from '../../../common/model/names.ts';
+import { sessionName } from '../../../common/model/session-name.ts';
+import type { SqlResult } from '../../../common/model/sql.ts';
+import { parseTemplate, referencesOf, referenceText } from '../../../common/yaml/template.ts';
+import type { Database } from '../../../servers/postgres/database.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import type { ActorSpec, GroupSpec } from '../../scenario/setup.ts';
+import type { ActorAction } from '../../scenario/steps/registry.ts';
+import type { ConsumerSession } from '../clients/consumer-session.ts';
+import { ProducerSession } from '../clients/producer-session.ts';
+import { expectsErrors } from '../expectations/step-expectations.ts';
+import type { FaultPlan } from '../operations/fault-plan.ts';
+import { evaluateItemAccess, type ItemAccess, missingColumn } from '../operations/item-access.ts';
+import type { ClientResult } from '../operations/pending-operation.ts';
+import { sendWithFault } from '../operations/send-with-fault.ts';
+import { type ActorRequest, runActorStep } from '../steps/actor-steps.ts';
+import { currentStepOrigin, type StepOrigin, skipStep } from '../steps/skip-step.ts';
+import type { ActorIncarnation } from './actor-life.ts';
 import {
   ActorMemory,
   evaluate,
@@ -25,8 +25,8 @@ import {
   type MemoryValue,
   NoValue,
   type Scope,
-} from './memory.js';
-import { type Incarnation, Participant, type ParticipantStatus, type ParticipantWorld } from './participant.js';
+} from './memory.ts';
+import { type Incarnation, Participant, type ParticipantStatus, type ParticipantWorld } from './participant.ts';
 
 /** The requests for one item of `each`, or those of a step without it. */
 interface Iteration {

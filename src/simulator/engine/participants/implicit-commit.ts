@@ -1,11 +1,11 @@
 // PostgreSQL commits an autocommit statement after it has run, and other sessions can run in between. To pause a process
 // there, the engine wraps the statement in a transaction that the program does not see.
 
-import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
-import type { ClientResult } from '../operations/pending-operation.js';
-import type { ClientLibrary } from '../operations/server-call.js';
-import { SqlCall, transactionRequest } from '../operations/sql-call.js';
-import type { CallSignal } from './unit-of-work.js';
+import { IMPLICIT_COMMIT } from '../../../common/model/names.ts';
+import type { ClientResult } from '../operations/pending-operation.ts';
+import type { ClientLibrary } from '../operations/server-call.ts';
+import { SqlCall, transactionRequest } from '../operations/sql-call.ts';
+import type { CallSignal } from './unit-of-work.ts';
 
 class ImplicitCommitCall extends SqlCall {
   override readonly client: ClientLibrary;

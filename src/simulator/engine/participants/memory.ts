@@ -1,19 +1,19 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { getJsonField, isJsonNumber, jsonText, parseJson } from '../../../common/model/json.js';
-import { toIntegerText } from '../../../common/model/number.js';
-import type { LogRecord, NewRecord } from '../../../common/model/record.js';
-import type { Row } from '../../../common/model/sql.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { getJsonField, isJsonNumber, jsonText, parseJson } from '../../../common/model/json.ts';
+import { toIntegerText } from '../../../common/model/number.ts';
+import type { LogRecord, NewRecord } from '../../../common/model/record.ts';
+import type { Row } from '../../../common/model/sql.ts';
 import {
   eachName,
   type Reference,
   referenceText,
   type Template,
   type ValueTemplate,
-} from '../../../common/yaml/template.js';
-import { lastHeader } from '../../../servers/kafka/headers.js';
-import type { EnqueuedRecord } from '../../../servers/kafka/producer/producer.js';
-import { isJson, type Payload } from '../../scenario/grammar/values.js';
-import type { StepSkipped, ValueShape } from '../../trace/skip-event.js';
+} from '../../../common/yaml/template.ts';
+import { lastHeader } from '../../../servers/kafka/headers.ts';
+import type { EnqueuedRecord } from '../../../servers/kafka/producer/producer.ts';
+import { isJson, type Payload } from '../../scenario/grammar/values.ts';
+import type { StepSkipped, ValueShape } from '../../trace/skip-event.ts';
 
 /** The value of an actor's variable. */
 export type MemoryValue =

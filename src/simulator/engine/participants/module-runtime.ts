@@ -1,12 +1,12 @@
 // What the engine needs from the code that runs modules. That code needs Node, so it is in `src/javascript`.
 
-import type { FaultKind } from '../../../common/model/fault.js';
-import type { Operation } from '../../../common/model/names.js';
-import type { ProgramModule } from '../../../common/model/program-module.js';
-import type { Step } from '../../scenario/scenario.js';
-import type { FaultPlan } from '../operations/fault-plan.js';
-import type { StepOrigin } from '../steps/skip-step.js';
-import type { Process } from './process.js';
+import type { FaultKind } from '../../../common/model/fault.ts';
+import type { Operation } from '../../../common/model/names.ts';
+import type { ProgramModule } from '../../../common/model/program-module.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import type { FaultPlan } from '../operations/fault-plan.ts';
+import type { StepOrigin } from '../steps/skip-step.ts';
+import type { Process } from './process.ts';
 
 /** Something that a module can do next: send an operation, or start on a request or a poll. */
 export interface ModuleChoice {

@@ -1,10 +1,10 @@
-import { Bug } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { Connection } from '../clients/connection.js';
-import type { Connections } from '../clients/connections.js';
-import { replicationDriver } from '../operations/client-library.js';
-import type { OperationWorld } from '../operations/pending-operation.js';
-import { type ServerCall, type ServerResult, successResult } from '../operations/server-call.js';
+import { Bug } from '../../../common/base/assert.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Connection } from '../clients/connection.ts';
+import type { Connections } from '../clients/connections.ts';
+import { replicationDriver } from '../operations/client-library.ts';
+import type { OperationWorld } from '../operations/pending-operation.ts';
+import { type ServerCall, type ServerResult, successResult } from '../operations/server-call.ts';
 
 /**
  * A poller's `wait for notification`. The operation only starts the sleep. The process then sends nothing until a

@@ -1,14 +1,14 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { Database } from '../../../servers/postgres/database.js';
-import type { ActorSpec, ConsumerSpec, GroupSpec, ProcessSpec } from '../../scenario/setup.js';
-import { Connections } from '../clients/connections.js';
-import { ConsumerSession, type StartOptions } from '../clients/consumer-session.js';
-import type { ProducerSession } from '../clients/producer-session.js';
-import type { Sender } from '../operations/sender.js';
-import type { SqlWorld } from '../operations/sql-call.js';
-import type { KafkaWorld } from '../world/kafka-world.js';
-import { FreezeGate } from './freeze-gate.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Database } from '../../../servers/postgres/database.ts';
+import type { ActorSpec, ConsumerSpec, GroupSpec, ProcessSpec } from '../../scenario/setup.ts';
+import { Connections } from '../clients/connections.ts';
+import { ConsumerSession, type StartOptions } from '../clients/consumer-session.ts';
+import type { ProducerSession } from '../clients/producer-session.ts';
+import type { Sender } from '../operations/sender.ts';
+import type { SqlWorld } from '../operations/sql-call.ts';
+import type { KafkaWorld } from '../world/kafka-world.ts';
+import { FreezeGate } from './freeze-gate.ts';
 
 export type ParticipantWorld = KafkaWorld & SqlWorld;
 

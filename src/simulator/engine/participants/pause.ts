@@ -1,6 +1,6 @@
-import { IMPLICIT_COMMIT, NEXT_LINE, type Operation } from '../../../common/model/names.js';
-import { matchesSite } from '../../../common/model/operation-site.js';
-import type { StopCondition } from '../../scenario/steps/world/run.js';
+import { IMPLICIT_COMMIT, NEXT_LINE, type Operation } from '../../../common/model/names.ts';
+import { matchesSite } from '../../../common/model/operation-site.ts';
+import type { StopCondition } from '../../scenario/steps/world/run.ts';
 
 /** Pause before a given operation, or before the program's next request. The last form also stops at an implicit commit. */
 export type Pause = Exclude<StopCondition, 'idle'> | 'next' | 'next-or-implicit-commit';

@@ -1,8 +1,8 @@
-import { KafkaError } from '../../programs/ports.js';
-import type { BranchSpec } from '../../scenario/scenario.js';
-import type { ProcessSpec } from '../../scenario/setup.js';
-import type { ClientResult } from '../operations/pending-operation.js';
-import type { ServerCall } from '../operations/server-call.js';
+import { KafkaError } from '../../programs/ports.ts';
+import type { BranchSpec } from '../../scenario/scenario.ts';
+import type { ProcessSpec } from '../../scenario/setup.ts';
+import type { ClientResult } from '../operations/pending-operation.ts';
+import type { ServerCall } from '../operations/server-call.ts';
 
 /** What poll throws if a partition has no usable position, and `auto.offset.reset` is `none`. */
 const positionErrors = ['NoOffsetForPartitionException', 'OffsetOutOfRangeException', 'LogTruncationException'];

@@ -1,8 +1,8 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { NewRecord } from '../../../common/model/record.js';
-import type { SqlResult } from '../../../common/model/sql.js';
-import { KafkaRejection } from '../../../servers/kafka/errors.js';
-import type { EnqueuedRecord } from '../../../servers/kafka/producer/producer.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { NewRecord } from '../../../common/model/record.ts';
+import type { SqlResult } from '../../../common/model/sql.ts';
+import { KafkaRejection } from '../../../servers/kafka/errors.ts';
+import type { EnqueuedRecord } from '../../../servers/kafka/producer/producer.ts';
 import {
   type ChangeStream,
   type Clock,
@@ -13,18 +13,18 @@ import {
   type Ports,
   type ProducerClient,
   type SqlClient,
-} from '../../programs/ports.js';
-import type { ProducerSession } from '../clients/producer-session.js';
-import { commitOne, fetchOne } from '../operations/consumer-calls.js';
-import { EffectCall } from '../operations/effect-call.js';
-import { ProduceCall } from '../operations/produce-call.js';
-import { respondCall } from '../operations/respond-call.js';
-import type { ServerCall } from '../operations/server-call.js';
-import { ConfirmCall, ReadChangesCall } from '../operations/slot-calls.js';
-import { SqlCall, type SqlRequest, transactionRequest } from '../operations/sql-call.js';
-import type { SlotStream, Slots } from '../world/slots.js';
-import type { Incarnation, ParticipantWorld } from './participant.js';
-import type { RequestQueue } from './request-queue.js';
+} from '../../programs/ports.ts';
+import type { ProducerSession } from '../clients/producer-session.ts';
+import { commitOne, fetchOne } from '../operations/consumer-calls.ts';
+import { EffectCall } from '../operations/effect-call.ts';
+import { ProduceCall } from '../operations/produce-call.ts';
+import { respondCall } from '../operations/respond-call.ts';
+import type { ServerCall } from '../operations/server-call.ts';
+import { ConfirmCall, ReadChangesCall } from '../operations/slot-calls.ts';
+import { SqlCall, type SqlRequest, transactionRequest } from '../operations/sql-call.ts';
+import type { SlotStream, Slots } from '../world/slots.ts';
+import type { Incarnation, ParticipantWorld } from './participant.ts';
+import type { RequestQueue } from './request-queue.ts';
 
 export interface ProcessWorld extends ParticipantWorld {
   advance(milliseconds: number): Promise<void>;

@@ -1,4 +1,4 @@
-import type { Request } from '../../programs/ports.js';
+import type { Request } from '../../programs/ports.ts';
 
 /** The client requests of a process, which handles one at a time. */
 export class RequestQueue {

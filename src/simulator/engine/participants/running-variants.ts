@@ -1,7 +1,7 @@
-import type { ProgramVariant } from '../../programs/program.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { defaultVariantName } from '../../scenario/variants.js';
-import { processVariant } from './variant.js';
+import type { ProgramVariant } from '../../programs/program.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { defaultVariantName } from '../../scenario/variants.ts';
+import { processVariant } from './variant.ts';
 
 export interface RunningVariant {
   readonly program: string;

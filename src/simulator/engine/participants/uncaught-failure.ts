@@ -1,6 +1,6 @@
-import { describeUncaught, ModuleFailed, type UncaughtError } from '../../../common/model/program-module.js';
-import type { Language } from '../../../common/model/text.js';
-import { escapeMultiline } from '../../../common/text/visible.js';
+import { describeUncaught, ModuleFailed, type UncaughtError } from '../../../common/model/program-module.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { escapeMultiline } from '../../../common/text/visible.ts';
 
 /** The error that ends a command, or rejects a library call, because of uncaught errors in a module. */
 export function toModuleFailure(errors: readonly UncaughtError[]): ModuleFailed {

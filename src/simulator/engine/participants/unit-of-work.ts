@@ -1,6 +1,6 @@
-import type { WorkResult } from '../../programs/program.js';
-import type { ClientResult } from '../operations/pending-operation.js';
-import type { ServerCall } from '../operations/server-call.js';
+import type { WorkResult } from '../../programs/program.ts';
+import type { ClientResult } from '../operations/pending-operation.ts';
+import type { ServerCall } from '../operations/server-call.ts';
 
 export interface CallSignal {
   readonly kind: 'call';

@@ -1,7 +1,7 @@
-import { externalHandlerVariant } from '../../programs/external-handler-variant.js';
-import { programOf } from '../../programs/registry.js';
-import { type ResolvedVariant, resolveVariant, switchVariant } from '../../programs/resolve-variant.js';
-import type { ProcessSpec } from '../../scenario/setup.js';
+import { externalHandlerVariant } from '../../programs/external-handler-variant.ts';
+import { programOf } from '../../programs/registry.ts';
+import { type ResolvedVariant, resolveVariant, switchVariant } from '../../programs/resolve-variant.ts';
+import type { ProcessSpec } from '../../scenario/setup.ts';
 
 /** Cached because the explorer builds many worlds from the same specs. */
 const cache = new WeakMap<ProcessSpec, Map<string | undefined, ResolvedVariant>>();

@@ -1,10 +1,10 @@
 // Describes what keeps a process alive, or a member in its group, for the advice on a skipped step.
 
-import type { GroupMember } from '../../trace/group-event.js';
-import type { Activity, RemainingMember } from '../../trace/skip-event.js';
-import { eventsOf } from '../../trace/steps.js';
-import type { Process } from '../participants/process.js';
-import type { World } from '../world/world.js';
+import type { GroupMember } from '../../trace/group-event.ts';
+import type { Activity, RemainingMember } from '../../trace/skip-event.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import type { Process } from '../participants/process.ts';
+import type { World } from '../world/world.ts';
 
 /** The process must be alive. */
 export function findActivity({ name, state, isShutDown }: Process, { recorder }: World): Activity {

@@ -1,15 +1,15 @@
 // The steps `start` and `stop`.
 
-import { limits } from '../../../common/base/limits.js';
-import { isRebalancing } from '../../trace/group-event.js';
-import type { AbsentMember } from '../../trace/wait-event.js';
-import { initialRebalanceDelay } from '../clients/consumer-session.js';
-import { FaultPlan } from '../operations/fault-plan.js';
-import type { Process } from '../participants/process.js';
-import { listAbsentMembers } from '../world/group-waits.js';
-import type { World } from '../world/world.js';
-import { findActivity } from './activity.js';
-import { skipParticipant, skipStep } from './skip-step.js';
+import { limits } from '../../../common/base/limits.ts';
+import { isRebalancing } from '../../trace/group-event.ts';
+import type { AbsentMember } from '../../trace/wait-event.ts';
+import { initialRebalanceDelay } from '../clients/consumer-session.ts';
+import { FaultPlan } from '../operations/fault-plan.ts';
+import type { Process } from '../participants/process.ts';
+import { listAbsentMembers } from '../world/group-waits.ts';
+import type { World } from '../world/world.ts';
+import { findActivity } from './activity.ts';
+import { skipParticipant, skipStep } from './skip-step.ts';
 
 export async function startProcess(process: Process, world: World): Promise<void> {
   if (process.state !== 'dead') {

@@ -1,8 +1,8 @@
-import { limits } from '../../../common/base/limits.js';
-import { isApplied } from '../../../common/model/names.js';
-import type { TraceEvent } from '../../trace/event.js';
-import type { SkipDetails } from '../../trace/skip-event.js';
-import { eventsOf } from '../../trace/steps.js';
+import { limits } from '../../../common/base/limits.ts';
+import { isApplied } from '../../../common/model/names.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { SkipDetails } from '../../trace/skip-event.ts';
+import { eventsOf } from '../../trace/steps.ts';
 
 /** The limit at which a process that never becomes idle was stopped, if its last units of work show it. */
 export function findReachedLimit(events: readonly TraceEvent[], process: string): SkipDetails {

@@ -1,10 +1,10 @@
-import { Admin } from '../../../servers/kafka/client/admin.js';
-import type { Step } from '../../scenario/scenario.js';
-import { topicsOf } from '../../trace/world-event.js';
-import { offsetCommittedEvent } from '../world/broker-events.js';
-import type { World } from '../world/world.js';
-import { describeMember } from './activity.js';
-import { skipStep } from './skip-step.js';
+import { Admin } from '../../../servers/kafka/client/admin.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import { offsetCommittedEvent } from '../world/broker-events.ts';
+import type { World } from '../world/world.ts';
+import { describeMember } from './activity.ts';
+import { skipStep } from './skip-step.ts';
 
 /** Like `kafka-consumer-groups --reset-offsets --all-topics`, which moves an offset outside the log to its nearest end. */
 export function resetOffsets({ group, to, expect }: Step & { action: 'reset-offsets' }, world: World): void {

@@ -1,17 +1,17 @@
 // The step `run: { until: idle }`.
 
-import { limits } from '../../../common/base/limits.js';
-import { expectedViolationsFor } from '../../scenario/expectation.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { isRebalancing } from '../../trace/group-event.js';
-import { FaultPlan } from '../operations/fault-plan.js';
-import type { Process, UnitRunResult } from '../participants/process.js';
-import { countRowsAndRecords, isProgress } from '../recovery.js';
-import { listAbsentMembers } from '../world/group-waits.js';
-import type { World } from '../world/world.js';
-import { advanceToKafkaTimer, recordWait } from './lifecycle.js';
-import { runUnits } from './run-process.js';
-import { skipStep } from './skip-step.js';
+import { limits } from '../../../common/base/limits.ts';
+import { expectedViolationsFor } from '../../scenario/expectation.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { isRebalancing } from '../../trace/group-event.ts';
+import { FaultPlan } from '../operations/fault-plan.ts';
+import type { Process, UnitRunResult } from '../participants/process.ts';
+import { countRowsAndRecords, isProgress } from '../recovery.ts';
+import { listAbsentMembers } from '../world/group-waits.ts';
+import type { World } from '../world/world.ts';
+import { advanceToKafkaTimer, recordWait } from './lifecycle.ts';
+import { runUnits } from './run-process.ts';
+import { skipStep } from './skip-step.ts';
 
 export function runAllUntilIdle(world: World): Promise<void> {
   return recordWait(world, () => new Turns(world).run());

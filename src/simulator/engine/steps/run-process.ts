@@ -1,12 +1,12 @@
-import { limits } from '../../../common/base/limits.js';
-import { isApplied, NEXT_LINE } from '../../../common/model/names.js';
-import { siteText } from '../../../common/model/operation-site.js';
-import { recordName } from '../../../common/model/record.js';
-import { endsWithDrain, listInvariants } from '../../scenario/scenario.js';
-import type { StopCondition } from '../../scenario/steps/world/run.js';
-import type { FaultPlan } from '../operations/fault-plan.js';
-import type { Process, UnitRunResult } from '../participants/process.js';
-import { type StepOrigin, skipStep } from './skip-step.js';
+import { limits } from '../../../common/base/limits.ts';
+import { isApplied, NEXT_LINE } from '../../../common/model/names.ts';
+import { siteText } from '../../../common/model/operation-site.ts';
+import { recordName } from '../../../common/model/record.ts';
+import { endsWithDrain, listInvariants } from '../../scenario/scenario.ts';
+import type { StopCondition } from '../../scenario/steps/world/run.ts';
+import type { FaultPlan } from '../operations/fault-plan.ts';
+import type { Process, UnitRunResult } from '../participants/process.ts';
+import { type StepOrigin, skipStep } from './skip-step.ts';
 
 /** Runs one unit of work, or pauses it before the operation `until`. */
 export async function runOneUnit(

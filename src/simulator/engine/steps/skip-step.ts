@@ -1,8 +1,8 @@
-import type { Step } from '../../scenario/scenario.js';
-import type { StepSkipped } from '../../trace/skip-event.js';
-import type { Incarnation, Participant, ParticipantStatus } from '../participants/participant.js';
-import type { Recorder } from '../recorder.js';
-import { findReachedLimit } from './reached-limit.js';
+import type { Step } from '../../scenario/scenario.ts';
+import type { StepSkipped } from '../../trace/skip-event.ts';
+import type { Incarnation, Participant, ParticipantStatus } from '../participants/participant.ts';
+import type { Recorder } from '../recorder.ts';
+import { findReachedLimit } from './reached-limit.ts';
 
 /** The step that started some work. After a late reply, that work continues during another step. */
 export type StepOrigin = NonNullable<StepSkipped['of']>;

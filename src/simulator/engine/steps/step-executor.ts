@@ -1,19 +1,19 @@
-import { Bug, unreachable } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import { acceptsProcess, type ProcessStep } from '../../../common/model/actor-step-traits.js';
-import type { Step } from '../../scenario/scenario.js';
-import type { ActorAction } from '../../scenario/steps/registry.js';
-import type { ExpectationChecker } from '../expectations/expectation-checker.js';
-import { FaultPlan } from '../operations/fault-plan.js';
-import { Actor } from '../participants/actor.js';
-import { ActorMemory, evaluateNumber, type Scope } from '../participants/memory.js';
-import type { Process } from '../participants/process.js';
-import type { World } from '../world/world.js';
-import { isActorStep } from './actor-steps.js';
-import { awaitAssignment } from './lifecycle.js';
-import { runUnits } from './run-process.js';
-import { skipParticipant } from './skip-step.js';
-import { runWorldStep } from './world-steps.js';
+import { Bug, unreachable } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { acceptsProcess, type ProcessStep } from '../../../common/model/actor-step-traits.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import type { ActorAction } from '../../scenario/steps/registry.ts';
+import type { ExpectationChecker } from '../expectations/expectation-checker.ts';
+import { FaultPlan } from '../operations/fault-plan.ts';
+import { Actor } from '../participants/actor.ts';
+import { ActorMemory, evaluateNumber, type Scope } from '../participants/memory.ts';
+import type { Process } from '../participants/process.ts';
+import type { World } from '../world/world.ts';
+import { isActorStep } from './actor-steps.ts';
+import { awaitAssignment } from './lifecycle.ts';
+import { runUnits } from './run-process.ts';
+import { skipParticipant } from './skip-step.ts';
+import { runWorldStep } from './world-steps.ts';
 
 /** Expressions cannot read the memory of a program. */
 const emptyScope: Scope = { memory: new ActorMemory({}), item: null, lastFetched: null, eventIdOf: () => null };

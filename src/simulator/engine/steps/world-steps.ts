@@ -1,19 +1,19 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import type { WorldStep } from '../../../common/model/names.js';
-import { sessionName } from '../../../common/model/session-name.js';
-import { Admin } from '../../../servers/kafka/client/admin.js';
-import type { Step } from '../../scenario/scenario.js';
-import { type BrokerChange, brokerText } from '../../scenario/steps/world/broker.js';
-import type { BrokerChanged } from '../../trace/store-event.js';
-import type { ExpectationChecker } from '../expectations/expectation-checker.js';
-import type { FaultPlan } from '../operations/fault-plan.js';
-import type { World } from '../world/world.js';
-import { awaitAssignment, startProcess, stopProcess } from './lifecycle.js';
-import { resetOffsets } from './reset-offsets.js';
-import { runAllUntilIdle } from './run-all.js';
-import { runOneUnit, runUntilIdle } from './run-process.js';
-import { currentStepOrigin, skipParticipant, skipStep } from './skip-step.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import type { WorldStep } from '../../../common/model/names.ts';
+import { sessionName } from '../../../common/model/session-name.ts';
+import { Admin } from '../../../servers/kafka/client/admin.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import { type BrokerChange, brokerText } from '../../scenario/steps/world/broker.ts';
+import type { BrokerChanged } from '../../trace/store-event.ts';
+import type { ExpectationChecker } from '../expectations/expectation-checker.ts';
+import type { FaultPlan } from '../operations/fault-plan.ts';
+import type { World } from '../world/world.ts';
+import { awaitAssignment, startProcess, stopProcess } from './lifecycle.ts';
+import { resetOffsets } from './reset-offsets.ts';
+import { runAllUntilIdle } from './run-all.ts';
+import { runOneUnit, runUntilIdle } from './run-process.ts';
+import { currentStepOrigin, skipParticipant, skipStep } from './skip-step.ts';
 
 interface Context {
   readonly world: World;

@@ -1,5 +1,5 @@
-import type { LocalText } from '../../../common/model/text.js';
-import { isRunning, type Watcher } from './run-warning.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import { isRunning, type Watcher } from './run-warning.ts';
 
 const texts = {
   unit: (name: string): LocalText => ({

@@ -1,8 +1,8 @@
-import type { LocalText } from '../../../common/model/text.js';
-import { partitionName } from '../../../servers/kafka/client/topic-partition.js';
-import type { OperationDone, TraceEvent } from '../../trace/event.js';
-import type { RecordQueued } from '../../trace/store-event.js';
-import { findProducerConfig, isRunning, type WatchedStep, type Watcher } from './run-warning.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import { partitionName } from '../../../servers/kafka/client/topic-partition.ts';
+import type { OperationDone, TraceEvent } from '../../trace/event.ts';
+import type { RecordQueued } from '../../trace/store-event.ts';
+import { findProducerConfig, isRunning, type WatchedStep, type Watcher } from './run-warning.ts';
 
 const texts = {
   dropped: (name: string): LocalText => ({

@@ -1,7 +1,7 @@
-import type { LocalText } from '../../../common/model/text.js';
-import type { OperationResult, TraceEvent } from '../../trace/event.js';
-import { Actor } from '../participants/actor.js';
-import { isEntry, type WatchedStep, type Watcher } from './run-warning.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { OperationResult, TraceEvent } from '../../trace/event.ts';
+import { Actor } from '../participants/actor.ts';
+import { isEntry, type WatchedStep, type Watcher } from './run-warning.ts';
 
 const texts = {
   staleMetadata: (name: string, topic: string): LocalText => ({

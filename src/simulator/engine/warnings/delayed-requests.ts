@@ -1,11 +1,11 @@
-import { isDelay } from '../../../common/model/fault.js';
-import { isSqlOperation } from '../../../common/model/names.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { ConfigValues } from '../../scenario/setup.js';
-import type { OperationDone, RecordRef, TraceEvent } from '../../trace/event.js';
-import { isOneWay } from '../../trace/step-facts.js';
-import type { World } from '../world/world.js';
-import { findProducerConfig, type WatchedStep, type Watcher } from './run-warning.js';
+import { isDelay } from '../../../common/model/fault.ts';
+import { isSqlOperation } from '../../../common/model/names.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { ConfigValues } from '../../scenario/setup.ts';
+import type { OperationDone, RecordRef, TraceEvent } from '../../trace/event.ts';
+import { isOneWay } from '../../trace/step-facts.ts';
+import type { World } from '../world/world.ts';
+import { findProducerConfig, type WatchedStep, type Watcher } from './run-warning.ts';
 
 const texts = {
   noStatementTimeout: {

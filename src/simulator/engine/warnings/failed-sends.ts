@@ -1,8 +1,8 @@
-import { outlastsRetries } from '../../../common/model/fault.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { isRetriedSend } from '../../../servers/kafka/client/exceptions.js';
-import { eventsOf } from '../../trace/steps.js';
-import { findProducerConfig, isEntry, type Watcher } from './run-warning.js';
+import { outlastsRetries } from '../../../common/model/fault.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { isRetriedSend } from '../../../servers/kafka/client/exceptions.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import { findProducerConfig, isEntry, type Watcher } from './run-warning.ts';
 
 const texts = {
   error: (code: string): LocalText => ({

@@ -1,6 +1,6 @@
-import type { LocalText } from '../../../common/model/text.js';
-import type { Step } from '../../scenario/scenario.js';
-import { findNextStep, isEntry, isRunning, listParticipants, type WatchedStep, type Watcher } from './run-warning.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import { findNextStep, isEntry, isRunning, listParticipants, type WatchedStep, type Watcher } from './run-warning.ts';
 
 const texts = {
   busy: (name: string): LocalText => ({

@@ -1,6 +1,6 @@
-import { scenarioStart } from '../../../common/base/time.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { findNextStep, isRunning, listParticipants, type WatchedStep, type Watcher } from './run-warning.js';
+import { scenarioStart } from '../../../common/base/time.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { findNextStep, isRunning, listParticipants, type WatchedStep, type Watcher } from './run-warning.ts';
 
 const texts = {
   alreadyJoining: (name: string): LocalText => ({

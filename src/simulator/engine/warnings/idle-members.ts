@@ -1,16 +1,16 @@
 // Explains why a member of a group reads nothing, although the group has records left.
 
-import { formatDuration } from '../../../common/base/time.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { Step } from '../../scenario/scenario.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { isRebalancing, memberPartitions } from '../../trace/group-event.js';
-import { isEmptyPoll } from '../../trace/step-facts.js';
-import { eventsOf } from '../../trace/steps.js';
-import { describeGroupWait, describeRebalance } from '../../trace/wait-event.js';
-import { topicsOf } from '../../trace/world-event.js';
-import { estimateRebalance, listAbsentMembers } from '../world/group-waits.js';
-import type { WatchedStep } from './run-warning.js';
+import { formatDuration } from '../../../common/base/time.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { isRebalancing, memberPartitions } from '../../trace/group-event.ts';
+import { isEmptyPoll } from '../../trace/step-facts.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import { describeGroupWait, describeRebalance } from '../../trace/wait-event.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import { estimateRebalance, listAbsentMembers } from '../world/group-waits.ts';
+import type { WatchedStep } from './run-warning.ts';
 
 function findsNothing(name: string, { en, ru }: LocalText): LocalText {
   return { en: `${name} finds nothing to read: ${en}`, ru: `${name} не находит записей: ${ru}` };

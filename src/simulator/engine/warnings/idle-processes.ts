@@ -1,11 +1,11 @@
-import type { LocalText } from '../../../common/model/text.js';
-import type { Step } from '../../scenario/scenario.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { eventsOf } from '../../trace/steps.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { Process } from '../participants/process.js';
-import type { World } from '../world/world.js';
-import type { WatchedStep, Watcher } from './run-warning.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { Process } from '../participants/process.ts';
+import type { World } from '../world/world.ts';
+import type { WatchedStep, Watcher } from './run-warning.ts';
 
 const texts = {
   timer: (name: string): LocalText => ({

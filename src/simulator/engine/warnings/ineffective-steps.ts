@@ -1,17 +1,17 @@
-import type { WorldStep } from '../../../common/model/names.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { programOf } from '../../programs/registry.js';
-import type { Step } from '../../scenario/scenario.js';
-import type { BrokerChange } from '../../scenario/steps/world/broker.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { isOneWay } from '../../trace/step-facts.js';
-import { eventsOf } from '../../trace/steps.js';
-import { isActorStep } from '../steps/actor-steps.js';
-import { nodeStates } from '../steps/world-steps.js';
-import type { World } from '../world/world.js';
-import { explainIdleMember } from './idle-members.js';
-import { ineffectiveTexts as texts } from './ineffective-texts.js';
-import { isEntry, isRunning, listParticipants, type WatchedStep, type Watcher } from './run-warning.js';
+import type { WorldStep } from '../../../common/model/names.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { programOf } from '../../programs/registry.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import type { BrokerChange } from '../../scenario/steps/world/broker.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { isOneWay } from '../../trace/step-facts.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import { isActorStep } from '../steps/actor-steps.ts';
+import { nodeStates } from '../steps/world-steps.ts';
+import type { World } from '../world/world.ts';
+import { explainIdleMember } from './idle-members.ts';
+import { ineffectiveTexts as texts } from './ineffective-texts.ts';
+import { isEntry, isRunning, listParticipants, type WatchedStep, type Watcher } from './run-warning.ts';
 
 /** Looks at the world before a step. Returns why the step will change nothing, or null if it will. */
 type EffectCheck<W extends WorldStep> = (step: Step & { action: W }, world: World) => LocalText | null;

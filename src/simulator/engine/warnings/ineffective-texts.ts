@@ -1,4 +1,4 @@
-import type { LocalText } from '../../../common/model/text.js';
+import type { LocalText } from '../../../common/model/text.ts';
 
 function changesNothing({ en, ru }: LocalText): LocalText {
   return { en: `this step changes nothing: ${en}`, ru: `шаг ничего не меняет: ${ru}` };

@@ -1,10 +1,10 @@
-import { partitionKey } from '../../../common/model/record.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { polledRecords } from '../../trace/fetched-records.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { World } from '../world/world.js';
-import { findNextStep, listParticipants, type WatchedStep, type Watcher } from './run-warning.js';
+import { partitionKey } from '../../../common/model/record.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { polledRecords } from '../../trace/fetched-records.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { World } from '../world/world.ts';
+import { findNextStep, listParticipants, type WatchedStep, type Watcher } from './run-warning.ts';
 
 function isNoMember(name: string, group: string, { en, ru }: LocalText): LocalText {
   return {

@@ -1,8 +1,8 @@
-import type { LocalText } from '../../../common/model/text.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { polledRecords } from '../../trace/fetched-records.js';
-import type { World } from '../world/world.js';
-import type { WatchedStep, Watcher } from './run-warning.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { polledRecords } from '../../trace/fetched-records.ts';
+import type { World } from '../world/world.ts';
+import type { WatchedStep, Watcher } from './run-warning.ts';
 
 /** What happened, as the start of a sentence. */
 const leaks = {

@@ -1,9 +1,9 @@
-import type { SettingTrigger } from '../../../common/model/kafka-setting.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { Step } from '../../scenario/scenario.js';
-import type { ActorSpec, ConfigValues, ProcessSpec } from '../../scenario/setup.js';
-import type { TraceEvent } from '../../trace/event.js';
-import type { World } from '../world/world.js';
+import type { SettingTrigger } from '../../../common/model/kafka-setting.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import type { ActorSpec, ConfigValues, ProcessSpec } from '../../scenario/setup.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { World } from '../world/world.ts';
 
 /** Says that a step did not act as on the real thing. It is in no trace, snapshot or stored result. */
 export interface RunWarning {

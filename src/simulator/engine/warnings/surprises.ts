@@ -1,14 +1,14 @@
 // Behavior that is true to Kafka, but that an author may not expect. It is explained only if the branch fails.
 
-import { formatDuration } from '../../../common/base/time.js';
-import { defaultEventIdPath } from '../../../common/model/event-id.js';
-import { recordText } from '../../../common/model/place-text.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { OperationDone, RecordRef, TraceEvent } from '../../trace/event.js';
-import { eventsOf } from '../../trace/steps.js';
-import { Actor } from '../participants/actor.js';
-import type { World } from '../world/world.js';
-import { isEntry } from './run-warning.js';
+import { formatDuration } from '../../../common/base/time.ts';
+import { defaultEventIdPath } from '../../../common/model/event-id.ts';
+import { recordText } from '../../../common/model/place-text.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { OperationDone, RecordRef, TraceEvent } from '../../trace/event.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import { Actor } from '../participants/actor.ts';
+import type { World } from '../world/world.ts';
+import { isEntry } from './run-warning.ts';
 
 const texts = {
   overtaken: (name: string, event: string): LocalText => ({

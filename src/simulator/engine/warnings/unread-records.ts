@@ -1,8 +1,8 @@
-import type { PartitionOffset } from '../../../common/model/record.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { Process } from '../participants/process.js';
-import type { WatchedStep, Watcher } from './run-warning.js';
+import type { PartitionOffset } from '../../../common/model/record.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { Process } from '../participants/process.ts';
+import type { WatchedStep, Watcher } from './run-warning.ts';
 
 const text = (name: string): LocalText => ({
   en: `Kafka deletes a record that ${name} has not read. A running consumer would have read it at once, but a process works only in "run" steps; add "run: ${name}" before this step, or "crash: ${name}" or "stop: ${name}" if it is meant to be down`,

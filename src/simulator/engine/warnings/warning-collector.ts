@@ -1,23 +1,23 @@
-import { limits } from '../../../common/base/limits.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { Step } from '../../scenario/scenario.js';
-import { toStepSubject } from '../../scenario/steps/registry.js';
-import type { TraceEvent } from '../../trace/event.js';
-import type { World } from '../world/world.js';
-import { abandonedWork } from './abandoned-work.js';
-import { BufferedRecords } from './buffered-records.js';
-import { ClusterChanges } from './cluster-changes.js';
-import { DelayedRequests } from './delayed-requests.js';
-import { failedSends } from './failed-sends.js';
-import { forcedRebalances } from './forced-rebalances.js';
-import { groupChanges } from './group-changes.js';
-import { IdleProcesses } from './idle-processes.js';
-import { IneffectiveSteps } from './ineffective-steps.js';
-import { NonMembers } from './non-members.js';
-import { OutageLeaks } from './outage-leaks.js';
-import type { RunWarning, WatchedStep, Watcher } from './run-warning.js';
-import { explainMissingIds, explainSends } from './surprises.js';
-import { UnreadRecords } from './unread-records.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Step } from '../../scenario/scenario.ts';
+import { toStepSubject } from '../../scenario/steps/registry.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { World } from '../world/world.ts';
+import { abandonedWork } from './abandoned-work.ts';
+import { BufferedRecords } from './buffered-records.ts';
+import { ClusterChanges } from './cluster-changes.ts';
+import { DelayedRequests } from './delayed-requests.ts';
+import { failedSends } from './failed-sends.ts';
+import { forcedRebalances } from './forced-rebalances.ts';
+import { groupChanges } from './group-changes.ts';
+import { IdleProcesses } from './idle-processes.ts';
+import { IneffectiveSteps } from './ineffective-steps.ts';
+import { NonMembers } from './non-members.ts';
+import { OutageLeaks } from './outage-leaks.ts';
+import type { RunWarning, WatchedStep, Watcher } from './run-warning.ts';
+import { explainMissingIds, explainSends } from './surprises.ts';
+import { UnreadRecords } from './unread-records.ts';
 
 /** Shows each step of a run to the watchers, and keeps the first warning of each kind for a written step. */
 export class WarningCollector {

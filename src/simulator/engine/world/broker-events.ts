@@ -1,14 +1,14 @@
-import type { Broker } from '../../../servers/kafka/broker/broker.js';
-import type { BrokerEvent, GroupView } from '../../../servers/kafka/broker/broker-event.js';
-import { consumerProtocolType, decodeAssignment } from '../../../servers/kafka/protocol/consumer-protocol.js';
-import { lastOffsetOf } from '../../../servers/kafka/protocol/record-batch.js';
-import { toLogRecord } from '../../../servers/kafka/protocol/record-text.js';
-import type { TraceEvent } from '../../trace/event.js';
-import type { GroupMember } from '../../trace/group-event.js';
-import type { OffsetCommitted } from '../../trace/store-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { ReplicaEvents } from './replica-events.js';
-import { transactionChangedEvent, transactionOutcomes } from './transaction-events.js';
+import type { Broker } from '../../../servers/kafka/broker/broker.ts';
+import type { BrokerEvent, GroupView } from '../../../servers/kafka/broker/broker-event.ts';
+import { consumerProtocolType, decodeAssignment } from '../../../servers/kafka/protocol/consumer-protocol.ts';
+import { lastOffsetOf } from '../../../servers/kafka/protocol/record-batch.ts';
+import { toLogRecord } from '../../../servers/kafka/protocol/record-text.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { GroupMember } from '../../trace/group-event.ts';
+import type { OffsetCommitted } from '../../trace/store-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { ReplicaEvents } from './replica-events.ts';
+import { transactionChangedEvent, transactionOutcomes } from './transaction-events.ts';
 
 /** Takes the broker's new events and converts them to trace events. A client id is a participant's name. */
 export function takeBrokerEvents(broker: Broker, world: WorldState): TraceEvent[] {

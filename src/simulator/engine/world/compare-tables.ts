@@ -1,7 +1,7 @@
-import { assert } from '../../../common/base/assert.js';
-import type { Row } from '../../../common/model/sql.js';
-import { type Database, type TableRows, UnsupportedError } from '../../../servers/postgres/database.js';
-import type { WorldState } from '../../trace/world-state.js';
+import { assert } from '../../../common/base/assert.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import { type Database, type TableRows, UnsupportedError } from '../../../servers/postgres/database.ts';
+import type { WorldState } from '../../trace/world-state.ts';
 
 /** Asserts that the committed rows of `database` equal those derived from the trace. */
 export async function compareTables(database: Database, world: WorldState): Promise<void> {

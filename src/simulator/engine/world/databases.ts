@@ -1,27 +1,27 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { type RoleBinding, textOffset } from '../../../common/model/sql.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { type RoleBinding, textOffset } from '../../../common/model/sql.ts';
 import {
   type Database,
   type DatabaseServer,
   EngineBroken,
   LimitExceeded,
   type TableRows,
-} from '../../../servers/postgres/database.js';
-import { DefinitionFailed } from '../../../servers/postgres/definition-failed.js';
-import { everySchema, mayUseSchemas } from '../../../servers/postgres/schemas/schema-map.js';
-import { identifier, literal } from '../../../servers/postgres/sql/quote.js';
-import { quoteTable } from '../../../servers/postgres/table.js';
-import { programOf } from '../../programs/registry.js';
-import { builtInSchemas, type SchemaDefinition } from '../../programs/schemas.js';
-import { locateInFiles } from '../../scenario/link/schema-source.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { DatabaseSpec, ProcessSpec, ReplicaSpec, SeedRow } from '../../scenario/setup.js';
-import type { DatabaseInfo } from '../../trace/event.js';
-import type { RowsCommitted } from '../../trace/store-event.js';
-import { processVariant } from '../participants/variant.js';
-import { ScenarioFailed, SetupStopped } from '../scenario-failed.js';
-import { withTypedPendingValues } from './pending-values.js';
-import type { Replication } from './replication.js';
+} from '../../../servers/postgres/database.ts';
+import { DefinitionFailed } from '../../../servers/postgres/definition-failed.ts';
+import { everySchema, mayUseSchemas } from '../../../servers/postgres/schemas/schema-map.ts';
+import { identifier, literal } from '../../../servers/postgres/sql/quote.ts';
+import { quoteTable } from '../../../servers/postgres/table.ts';
+import { programOf } from '../../programs/registry.ts';
+import { builtInSchemas, type SchemaDefinition } from '../../programs/schemas.ts';
+import { locateInFiles } from '../../scenario/link/schema-source.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { DatabaseSpec, ProcessSpec, ReplicaSpec, SeedRow } from '../../scenario/setup.ts';
+import type { DatabaseInfo } from '../../trace/event.ts';
+import type { RowsCommitted } from '../../trace/store-event.ts';
+import { processVariant } from '../participants/variant.ts';
+import { ScenarioFailed, SetupStopped } from '../scenario-failed.ts';
+import { withTypedPendingValues } from './pending-values.ts';
+import type { Replication } from './replication.ts';
 
 export type Definition = Omit<SchemaDefinition, 'tables'>;
 

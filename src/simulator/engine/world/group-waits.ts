@@ -1,9 +1,9 @@
 // What a consumer group waits for, and how long.
 
-import type { AwaitedMember } from '../../../servers/kafka/broker/group.js';
-import { isRebalancing } from '../../trace/group-event.js';
-import type { AbsentMember, RebalanceTime } from '../../trace/wait-event.js';
-import type { GroupClient, KafkaWorld } from './kafka-world.js';
+import type { AwaitedMember } from '../../../servers/kafka/broker/group.ts';
+import { isRebalancing } from '../../trace/group-event.ts';
+import type { AbsentMember, RebalanceTime } from '../../trace/wait-event.ts';
+import type { GroupClient, KafkaWorld } from './kafka-world.ts';
 
 /** A member that is `polling` rejoins at its next heartbeat. */
 type MemberWait = Omit<AbsentMember, 'why'> & { readonly why: AbsentMember['why'] | 'polling' };

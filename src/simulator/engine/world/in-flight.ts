@@ -1,5 +1,5 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { Arrival } from '../../../common/model/fault.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Arrival } from '../../../common/model/fault.ts';
 
 interface Message {
   readonly sender: string;

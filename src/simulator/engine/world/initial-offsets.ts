@@ -1,6 +1,6 @@
-import { Admin } from '../../../servers/kafka/client/admin.js';
-import type { GroupSpec } from '../../scenario/setup.js';
-import type { KafkaWorld } from './kafka-world.js';
+import { Admin } from '../../../servers/kafka/client/admin.ts';
+import type { GroupSpec } from '../../scenario/setup.ts';
+import type { KafkaWorld } from './kafka-world.ts';
 
 export function commitInitialOffsets(world: KafkaWorld, groups: readonly GroupSpec[]): void {
   const admin = new Admin(world.network);

@@ -1,11 +1,11 @@
-import { numberedRecord } from '../../../common/model/numbered-record.js';
-import { Producer } from '../../../servers/kafka/producer/producer.js';
-import { LimitExceeded } from '../../../servers/postgres/database.js';
-import type { TopicSpec } from '../../scenario/setup.js';
-import { withSpreadPartition } from '../clients/spread.js';
-import { SetupStopped } from '../scenario-failed.js';
-import { takeBrokerEvents } from './broker-events.js';
-import type { KafkaWorld } from './kafka-world.js';
+import { numberedRecord } from '../../../common/model/numbered-record.ts';
+import { Producer } from '../../../servers/kafka/producer/producer.ts';
+import { LimitExceeded } from '../../../servers/postgres/database.ts';
+import type { TopicSpec } from '../../scenario/setup.ts';
+import { withSpreadPartition } from '../clients/spread.ts';
+import { SetupStopped } from '../scenario-failed.ts';
+import { takeBrokerEvents } from './broker-events.ts';
+import type { KafkaWorld } from './kafka-world.ts';
 
 /**
  * Appends the `records` of each topic, partitioned as by a default producer. Call it before the initial rows are

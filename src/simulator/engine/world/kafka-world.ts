@@ -1,7 +1,7 @@
-import type { Broker } from '../../../servers/kafka/broker/broker.js';
-import type { Consumer } from '../../../servers/kafka/consumer/consumer.js';
-import type { Network } from '../../../servers/kafka/network.js';
-import type { Recorder } from '../recorder.js';
+import type { Broker } from '../../../servers/kafka/broker/broker.ts';
+import type { Consumer } from '../../../servers/kafka/consumer/consumer.ts';
+import type { Network } from '../../../servers/kafka/network.ts';
+import type { Recorder } from '../recorder.ts';
 
 /** A participant's consumer, as its group's coordinator cannot see it. */
 export interface GroupClient {

@@ -1,6 +1,6 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { ResumedStatement, Session } from '../../../servers/postgres/database.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { ResumedStatement, Session } from '../../../servers/postgres/database.ts';
 
 /** A connection whose statement waits for a lock. */
 export interface Waiter {

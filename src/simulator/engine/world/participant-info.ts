@@ -1,14 +1,14 @@
-import type { RecordsPerRow } from '../../../common/model/outbox-records.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import type { RecordsPerRow } from '../../../common/model/outbox-records.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import {
   type ActorSpec,
   type ConsumerSpec,
   isCompacted,
   type ProcessSpec,
   type TopicSpec,
-} from '../../scenario/setup.js';
-import type { ParticipantInfo, TopicInfo } from '../../trace/event.js';
-import { processVariant } from '../participants/variant.js';
+} from '../../scenario/setup.ts';
+import type { ParticipantInfo, TopicInfo } from '../../trace/event.ts';
+import { processVariant } from '../participants/variant.ts';
 
 /** The processes and actors of a scenario, as the trace lists them. */
 export function describeParticipants(scenario: Scenario, variant: string | undefined): ParticipantInfo[] {

@@ -1,10 +1,10 @@
-import { assert } from '../../../common/base/assert.js';
-import type { RoleBinding, SqlValue } from '../../../common/model/sql.js';
-import type { Database } from '../../../servers/postgres/database.js';
-import { identifier, literal } from '../../../servers/postgres/sql/quote.js';
-import { quoteTable } from '../../../servers/postgres/table.js';
-import type { DatabaseSpec } from '../../scenario/setup.js';
-import { ScenarioFailed } from '../scenario-failed.js';
+import { assert } from '../../../common/base/assert.ts';
+import type { RoleBinding, SqlValue } from '../../../common/model/sql.ts';
+import type { Database } from '../../../servers/postgres/database.ts';
+import { identifier, literal } from '../../../servers/postgres/sql/quote.ts';
+import { quoteTable } from '../../../servers/postgres/table.ts';
+import type { DatabaseSpec } from '../../scenario/setup.ts';
+import { ScenarioFailed } from '../scenario-failed.ts';
 
 /**
  * Has PostgreSQL cast the binding's pending values to their column types, so that `false` becomes `f`.

@@ -1,8 +1,8 @@
-import type { Broker } from '../../../servers/kafka/broker/broker.js';
-import type { BrokerEvent, ReplicationView } from '../../../servers/kafka/broker/broker-event.js';
-import { lastOffsetOf } from '../../../servers/kafka/protocol/record-batch.js';
-import { inSyncBrokers, type ReplicasChanged } from '../../trace/log-event.js';
-import type { WorldState } from '../../trace/world-state.js';
+import type { Broker } from '../../../servers/kafka/broker/broker.ts';
+import type { BrokerEvent, ReplicationView } from '../../../servers/kafka/broker/broker-event.ts';
+import { lastOffsetOf } from '../../../servers/kafka/protocol/record-batch.ts';
+import { inSyncBrokers, type ReplicasChanged } from '../../trace/log-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
 
 interface TouchedPartition {
   readonly topic: string;

@@ -1,8 +1,8 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
-import type { Replica } from '../../../servers/postgres/database.js';
-import type { ReplicaSpec } from '../../scenario/setup.js';
-import type { RowsCommitted } from '../../trace/store-event.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Replica } from '../../../servers/postgres/database.ts';
+import type { ReplicaSpec } from '../../scenario/setup.ts';
+import type { RowsCommitted } from '../../trace/store-event.ts';
 
 interface Standby {
   readonly replica: Replica;

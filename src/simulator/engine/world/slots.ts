@@ -1,8 +1,8 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Row } from '../../../common/model/sql.js';
-import type { CommittedTransaction, OutboxRow } from '../../programs/ports.js';
-import type { RowsCommitted } from '../../trace/store-event.js';
-import type { Recorder } from '../recorder.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import type { CommittedTransaction, OutboxRow } from '../../programs/ports.ts';
+import type { RowsCommitted } from '../../trace/store-event.ts';
+import type { Recorder } from '../recorder.ts';
 
 /** A logical replication slot. It retains the commits after the confirmed position. */
 export interface Slot {

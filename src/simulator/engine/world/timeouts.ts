@@ -1,6 +1,6 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { Connection } from '../clients/connection.js';
-import type { OperationWorld } from '../operations/pending-operation.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Connection } from '../clients/connection.ts';
+import type { OperationWorld } from '../operations/pending-operation.ts';
 
 /** When the next session timeout expires; null if none does by `limit`. */
 export function nextTimeout(connections: Iterable<Connection>, limit: Instant): Instant | null {

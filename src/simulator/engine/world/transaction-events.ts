@@ -1,5 +1,5 @@
-import type { BrokerEvent } from '../../../servers/kafka/broker/broker-event.js';
-import type { TransactionChanged } from '../../trace/transaction-event.js';
+import type { BrokerEvent } from '../../../servers/kafka/broker/broker-event.ts';
+import type { TransactionChanged } from '../../trace/transaction-event.ts';
 
 type CoordinatorEvent = BrokerEvent & {
   readonly kind: 'producer-initialized' | 'transaction-began' | 'transaction-ended';

@@ -1,4 +1,4 @@
-import { earliest, type Instant } from '../../../common/base/time.js';
+import { earliest, type Instant } from '../../../common/base/time.ts';
 
 /** A Kafka call whose client keeps trying, until it gets a reply or times out. */
 export interface WaitingCall {

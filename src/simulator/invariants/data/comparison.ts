@@ -1,9 +1,9 @@
-import { canonicalTimestamp } from '../../trace/values/timestamp.js';
-import { canonicalValue, columnType, commonType, isSameValue, type ValueType } from '../../trace/values/value-type.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { parseDecimal } from './decimal.js';
-import type { FieldReader } from './fields.js';
-import type { ColumnPair, CopySpec, DataInvariantSpec, TableRef } from './spec.js';
+import { canonicalTimestamp } from '../../trace/values/timestamp.ts';
+import { canonicalValue, columnType, commonType, isSameValue, type ValueType } from '../../trace/values/value-type.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { parseDecimal } from './decimal.ts';
+import type { FieldReader } from './fields.ts';
+import type { ColumnPair, CopySpec, DataInvariantSpec, TableRef } from './spec.ts';
 
 /** The type of each part of a key; null if the key is compared only between records. */
 export type KeyTypes = readonly ValueType[] | null;

@@ -1,12 +1,12 @@
-import type { WorldState } from '../../trace/world-state.js';
-import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
-import type { DataInvariantTexts, Evidence, Invariant, Verdict } from '../invariant.js';
-import { placeText, withPlaceKind, withRemovedRecords } from '../place-kind.js';
-import { fieldsKey, isCopied, isOlder, keyTypes, pairType } from './comparison.js';
-import { type FieldReader, type NamedRow, parseFields, readNamedRows, valuesText } from './fields.js';
-import { findInTransit, type InTransit } from './in-transit.js';
-import { type ColumnPair, type CopySpec, tableName } from './spec.js';
-import { changesTopic, distinctEvents, type TopicHistory, trackTopic } from './topic-events.js';
+import type { WorldState } from '../../trace/world-state.ts';
+import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.ts';
+import type { DataInvariantTexts, Evidence, Invariant, Verdict } from '../invariant.ts';
+import { placeText, withPlaceKind, withRemovedRecords } from '../place-kind.ts';
+import { fieldsKey, isCopied, isOlder, keyTypes, pairType } from './comparison.ts';
+import { type FieldReader, type NamedRow, parseFields, readNamedRows, valuesText } from './fields.ts';
+import { findInTransit, type InTransit } from './in-transit.ts';
+import { type ColumnPair, type CopySpec, tableName } from './spec.ts';
+import { changesTopic, distinctEvents, type TopicHistory, trackTopic } from './topic-events.ts';
 
 export const copyTexts = {
   explanation: {

@@ -1,22 +1,22 @@
-import type { Row } from '../../../common/model/sql.js';
-import { isInitialOffset } from '../../trace/store-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { CheckedEvent } from '../checked-event.js';
-import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
-import type { DataInvariantTexts, Evidence, Invariant, Verdict } from '../invariant.js';
-import { withRemovedRecords } from '../place-kind.js';
-import { fieldsKey, keyTypes } from './comparison.js';
-import { formatDecimal, parseDecimal } from './decimal.js';
-import { type FieldReader, parseFields, readNamedRows, valuesText } from './fields.js';
+import type { Row } from '../../../common/model/sql.ts';
+import { isInitialOffset } from '../../trace/store-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { CheckedEvent } from '../checked-event.ts';
+import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.ts';
+import type { DataInvariantTexts, Evidence, Invariant, Verdict } from '../invariant.ts';
+import { withRemovedRecords } from '../place-kind.ts';
+import { fieldsKey, keyTypes } from './comparison.ts';
+import { formatDecimal, parseDecimal } from './decimal.ts';
+import { type FieldReader, parseFields, readNamedRows, valuesText } from './fields.ts';
 import {
   findReplicaLag,
   findUnfinishedClient,
   findUnpublishedEvent,
   findUnreadEvents,
   type InTransit,
-} from './in-transit.js';
-import { type CounterSpec, tableName } from './spec.js';
-import { changesTopic, deadLetteredEvents, distinctEvents, type TopicHistory, trackTopic } from './topic-events.js';
+} from './in-transit.ts';
+import { type CounterSpec, tableName } from './spec.ts';
+import { changesTopic, deadLetteredEvents, distinctEvents, type TopicHistory, trackTopic } from './topic-events.ts';
 
 export const counterTexts = {
   explanation: {

@@ -1,8 +1,8 @@
-import { getJsonField, jsonText, parseJson } from '../../../common/model/json.js';
-import type { SqlValue } from '../../../common/model/sql.js';
-import { printCanonicalJson } from '../../trace/values/json.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { TableRef } from './spec.js';
+import { getJsonField, jsonText, parseJson } from '../../../common/model/json.ts';
+import type { SqlValue } from '../../../common/model/sql.ts';
+import { printCanonicalJson } from '../../trace/values/json.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { TableRef } from './spec.ts';
 
 export interface FieldReader {
   /** Reads a column of a row or a field of an event, as reports print it. Returns undefined if there is no such name. */

@@ -1,11 +1,11 @@
-import { recordName } from '../../../common/model/record.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { WriteTarget } from '../../trace/write-targets.js';
-import { createSpellingLookup } from '../event-ids.js';
-import type { Evidence, EvidenceTexts } from '../invariant.js';
-import { groupLogs, nextReadOffset } from '../read-offsets.js';
-import { isAbortedOrAbandoned, openTransactions } from '../transactions.js';
-import { listSuccessors } from './replaced-groups.js';
+import { recordName } from '../../../common/model/record.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { WriteTarget } from '../../trace/write-targets.ts';
+import { createSpellingLookup } from '../event-ids.ts';
+import type { Evidence, EvidenceTexts } from '../invariant.ts';
+import { groupLogs, nextReadOffset } from '../read-offsets.ts';
+import { isAbortedOrAbandoned, openTransactions } from '../transactions.ts';
+import { listSuccessors } from './replaced-groups.ts';
 
 /** Why a difference is not a violation yet. */
 export const inTransitTexts = {

@@ -1,21 +1,21 @@
-import { isInstanceOf } from '../../../common/model/instance-name.js';
-import { recordName } from '../../../common/model/record.js';
-import { receivedResponse } from '../../trace/step-facts.js';
-import { isInitialOffset } from '../../trace/store-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { CheckedEvent } from '../checked-event.js';
-import { isAbortedOrAbandoned } from '../transactions.js';
-import { fieldsKey, type KeyTypes, keyTypes } from './comparison.js';
-import { parseFields, valuesText } from './fields.js';
+import { isInstanceOf } from '../../../common/model/instance-name.ts';
+import { recordName } from '../../../common/model/record.ts';
+import { receivedResponse } from '../../trace/step-facts.ts';
+import { isInitialOffset } from '../../trace/store-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { CheckedEvent } from '../checked-event.ts';
+import { isAbortedOrAbandoned } from '../transactions.ts';
+import { fieldsKey, type KeyTypes, keyTypes } from './comparison.ts';
+import { parseFields, valuesText } from './fields.ts';
 import {
   findReplicaLag,
   findUnfinishedClient,
   findUnpublishedEvent,
   findUnreadEvents,
   type InTransit,
-} from './in-transit.js';
-import type { FactSource, FactSpec } from './spec.js';
-import { changesTopic, committedEvents, type TopicEvent, type TopicHistory, trackTopic } from './topic-events.js';
+} from './in-transit.ts';
+import type { FactSource, FactSpec } from './spec.ts';
+import { changesTopic, committedEvents, type TopicEvent, type TopicHistory, trackTopic } from './topic-events.ts';
 
 export interface FactHistory extends TopicHistory {
   /** The group's starting offset in each partition. Earlier facts were handled before the run. */

@@ -1,13 +1,13 @@
-import type { LocalText } from '../../../common/model/text.js';
-import { receivedResponse } from '../../trace/step-facts.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
-import type { DataInvariantTexts, EvidenceArgs, Invariant, Verdict } from '../invariant.js';
-import { withRemovedRecords } from '../place-kind.js';
-import { timesInRussian } from '../russian-times.js';
-import { fieldsKey, keyTypes } from './comparison.js';
-import { type NamedRow, parseFields, readNamedRows, valuesText } from './fields.js';
-import { findInTransit, type InTransit } from './in-transit.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import { receivedResponse } from '../../trace/step-facts.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from '../findings.ts';
+import type { DataInvariantTexts, EvidenceArgs, Invariant, Verdict } from '../invariant.ts';
+import { withRemovedRecords } from '../place-kind.ts';
+import { timesInRussian } from '../russian-times.ts';
+import { fieldsKey, keyTypes } from './comparison.ts';
+import { type NamedRow, parseFields, readNamedRows, valuesText } from './fields.ts';
+import { findInTransit, type InTransit } from './in-transit.ts';
 import {
   abortedFacts,
   affectsFacts,
@@ -17,9 +17,9 @@ import {
   type FactHistory,
   mayHaveExternalCall,
   trackFacts,
-} from './missing-facts.js';
-import { type FactSource, type FactSpec, type TableRef, tableName } from './spec.js';
-import { committedEvents, deadLetteredEvents } from './topic-events.js';
+} from './missing-facts.ts';
+import { type FactSource, type FactSpec, type TableRef, tableName } from './spec.ts';
+import { committedEvents, deadLetteredEvents } from './topic-events.ts';
 
 export const factTexts = {
   explanation: {

@@ -1,9 +1,9 @@
-import type { DataInvariantTexts, Invariant } from '../invariant.js';
-import { copyMatchesSource, copyTexts } from './copy-matches-source.js';
-import { counterMatchesEvents, counterTexts } from './counter-matches-events.js';
-import { inTransitTexts } from './in-transit.js';
-import { factTexts, oncePerFact } from './once-per-fact.js';
-import type { DataInvariantKind, DataInvariantSpec } from './spec.js';
+import type { DataInvariantTexts, Invariant } from '../invariant.ts';
+import { copyMatchesSource, copyTexts } from './copy-matches-source.ts';
+import { counterMatchesEvents, counterTexts } from './counter-matches-events.ts';
+import { inTransitTexts } from './in-transit.ts';
+import { factTexts, oncePerFact } from './once-per-fact.ts';
+import type { DataInvariantKind, DataInvariantSpec } from './spec.ts';
 
 export const dataInvariantTexts: Readonly<Record<DataInvariantKind, DataInvariantTexts>> = {
   'copy-matches-source': copyTexts,

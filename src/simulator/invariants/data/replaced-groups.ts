@@ -1,6 +1,6 @@
-import { topicsOf } from '../../trace/world-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { WriteTarget } from '../../trace/write-targets.js';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { WriteTarget } from '../../trace/write-targets.ts';
 
 /**
  * Returns the groups that now read `topic` into `target` while all of this group's consumers are stopped, as after a

@@ -1,8 +1,8 @@
-import { type LogRecord, recordName } from '../../../common/model/record.js';
-import { deadLetteredRecords } from '../../trace/dead-lettered-records.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { CheckedEvent } from '../checked-event.js';
-import { isCommittedRecord } from '../transactions.js';
+import { type LogRecord, recordName } from '../../../common/model/record.ts';
+import { deadLetteredRecords } from '../../trace/dead-lettered-records.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { CheckedEvent } from '../checked-event.ts';
+import { isCommittedRecord } from '../transactions.ts';
 
 export interface TopicEvent {
   /** The event id. A record without an id counts as a separate event, identified by the record name. */

@@ -1,8 +1,8 @@
-import type { Row } from '../../../common/model/sql.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { eventsOf } from '../../trace/steps.js';
-import type { QueryAnswered } from '../../trace/store-event.js';
-import type { CheckedRun, InvariantQuery } from './checked-run.js';
+import type { Row } from '../../../common/model/sql.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import type { QueryAnswered } from '../../trace/store-event.ts';
+import type { CheckedRun, InvariantQuery } from './checked-run.ts';
 
 /** Finds the result that a violated custom invariant reports. */
 export function findViolatingResult(

@@ -1,7 +1,7 @@
-import type { TraceEvent } from '../../trace/event.js';
-import type { Evidence } from '../invariant.js';
-import { type EvidenceCode, InvariantMonitor, invariantTraits } from '../registry.js';
-import type { CheckedRun } from './checked-run.js';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { Evidence } from '../invariant.ts';
+import { type EvidenceCode, InvariantMonitor, invariantTraits } from '../registry.ts';
+import type { CheckedRun } from './checked-run.ts';
 
 type EvidenceItem = Evidence<EvidenceCode>;
 

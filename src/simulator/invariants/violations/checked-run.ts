@@ -1,9 +1,9 @@
-import type { InvariantName } from '../../../common/model/names.js';
-import type { TraceEvent } from '../../trace/event.js';
-import type { QueryAnswered } from '../../trace/store-event.js';
-import type { CheckTime } from '../custom-invariant.js';
-import type { DataInvariantSpec } from '../data/spec.js';
-import type { NamedVerdict } from '../registry.js';
+import type { InvariantName } from '../../../common/model/names.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { QueryAnswered } from '../../trace/store-event.ts';
+import type { CheckTime } from '../custom-invariant.ts';
+import type { DataInvariantSpec } from '../data/spec.ts';
+import type { NamedVerdict } from '../registry.ts';
 
 export interface InvariantQuery {
   readonly name: string;

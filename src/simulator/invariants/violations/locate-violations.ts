@@ -1,11 +1,11 @@
-import type { TraceEvent } from '../../trace/event.js';
-import type { Evidence } from '../invariant.js';
-import type { EvidenceCode } from '../registry.js';
-import { locateByQueries } from './by-queries.js';
-import { locateByReplay } from './by-replay.js';
-import type { CheckedRun } from './checked-run.js';
-import { findSecondWriteFailure } from './second-write.js';
-import { type AffectedData, findAffectedData } from './subjects.js';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { Evidence } from '../invariant.ts';
+import type { EvidenceCode } from '../registry.ts';
+import { locateByQueries } from './by-queries.ts';
+import { locateByReplay } from './by-replay.ts';
+import type { CheckedRun } from './checked-run.ts';
+import { findSecondWriteFailure } from './second-write.ts';
+import { type AffectedData, findAffectedData } from './subjects.ts';
 
 /**
  * A piece of evidence, with the point at which it became permanent and the data it concerns. Used in reports, but not

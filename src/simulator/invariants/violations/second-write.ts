@@ -1,6 +1,6 @@
-import type { OperationDone, TraceEvent } from '../../trace/event.js';
-import type { Evidence } from '../invariant.js';
-import { type EvidenceCode, hasEvidenceTrait } from '../registry.js';
+import type { OperationDone, TraceEvent } from '../../trace/event.ts';
+import type { Evidence } from '../invariant.ts';
+import { type EvidenceCode, hasEvidenceTrait } from '../registry.ts';
 
 /**
  * Finds where a dual write fails, given its first write at `index`. Returns the index of the failure event, or `index`

@@ -1,17 +1,17 @@
-import type { LogRecord } from '../../../common/model/record.js';
-import type { Row } from '../../../common/model/sql.js';
-import type { RecordRef } from '../../trace/event.js';
-import type { TableRows } from '../../trace/table-rows.js';
-import { isSameValue } from '../../trace/values/value-type.js';
-import { WorldState } from '../../trace/world-state.js';
-import { fieldsKey, keyTypes } from '../data/comparison.js';
-import { type FieldReader, parseFields, readNamedRows, valuesText } from '../data/fields.js';
-import { type DataInvariantSpec, type TableRef, tableName } from '../data/spec.js';
-import type { Evidence, EvidenceArgs } from '../invariant.js';
-import { rowText } from '../matches-built-in.js';
-import { isCommittedRecord } from '../transactions.js';
-import { findViolatingResult, mentionsTable } from './by-queries.js';
-import type { CheckedRun, InvariantQuery } from './checked-run.js';
+import type { LogRecord } from '../../../common/model/record.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import type { RecordRef } from '../../trace/event.ts';
+import type { TableRows } from '../../trace/table-rows.ts';
+import { isSameValue } from '../../trace/values/value-type.ts';
+import { WorldState } from '../../trace/world-state.ts';
+import { fieldsKey, keyTypes } from '../data/comparison.ts';
+import { type FieldReader, parseFields, readNamedRows, valuesText } from '../data/fields.ts';
+import { type DataInvariantSpec, type TableRef, tableName } from '../data/spec.ts';
+import type { Evidence, EvidenceArgs } from '../invariant.ts';
+import { rowText } from '../matches-built-in.ts';
+import { isCommittedRecord } from '../transactions.ts';
+import { findViolatingResult, mentionsTable } from './by-queries.ts';
+import type { CheckedRun, InvariantQuery } from './checked-run.ts';
 
 export interface AffectedData {
   /** The committed rows, with their values after the event. */

@@ -1,10 +1,10 @@
 // Messages for derived pictures. They are kept out of `src/simulator/messages` so that the page can bundle them without the
 // report messages.
 
-import type { InvariantVerdict, Outcome } from '../../../common/model/names.js';
-import type { Language, LocalText } from '../../../common/model/text.js';
-import type { ClientView, ServerView } from '../../trace/event.js';
-import type { DocumentVerdict } from '../document.js';
+import type { InvariantVerdict, Outcome } from '../../../common/model/names.ts';
+import type { Language, LocalText } from '../../../common/model/text.ts';
+import type { ClientView, ServerView } from '../../trace/event.ts';
+import type { DocumentVerdict } from '../document.ts';
 
 export const inBothLanguages = (text: (lang: Language) => string): LocalText => ({ en: text('en'), ru: text('ru') });
 export const verbatim = (text: string): LocalText => ({ en: text, ru: text });

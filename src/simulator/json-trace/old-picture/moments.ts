@@ -1,8 +1,8 @@
 // Derives a picture from a trace that has none, such as a trace written by release 0.1.0.
 
-import { isSqlOperation } from '../../../common/model/names.js';
-import type { Moment, ParticipantState, Picture, PictureChange, PictureEnd } from '../../picture/picture.js';
-import type { BranchDocument, DocumentVerdict, OperationDocument, StepDocument, TraceDocument } from '../document.js';
+import { isSqlOperation } from '../../../common/model/names.ts';
+import type { Moment, ParticipantState, Picture, PictureChange, PictureEnd } from '../../picture/picture.ts';
+import type { BranchDocument, DocumentVerdict, OperationDocument, StepDocument, TraceDocument } from '../document.ts';
 import {
   clientMessages,
   inBothLanguages,
@@ -12,9 +12,9 @@ import {
   serverMessages,
   verbatim,
   verdictMessages,
-} from './messages.js';
-import { type InferredNodes, inferNodes } from './nodes.js';
-import { deriveInitialState, lostRecords, recordChange, rowChange } from './state.js';
+} from './messages.ts';
+import { type InferredNodes, inferNodes } from './nodes.ts';
+import { deriveInitialState, lostRecords, recordChange, rowChange } from './state.ts';
 
 const stateAfterAction = new Map<string, ParticipantState>([
   ['crash', 'crashed'],

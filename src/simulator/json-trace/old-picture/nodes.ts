@@ -1,8 +1,8 @@
 // A trace without a picture does not list its participants and servers, so they are inferred from what happened.
 
-import { KAFKA_OPERATIONS } from '../../../common/model/names.js';
-import type { PictureNode } from '../../picture/picture.js';
-import type { BranchDocument, OperationDocument } from '../document.js';
+import { KAFKA_OPERATIONS } from '../../../common/model/names.ts';
+import type { PictureNode } from '../../picture/picture.ts';
+import type { BranchDocument, OperationDocument } from '../document.ts';
 
 /** A placeholder target for statements when the trace does not show which of several databases a participant uses. */
 const unknownDatabase: PictureNode = { kind: 'database', id: 'db:?', name: '?', replicaOf: null, tables: [] };

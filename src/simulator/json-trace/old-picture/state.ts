@@ -1,10 +1,10 @@
 // A trace without a picture stores the final state and each step's changes. Undoing the changes yields the initial
 // state.
 
-import type { Row } from '../../../common/model/sql.js';
-import type { PictureChange } from '../../picture/picture.js';
-import { isSameRow } from '../../picture/scene.js';
-import type { BranchDocument, ChangesDocument, RecordRefDocument } from '../document.js';
+import type { Row } from '../../../common/model/sql.ts';
+import type { PictureChange } from '../../picture/picture.ts';
+import { isSameRow } from '../../picture/scene.ts';
+import type { BranchDocument, ChangesDocument, RecordRefDocument } from '../document.ts';
 
 export function deriveInitialState(branch: BranchDocument): PictureChange[] {
   return [...initialRows(branch), ...initialLog(branch), ...initialOffsets(branch)];

@@ -1,6 +1,6 @@
-import { type HandlerResult, tryRollback } from '../history/process-once.js';
-import type { ConsumedRecord, Ports, SqlClient } from '../ports.js';
-import { requireEventId } from '../require-event-id.js';
+import { type HandlerResult, tryRollback } from '../history/process-once.ts';
+import type { ConsumedRecord, Ports, SqlClient } from '../ports.ts';
+import { requireEventId } from '../require-event-id.ts';
 
 /** Whether billing stores event ids to detect duplicates. */
 export type Deduplication = 'events' | 'nothing';

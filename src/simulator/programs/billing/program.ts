@@ -4,11 +4,11 @@ import {
   newConsumerMemory,
   type OffsetCommitStrategy,
   type OnUnknown,
-} from '../history/consumer.js';
-import { onUnknownOption } from '../history/program.js';
-import { enumOption } from '../option.js';
-import { asVariant, type Program, type ProgramVariant } from '../program.js';
-import { billingListings, chargeOnce, type Deduplication } from './charge.js';
+} from '../history/consumer.ts';
+import { onUnknownOption } from '../history/program.ts';
+import { enumOption } from '../option.ts';
+import { asVariant, type Program, type ProgramVariant } from '../program.ts';
+import { billingListings, chargeOnce, type Deduplication } from './charge.ts';
 
 const deduplicationOption = enumOption(
   'remembers',

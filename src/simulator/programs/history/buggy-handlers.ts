@@ -1,8 +1,8 @@
 // Deliberately buggy handlers. Each has one common bug and is otherwise correct, so a scenario demonstrates that bug in
 // isolation. The correct handler is in `process-once.ts`.
 
-import { type HandlerResult, processHistoryOnce, tryRollback } from './process-once.js';
-import type { HistoryEvent, HistoryRepository } from './repository.js';
+import { type HandlerResult, processHistoryOnce, tryRollback } from './process-once.ts';
+import type { HistoryEvent, HistoryRepository } from './repository.ts';
 
 type Handler = (repository: HistoryRepository, event: HistoryEvent) => Promise<HandlerResult>;
 

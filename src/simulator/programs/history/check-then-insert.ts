@@ -1,5 +1,5 @@
-import type { SqlClient } from '../ports.js';
-import { type HistoryRepository, sqlHistoryRepository } from './repository.js';
+import type { SqlClient } from '../ports.ts';
+import { type HistoryRepository, sqlHistoryRepository } from './repository.ts';
 
 const selectMarkerStatement = 'SELECT event_id FROM inbox WHERE event_id = $1';
 

@@ -1,12 +1,12 @@
 // The consumer loop: fetch, handle, commit the offset. Billing and inventory use it too.
 
-import { fetchNext } from '../fetch-next.js';
-import type { ConsumedRecord, ConsumerPorts, Ports, SqlClient } from '../ports.js';
-import type { WorkResult } from '../program.js';
-import { requireEventId } from '../require-event-id.js';
-import { type Checkpoint, type CheckpointRule, markFetched, markResolved, newCheckpoint } from './checkpoint.js';
-import type { HandlerResult } from './process-once.js';
-import { decodeHistoryEvent, type HistoryEvent, type HistoryRepository } from './repository.js';
+import { fetchNext } from '../fetch-next.ts';
+import type { ConsumedRecord, ConsumerPorts, Ports, SqlClient } from '../ports.ts';
+import type { WorkResult } from '../program.ts';
+import { requireEventId } from '../require-event-id.ts';
+import { type Checkpoint, type CheckpointRule, markFetched, markResolved, newCheckpoint } from './checkpoint.ts';
+import type { HandlerResult } from './process-once.ts';
+import { decodeHistoryEvent, type HistoryEvent, type HistoryRepository } from './repository.ts';
 
 /** The offset commit strategy. */
 export interface OffsetCommitStrategy {

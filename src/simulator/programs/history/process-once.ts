@@ -1,4 +1,4 @@
-import type { HistoryEvent, HistoryRepository } from './repository.js';
+import type { HistoryEvent, HistoryRepository } from './repository.ts';
 
 /** The result of handling a record. `error` is exactly the value that the repository threw, not a wrapper. */
 export type HandlerResult =

@@ -1,8 +1,8 @@
-import { enumOption } from '../option.js';
-import { asVariant, type Program } from '../program.js';
-import { type ConsumerMemory, consumeNextHistoryEvent, newConsumerMemory, type OnUnknown } from './consumer.js';
-import { historyListings } from './listings.js';
-import { historyVariants } from './variants.js';
+import { enumOption } from '../option.ts';
+import { asVariant, type Program } from '../program.ts';
+import { type ConsumerMemory, consumeNextHistoryEvent, newConsumerMemory, type OnUnknown } from './consumer.ts';
+import { historyListings } from './listings.ts';
+import { historyVariants } from './variants.ts';
 
 export const onUnknownOption = enumOption(
   'on-unknown',

@@ -1,6 +1,6 @@
-import { isJsonObject, parseJson } from '../../../common/model/json.js';
-import { isWellFormedText } from '../../../common/model/record.js';
-import type { SqlClient } from '../ports.js';
+import { isJsonObject, parseJson } from '../../../common/model/json.ts';
+import { isWellFormedText } from '../../../common/model/record.ts';
+import type { SqlClient } from '../ports.ts';
 
 /** A ticket status change. */
 export interface HistoryEvent {

@@ -1,10 +1,10 @@
-import type { ProgramVariant } from '../program.js';
-import { unprotectedHistory } from '../schemas.js';
-import * as buggy from './buggy-handlers.js';
-import { checkThenInsertRepository } from './check-then-insert.js';
-import type { ConsumerStrategy } from './consumer.js';
-import { processHistoryOnce } from './process-once.js';
-import { sqlHistoryRepository } from './repository.js';
+import type { ProgramVariant } from '../program.ts';
+import { unprotectedHistory } from '../schemas.ts';
+import * as buggy from './buggy-handlers.ts';
+import { checkThenInsertRepository } from './check-then-insert.ts';
+import type { ConsumerStrategy } from './consumer.ts';
+import { processHistoryOnce } from './process-once.ts';
+import { sqlHistoryRepository } from './repository.ts';
 
 type HistoryVariant = Omit<ProgramVariant, 'newMemory' | 'unit'> & { readonly strategy: ConsumerStrategy };
 

@@ -1,9 +1,9 @@
 // Finds the parameters that need a cast, by asking PostgreSQL to parse the statement with different casts.
 
-import { type SqlFailure, textOffset } from '../../../common/model/sql.js';
-import type { Describer, Description } from '../../../servers/postgres/database.js';
-import { applyCasts, type BoundStatement, type Casts } from './parameters.js';
-import { listTypes, numberTypes } from './values.js';
+import { type SqlFailure, textOffset } from '../../../common/model/sql.ts';
+import type { Describer, Description } from '../../../servers/postgres/database.ts';
+import { applyCasts, type BoundStatement, type Casts } from './parameters.ts';
+import { listTypes, numberTypes } from './values.ts';
 
 /** The errors that a parameter's type can cause: indeterminate, ambiguous, undefined, mismatched or not coercible. */
 const typeErrorCodes = ['42P18', '42P08', '42725', '42883', '42804', '42809', '42846', '42704'];

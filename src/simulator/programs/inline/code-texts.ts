@@ -1,5 +1,5 @@
-import type { LocalText } from '../../../common/model/text.js';
-import { commandList, firstWordOf } from './commands.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import { commandList, firstWordOf } from './commands.ts';
 
 /** Lists the forms of the commands that start with `word`. Empty if there is none. */
 export function listForms(word: string): string {

@@ -1,12 +1,12 @@
 // Parses the short scripts that a scenario or a student writes for a program. See
 // docs/reference/scenarios/inline-code.md for the language.
 
-import type { Operation } from '../../../common/model/names.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { Token } from '../../../servers/postgres/sql/lexer.js';
-import { isWord } from '../../../servers/postgres/sql/split.js';
-import { describeStatement } from '../../../servers/postgres/sql/statement.js';
-import { codeTexts } from './code-texts.js';
+import type { Operation } from '../../../common/model/names.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Token } from '../../../servers/postgres/sql/lexer.ts';
+import { isWord } from '../../../servers/postgres/sql/split.ts';
+import { describeStatement } from '../../../servers/postgres/sql/statement.ts';
+import { codeTexts } from './code-texts.ts';
 import {
   type Action,
   type ActionTrait,
@@ -17,9 +17,9 @@ import {
   firstWordOf,
   isAction,
   reservedWords,
-} from './commands.js';
-import { type InstructionSource, splitInstructions } from './split.js';
-import { findUnknownLine, type UnknownLine } from './unknown-lines.js';
+} from './commands.ts';
+import { type InstructionSource, splitInstructions } from './split.ts';
+import { findUnknownLine, type UnknownLine } from './unknown-lines.ts';
 
 type SavepointCommand = 'savepoint' | 'release' | 'rollback-to';
 

@@ -1,9 +1,9 @@
 // The commands of inline code. The parser, the help of a challenge, the editor's completion and the reference all read
 // this table. See docs/development/extending.md for how to add one.
 
-import { parseDuration } from '../../../common/base/time.js';
-import type { BuiltInOperation } from '../../../common/model/names.js';
-import type { Language, LocalText } from '../../../common/model/text.js';
+import { parseDuration } from '../../../common/base/time.ts';
+import type { BuiltInOperation } from '../../../common/model/names.ts';
+import type { Language, LocalText } from '../../../common/model/text.ts';
 
 /** What triggers the code: a record, a request or a timer. */
 export type CodeRole = 'handler' | 'endpoint' | 'poller';

@@ -1,15 +1,15 @@
 // Runs code once, for a record, a request or a poll.
 
-import { unreachable } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import { withEventId } from '../../../common/model/event-id.js';
-import { toIntegerText } from '../../../common/model/number.js';
-import type { NewRecord } from '../../../common/model/record.js';
-import type { Response } from '../../../common/model/response.js';
-import { type SqlResult, type SqlValue, uniqueViolation } from '../../../common/model/sql.js';
-import { LimitExceeded } from '../../../servers/postgres/database.js';
-import { type ConsumedRecord, EffectError, KafkaError, type Ports, SqlError } from '../ports.js';
-import { findCasts } from './cast-search.js';
+import { unreachable } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { withEventId } from '../../../common/model/event-id.ts';
+import { toIntegerText } from '../../../common/model/number.ts';
+import type { NewRecord } from '../../../common/model/record.ts';
+import type { Response } from '../../../common/model/response.ts';
+import { type SqlResult, type SqlValue, uniqueViolation } from '../../../common/model/sql.ts';
+import { LimitExceeded } from '../../../servers/postgres/database.ts';
+import { type ConsumedRecord, EffectError, KafkaError, type Ports, SqlError } from '../ports.ts';
+import { findCasts } from './cast-search.ts';
 import {
   type Code,
   type ErrorKind,
@@ -18,11 +18,11 @@ import {
   listInstructions,
   type SqlInstruction,
   setsRows,
-} from './code.js';
-import { addNullColumns } from './null-columns.js';
-import { findTextNullTests } from './null-tests.js';
-import { applyCasts, type BoundStatement, bindValues, fitIntegers, nameParameters } from './parameters.js';
-import { findRowId, fromRow, toInteger, toParameter, toRecordValue, toTexts, type Values } from './values.js';
+} from './code.ts';
+import { addNullColumns } from './null-columns.ts';
+import { findTextNullTests } from './null-tests.ts';
+import { applyCasts, type BoundStatement, bindValues, fitIntegers, nameParameters } from './parameters.ts';
+import { findRowId, fromRow, toInteger, toParameter, toRecordValue, toTexts, type Values } from './values.ts';
 
 const nullValueNotAllowed = '22004';
 const raiseException = 'P0001';

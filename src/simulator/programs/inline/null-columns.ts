@@ -1,10 +1,10 @@
 // An error handler cannot know how far the code got, so the columns that were not returned are NULL in it.
 
-import type { Describer } from '../../../servers/postgres/database.js';
-import { findCasts } from './cast-search.js';
-import type { Instruction } from './code.js';
-import { applyCasts, bindValues, listPlaceholders } from './parameters.js';
-import { fromJson, fromRow, type Values } from './values.js';
+import type { Describer } from '../../../servers/postgres/database.ts';
+import { findCasts } from './cast-search.ts';
+import type { Instruction } from './code.ts';
+import { applyCasts, bindValues, listPlaceholders } from './parameters.ts';
+import { fromJson, fromRow, type Values } from './values.ts';
 
 /** Adds a NULL for each column of `instructions` that has no value. The statements need not have run. */
 export async function addNullColumns(

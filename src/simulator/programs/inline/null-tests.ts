@@ -1,8 +1,8 @@
 // Stored traces show `:id IS NULL` as `$1::text IS NULL`. In `n * :k IS NULL`, that cast would change the expression.
 
-import type { Describer, Description } from '../../../servers/postgres/database.js';
-import { findCasts } from './cast-search.js';
-import { applyCasts, type BoundStatement } from './parameters.js';
+import type { Describer, Description } from '../../../servers/postgres/database.ts';
+import { findCasts } from './cast-search.ts';
+import { applyCasts, type BoundStatement } from './parameters.ts';
 
 const nullTestPattern = /^\s+is\s+(?:not\s+)?null\b/i;
 /** No other type converts to this one, so only a place that accepts any type accepts it. */

@@ -1,11 +1,11 @@
 // Converts between a statement in the code, with `:name`, and the text that PostgreSQL gets, with `$1`.
 
-import type { SqlFailure, SqlValue } from '../../../common/model/sql.js';
-import type { Describer } from '../../../servers/postgres/database.js';
-import type { Span } from '../../../servers/postgres/sql/lexer.js';
-import { applyEdits, type RewrittenSql } from '../../../servers/postgres/sql/rewritten-sql.js';
-import type { SqlInstruction } from './code.js';
-import type { Value, Values } from './values.js';
+import type { SqlFailure, SqlValue } from '../../../common/model/sql.ts';
+import type { Describer } from '../../../servers/postgres/database.ts';
+import type { Span } from '../../../servers/postgres/sql/lexer.ts';
+import { applyEdits, type RewrittenSql } from '../../../servers/postgres/sql/rewritten-sql.ts';
+import type { SqlInstruction } from './code.ts';
+import type { Value, Values } from './values.ts';
 
 /** One occurrence of a `:name`. */
 interface Placeholder extends Span {

@@ -1,19 +1,19 @@
 // The programs that run inline code. They react to replies just as the built-in programs do.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import { parseJson } from '../../../common/model/json.js';
-import type { Response } from '../../../common/model/response.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { fetchNext } from '../fetch-next.js';
-import type { OptionValues } from '../option.js';
-import type { ConsumedRecord, Ports } from '../ports.js';
-import { asVariant, type Program, type WorkResult } from '../program.js';
-import { requestTexts } from '../request.js';
-import { type Code, CodeProblem, type Instruction, listInstructions, parseCode } from './code.js';
-import { type CodeRole, isAction, listCommands } from './commands.js';
-import { CodeExecution } from './execution.js';
-import { findRowId, fromJson, fromRequest, type Values } from './values.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { parseJson } from '../../../common/model/json.ts';
+import type { Response } from '../../../common/model/response.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { fetchNext } from '../fetch-next.ts';
+import type { OptionValues } from '../option.ts';
+import type { ConsumedRecord, Ports } from '../ports.ts';
+import { asVariant, type Program, type WorkResult } from '../program.ts';
+import { requestTexts } from '../request.ts';
+import { type Code, CodeProblem, type Instruction, listInstructions, parseCode } from './code.ts';
+import { type CodeRole, isAction, listCommands } from './commands.ts';
+import { CodeExecution } from './execution.ts';
+import { findRowId, fromJson, fromRequest, type Values } from './values.ts';
 
 interface Memory {
   /** What a poller did in its last iteration, and how many consecutive iterations found or made more work. */

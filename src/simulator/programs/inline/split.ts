@@ -1,10 +1,10 @@
 // Splits code into instructions. An instruction ends at a semicolon, or when the next line starts a new one.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord } from '../../../servers/postgres/sql/split.js';
-import { hasCommandForm, reservedWords } from './commands.js';
-import { continuesSql, expectsMore, isNamePrefix } from './sql-words.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord } from '../../../servers/postgres/sql/split.ts';
+import { hasCommandForm, reservedWords } from './commands.ts';
+import { continuesSql, expectsMore, isNamePrefix } from './sql-words.ts';
 
 /** The source of one statement or command, which may span several lines. */
 export interface InstructionSource {

@@ -1,6 +1,6 @@
 // Decides where an SQL statement without a semicolon may end.
-import type { Token } from '../../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord } from '../../../servers/postgres/sql/split.js';
+import type { Token } from '../../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord } from '../../../servers/postgres/sql/split.ts';
 
 export const toSet = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/));
 

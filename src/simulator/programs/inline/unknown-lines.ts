@@ -2,14 +2,14 @@
 // `runScenario()` returns these warnings, and users store them, so neither the rule nor its English text may change.
 // `diagnosis/command-lines.ts` builds on it, and is the place to recognize more.
 
-import type { LocalText } from '../../../common/model/text.js';
-import { findSimilarNames } from '../../../common/yaml/nearest.js';
-import type { Token } from '../../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord } from '../../../servers/postgres/sql/split.js';
-import { codeTexts, listForms } from './code-texts.js';
-import { commandList, firstWordOf } from './commands.js';
-import { type InstructionSource, scanNesting } from './split.js';
-import { continuesSql, expectsMore, sqlVerbs } from './sql-words.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import { findSimilarNames } from '../../../common/yaml/nearest.ts';
+import type { Token } from '../../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord } from '../../../servers/postgres/sql/split.ts';
+import { codeTexts, listForms } from './code-texts.ts';
+import { commandList, firstWordOf } from './commands.ts';
+import { type InstructionSource, scanNesting } from './split.ts';
+import { continuesSql, expectsMore, sqlVerbs } from './sql-words.ts';
 
 export interface UnknownLine {
   readonly line: number;

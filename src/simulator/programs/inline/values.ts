@@ -1,11 +1,11 @@
 // The values of `:name` parameters, and the types that they can take if PostgreSQL infers none.
 
-import { isJsonNumber, parseJson, stringifyJson } from '../../../common/model/json.js';
-import { toIntegerText } from '../../../common/model/number.js';
-import { toJsonValue } from '../../../common/model/response.js';
-import type { Row, SqlResult, SqlValue } from '../../../common/model/sql.js';
-import type { Describer } from '../../../servers/postgres/database.js';
-import type { Request } from '../ports.js';
+import { isJsonNumber, parseJson, stringifyJson } from '../../../common/model/json.ts';
+import { toIntegerText } from '../../../common/model/number.ts';
+import { toJsonValue } from '../../../common/model/response.ts';
+import type { Row, SqlResult, SqlValue } from '../../../common/model/sql.ts';
+import type { Describer } from '../../../servers/postgres/database.ts';
+import type { Request } from '../ports.ts';
 
 export type Value =
   | { readonly kind: 'string'; readonly text: SqlValue }

@@ -1,5 +1,5 @@
-import { type HandlerResult, tryRollback } from '../history/process-once.js';
-import type { InventoryRepository, OrderPlaced } from './repository.js';
+import { type HandlerResult, tryRollback } from '../history/process-once.ts';
+import type { InventoryRepository, OrderPlaced } from './repository.ts';
 
 export type Handler = (repository: InventoryRepository, order: OrderPlaced) => Promise<HandlerResult>;
 

@@ -4,13 +4,13 @@ import {
   newConsumerMemory,
   type OffsetCommitStrategy,
   type OnUnknown,
-} from '../history/consumer.js';
-import type { HandlerResult } from '../history/process-once.js';
-import { onUnknownOption } from '../history/program.js';
-import type { ConsumedRecord, ConsumerPorts } from '../ports.js';
-import { asVariant, type Program, type ProgramVariant } from '../program.js';
-import { requireEventId } from '../require-event-id.js';
-import { keylessInventory } from '../schemas.js';
+} from '../history/consumer.ts';
+import type { HandlerResult } from '../history/process-once.ts';
+import { onUnknownOption } from '../history/program.ts';
+import type { ConsumedRecord, ConsumerPorts } from '../ports.ts';
+import { asVariant, type Program, type ProgramVariant } from '../program.ts';
+import { requireEventId } from '../require-event-id.ts';
+import { keylessInventory } from '../schemas.ts';
 import {
   checkAndReserve,
   claimAndReserve,
@@ -18,9 +18,9 @@ import {
   markThenReserve,
   reserveEveryTime,
   reserveThenMark,
-} from './handlers.js';
-import { inventoryListings } from './listings.js';
-import { decodeOrderPlaced, sqlInventoryRepository } from './repository.js';
+} from './handlers.ts';
+import { inventoryListings } from './listings.ts';
+import { decodeOrderPlaced, sqlInventoryRepository } from './repository.ts';
 
 const commitStrategy: OffsetCommitStrategy = {
   commitOffset: 'after',

@@ -1,7 +1,7 @@
-import { isJsonNumber, isJsonObject, parseJson } from '../../../common/model/json.js';
-import { isWellFormedText } from '../../../common/model/record.js';
-import { parseRowCount } from '../../../common/model/sql.js';
-import type { SqlClient } from '../ports.js';
+import { isJsonNumber, isJsonObject, parseJson } from '../../../common/model/json.ts';
+import { isWellFormedText } from '../../../common/model/record.ts';
+import { parseRowCount } from '../../../common/model/sql.ts';
+import type { SqlClient } from '../ports.ts';
 
 export interface OrderPlaced {
   readonly eventId: string;

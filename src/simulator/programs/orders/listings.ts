@@ -1,4 +1,4 @@
-import type { WriteStrategy } from './place-order.js';
+import type { WriteStrategy } from './place-order.ts';
 
 const saveOrder = [
   'INSERT INTO orders (id, customer_id, status)',

@@ -1,8 +1,8 @@
-import { withEventId } from '../../../common/model/event-id.js';
-import type { NewRecord } from '../../../common/model/record.js';
-import type { Ports, ProducerClient, SqlClient } from '../ports.js';
-import type { WorkResult } from '../program.js';
-import { requestTexts } from '../request.js';
+import { withEventId } from '../../../common/model/event-id.ts';
+import type { NewRecord } from '../../../common/model/record.ts';
+import type { Ports, ProducerClient, SqlClient } from '../ports.ts';
+import type { WorkResult } from '../program.ts';
+import { requestTexts } from '../request.ts';
 
 /**
  * How the service writes to PostgreSQL and Kafka. A dual write is unsafe, because no transaction covers both systems.

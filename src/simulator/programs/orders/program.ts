@@ -1,8 +1,8 @@
-import { enumOption } from '../option.js';
-import { asVariant, type Program, type ProgramVariant } from '../program.js';
-import type { SchemaAddition } from '../schemas.js';
-import { buildOrderListing } from './listings.js';
-import { handleNextOrder, type WriteStrategy } from './place-order.js';
+import { enumOption } from '../option.ts';
+import { asVariant, type Program, type ProgramVariant } from '../program.ts';
+import type { SchemaAddition } from '../schemas.ts';
+import { buildOrderListing } from './listings.ts';
+import { handleNextOrder, type WriteStrategy } from './place-order.ts';
 
 const writeOption = enumOption(
   'write',

@@ -1,5 +1,5 @@
-import type { OptionValues } from '../option.js';
-import type { OptionConflict } from '../program.js';
+import type { OptionValues } from '../option.ts';
+import type { OptionConflict } from '../program.ts';
 
 /** Options that have an effect only with certain values of another option. */
 const requirements = [

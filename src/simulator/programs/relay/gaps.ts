@@ -1,5 +1,5 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { OutboxRow } from '../ports.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { OutboxRow } from '../ports.ts';
 
 export interface GapMemory {
   /** The gap that the relay waits for: the `seq` of the row after it, and when the wait ends. */

@@ -1,4 +1,4 @@
-import type { RelayConfig } from './relay.js';
+import type { RelayConfig } from './relay.ts';
 
 /**
  * The relay as inline code, for readers. The language has no replication slot, no timer for a gap, no send without an

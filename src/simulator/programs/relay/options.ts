@@ -1,8 +1,8 @@
-import type { RecordsPerRow } from '../../../common/model/outbox-records.js';
-import { durationOption, enumOption, type OptionValues, type ProgramOption, rowCountOption } from '../option.js';
-import type { EventIdSource } from './outbox.js';
-import type { MarkAfter, MarkTiming, RelayConfig } from './relay.js';
-import { claim, flag, gapAwareCursor, idCursor, type PollingStrategy, timestampCursor, xmin } from './strategies.js';
+import type { RecordsPerRow } from '../../../common/model/outbox-records.ts';
+import { durationOption, enumOption, type OptionValues, type ProgramOption, rowCountOption } from '../option.ts';
+import type { EventIdSource } from './outbox.ts';
+import type { MarkAfter, MarkTiming, RelayConfig } from './relay.ts';
+import { claim, flag, gapAwareCursor, idCursor, type PollingStrategy, timestampCursor, xmin } from './strategies.ts';
 
 /** The polling strategies. `cdc` is null because it does not poll. */
 const strategies: Readonly<Record<string, PollingStrategy | null>> = {

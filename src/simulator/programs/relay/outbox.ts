@@ -1,5 +1,5 @@
-import type { SqlResult } from '../../../common/model/sql.js';
-import type { OutboxRow } from '../ports.js';
+import type { SqlResult } from '../../../common/model/sql.ts';
+import type { OutboxRow } from '../ports.ts';
 
 /**
  * Where the event id comes from. `publish` is a deliberate bug: it generates a new id on every attempt instead of using

@@ -1,9 +1,9 @@
-import { asVariant, type OperationCounts, type Program, type ProgramVariant } from '../program.js';
-import { findOptionConflict } from './conflicts.js';
-import { buildRelayListing } from './listings.js';
-import { relayOptions, startSql, toRelayConfig } from './options.js';
-import { newRelayMemory, type RelayMemory, relayNextBatch } from './relay.js';
-import { schemaAdditions } from './strategies.js';
+import { asVariant, type OperationCounts, type Program, type ProgramVariant } from '../program.ts';
+import { findOptionConflict } from './conflicts.ts';
+import { buildRelayListing } from './listings.ts';
+import { relayOptions, startSql, toRelayConfig } from './options.ts';
+import { newRelayMemory, type RelayMemory, relayNextBatch } from './relay.ts';
+import { schemaAdditions } from './strategies.ts';
 
 type RelayVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'programOptions' | 'addition' | 'sends'>;
 

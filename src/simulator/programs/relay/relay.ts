@@ -1,10 +1,10 @@
-import type { Instant } from '../../../common/base/time.js';
-import { type RecordsPerRow, toRecords } from '../../../common/model/outbox-records.js';
-import type { CommittedTransaction, OutboxRow, Ports, QueuedRecord } from '../ports.js';
-import type { WorkResult } from '../program.js';
-import { type GapMemory, rowsBeforeGap } from './gaps.js';
-import { type EventIdSource, toOutboxRows } from './outbox.js';
-import type { PollingStrategy } from './strategies.js';
+import type { Instant } from '../../../common/base/time.ts';
+import { type RecordsPerRow, toRecords } from '../../../common/model/outbox-records.ts';
+import type { CommittedTransaction, OutboxRow, Ports, QueuedRecord } from '../ports.ts';
+import type { WorkResult } from '../program.ts';
+import { type GapMemory, rowsBeforeGap } from './gaps.ts';
+import { type EventIdSource, toOutboxRows } from './outbox.ts';
+import type { PollingStrategy } from './strategies.ts';
 
 /** When the relay marks a row as published. Only `after-ack` is safe. */
 export type MarkTiming = 'after-ack' | 'before-send' | 'on-enqueue';

@@ -1,6 +1,6 @@
-import type { SqlValue } from '../../../common/model/sql.js';
-import type { OutboxRow } from '../ports.js';
-import type { SchemaAddition } from '../schemas.js';
+import type { SqlValue } from '../../../common/model/sql.ts';
+import type { OutboxRow } from '../ports.ts';
+import type { SchemaAddition } from '../schemas.ts';
 
 /** How a polling relay finds unpublished rows and stores its progress. */
 export interface PollingStrategy {

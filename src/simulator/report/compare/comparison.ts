@@ -1,18 +1,18 @@
-import { align, commonAffixLengths, type Pair } from '../../../common/base/align.js';
-import { limits } from '../../../common/base/limits.js';
-import type { Language } from '../../../common/model/text.js';
-import type { CheckedInvariant, Run } from '../../engine/run.js';
-import type { ProgramVariant } from '../../programs/program.js';
-import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
-import { stepDocument } from '../../stored/trace-document.js';
-import { StepCollector } from '../../trace/step-collector.js';
-import { groupBySteps, type StepEvents } from '../../trace/steps.js';
-import { WorldState } from '../../trace/world-state.js';
-import { Formatter } from '../formatter.js';
-import { stepHeading } from '../narration/heading.js';
-import { type NarratedStep, Narrator, withoutAuthorTexts } from '../narration/narrator.js';
-import { buildLookahead } from '../narration/violation.js';
-import { finalStateEntries, type StateEntry } from './final-state.js';
+import { align, commonAffixLengths, type Pair } from '../../../common/base/align.ts';
+import { limits } from '../../../common/base/limits.ts';
+import type { Language } from '../../../common/model/text.ts';
+import type { CheckedInvariant, Run } from '../../engine/run.ts';
+import type { ProgramVariant } from '../../programs/program.ts';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.ts';
+import { stepDocument } from '../../stored/trace-document.ts';
+import { StepCollector } from '../../trace/step-collector.ts';
+import { groupBySteps, type StepEvents } from '../../trace/steps.ts';
+import { WorldState } from '../../trace/world-state.ts';
+import { Formatter } from '../formatter.ts';
+import { stepHeading } from '../narration/heading.ts';
+import { type NarratedStep, Narrator, withoutAuthorTexts } from '../narration/narrator.ts';
+import { buildLookahead } from '../narration/violation.ts';
+import { finalStateEntries, type StateEntry } from './final-state.ts';
 
 /** One scenario, run with two variants of a built-in program. */
 export interface Comparison {

@@ -1,7 +1,7 @@
-import { recordName } from '../../../common/model/record.js';
-import type { Row } from '../../../common/model/sql.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { WorldState } from '../../trace/world-state.js';
+import { recordName } from '../../../common/model/record.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
 
 /** One item of the final state. */
 export interface StateEntry {

@@ -1,11 +1,11 @@
-import type { Pair } from '../../../common/base/align.js';
-import type { InvariantVerdict } from '../../../common/model/names.js';
-import { toEscapedJson } from '../../../common/text/escaped-json.js';
-import type { StepDocument } from '../../json-trace/document.js';
-import { wordings } from '../../messages/wordings.js';
-import { stepDocument } from '../../stored/trace-document.js';
-import type { BothSides, ComparedBranch, Comparison } from './comparison.js';
-import type { StateEntry } from './final-state.js';
+import type { Pair } from '../../../common/base/align.ts';
+import type { InvariantVerdict } from '../../../common/model/names.ts';
+import { toEscapedJson } from '../../../common/text/escaped-json.ts';
+import type { StepDocument } from '../../json-trace/document.ts';
+import { wordings } from '../../messages/wordings.ts';
+import { stepDocument } from '../../stored/trace-document.ts';
+import type { BothSides, ComparedBranch, Comparison } from './comparison.ts';
+import type { StateEntry } from './final-state.ts';
 
 /** The JSON output of `compare`. Increase `version` when an existing key changes or is removed. */
 export interface ComparisonDocument {

@@ -1,7 +1,7 @@
-import { widthOf } from '../../../common/text/layout.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { Formatter } from '../formatter.js';
-import type { Comparison } from './comparison.js';
+import { widthOf } from '../../../common/text/layout.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { Formatter } from '../formatter.ts';
+import type { Comparison } from './comparison.ts';
 
 const separator = ' │ ';
 /** Below this width, tables wrap too much, so the two sides are stacked vertically. */

@@ -1,6 +1,6 @@
-import type { Diagnostic, Span } from '../../../common/model/diagnostic.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { LineIndex } from './line-index.js';
+import type { Diagnostic, Span } from '../../../common/model/diagnostic.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { LineIndex } from './line-index.ts';
 
 export interface DiagnosticLocation {
   readonly file: string;

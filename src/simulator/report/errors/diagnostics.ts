@@ -1,13 +1,13 @@
-import { limits } from '../../../common/base/limits.js';
-import { withCorrection } from '../../../common/model/correction.js';
-import { type Diagnostic, isWarning, type Span } from '../../../common/model/diagnostic.js';
-import type { Language } from '../../../common/model/text.js';
-import { wrapHanging } from '../../../common/text/layout.js';
-import { blankUnsafe, escapeControlChars } from '../../../common/text/visible.js';
-import { type DiagnosticWording, en } from '../../messages/diagnostics.en.js';
-import { ru } from '../../messages/diagnostics.ru.js';
-import { locateDiagnostic } from './diagnostic-location.js';
-import { LineIndex } from './line-index.js';
+import { limits } from '../../../common/base/limits.ts';
+import { withCorrection } from '../../../common/model/correction.ts';
+import { type Diagnostic, isWarning, type Span } from '../../../common/model/diagnostic.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { wrapHanging } from '../../../common/text/layout.ts';
+import { blankUnsafe, escapeControlChars } from '../../../common/text/visible.ts';
+import { type DiagnosticWording, en } from '../../messages/diagnostics.en.ts';
+import { ru } from '../../messages/diagnostics.ru.ts';
+import { locateDiagnostic } from './diagnostic-location.ts';
+import { LineIndex } from './line-index.ts';
 
 export const diagnosticWordings: Readonly<Record<Language, DiagnosticWording>> = { en, ru };
 

@@ -1,9 +1,9 @@
-import { type FileLine, pathBeside } from '../../../common/model/file-line.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import type { Run } from '../../engine/run.js';
-import { ScenarioFailed } from '../../engine/scenario-failed.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { branchInVariant } from '../../scenario/variants.js';
+import { type FileLine, pathBeside } from '../../../common/model/file-line.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import type { Run } from '../../engine/run.ts';
+import { ScenarioFailed } from '../../engine/scenario-failed.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { branchInVariant } from '../../scenario/variants.ts';
 
 /** Returns the source location of a step's SQL if it comes from a file that the scenario includes. */
 export function includedStatement({ branch, variant }: Run, step: number, file: string): FileLine | undefined {

@@ -1,9 +1,9 @@
-import { recordText } from '../../../common/model/place-text.js';
-import type { Language } from '../../../common/model/text.js';
-import { quoteBlank } from '../../../common/text/visible.js';
-import type { ErrorNote } from '../../engine/recorder.js';
-import type { Wording } from '../../messages/wordings.js';
-import type { MissingValue } from '../../trace/missing-value.js';
+import { recordText } from '../../../common/model/place-text.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { quoteBlank } from '../../../common/text/visible.ts';
+import type { ErrorNote } from '../../engine/recorder.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import type { MissingValue } from '../../trace/missing-value.ts';
 
 /** PostgreSQL's message, unless the real cause is a `:name` without a value. The caller must escape the text. */
 export function describeSqlError(

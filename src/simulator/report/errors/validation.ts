@@ -1,14 +1,14 @@
-import { type Diagnostic, isWarning } from '../../../common/model/diagnostic.js';
-import type { Language } from '../../../common/model/text.js';
-import { includedPrefix } from './diagnostic-location.js';
+import { type Diagnostic, isWarning } from '../../../common/model/diagnostic.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { includedPrefix } from './diagnostic-location.ts';
 import {
   type DiagnosticLayout,
   diagnosticBlocks,
   diagnosticSentence,
   diagnosticWordings,
   primaryDiagnostic,
-} from './diagnostics.js';
-import { LineIndex } from './line-index.js';
+} from './diagnostics.ts';
+import { LineIndex } from './line-index.ts';
 
 /** The result of `validate` for one file. */
 export interface ValidatedFile {

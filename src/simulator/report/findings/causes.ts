@@ -1,9 +1,9 @@
-import type { FileLine } from '../../../common/model/file-line.js';
-import { escapeMultiline } from '../../../common/text/visible.js';
-import type { Run } from '../../engine/run.js';
-import type { Wording } from '../../messages/wordings.js';
-import { programDetails } from './external-handler.js';
-import { collectSymptoms, type Symptom } from './symptoms.js';
+import type { FileLine } from '../../../common/model/file-line.ts';
+import { escapeMultiline } from '../../../common/text/visible.ts';
+import type { Run } from '../../engine/run.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import { programDetails } from './external-handler.ts';
+import { collectSymptoms, type Symptom } from './symptoms.ts';
 
 export interface LinkedFinding<Code extends string = string> {
   readonly code: Code;

@@ -1,8 +1,8 @@
 // The uncaught errors that crashed an entry after a fault. They do not change the verdict.
 
-import type { ProgramModule, UncaughtError } from '../../../common/model/program-module.js';
-import type { Language } from '../../../common/model/text.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
+import type { ProgramModule, UncaughtError } from '../../../common/model/program-module.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
 
 export function listCrashWarnings(
   processes: readonly { readonly module?: ProgramModule | undefined }[],

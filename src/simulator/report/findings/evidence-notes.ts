@@ -1,6 +1,6 @@
-import type { Run } from '../../engine/run.js';
-import { readableEvidence } from '../../messages/readable-evidence.js';
-import { wordings } from '../../messages/wordings.js';
+import type { Run } from '../../engine/run.ts';
+import { readableEvidence } from '../../messages/readable-evidence.ts';
+import { wordings } from '../../messages/wordings.ts';
 
 /** Returns details of unexpected violations that `runScenario()` cannot include in `problems`, one note per line. */
 export function evidenceNotes(runs: readonly Run[], file: string): string {

@@ -1,13 +1,13 @@
-import { findBugPatterns } from '../../bug-patterns/bug-patterns.js';
-import type { Run } from '../../engine/run.js';
-import { matchesBuiltIn } from '../../invariants/matches-built-in.js';
-import type { BranchDocument } from '../../json-trace/document.js';
-import type { Wording } from '../../messages/wordings.js';
-import type { OperationDone, TraceEvent } from '../../trace/event.js';
-import { runsExternalHandler } from '../../trace/external-handler.js';
-import { eventsOf, groupBySteps } from '../../trace/steps.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { sqlText } from '../narration/sql.js';
+import { findBugPatterns } from '../../bug-patterns/bug-patterns.ts';
+import type { Run } from '../../engine/run.ts';
+import { matchesBuiltIn } from '../../invariants/matches-built-in.ts';
+import type { BranchDocument } from '../../json-trace/document.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import type { OperationDone, TraceEvent } from '../../trace/event.ts';
+import { runsExternalHandler } from '../../trace/external-handler.ts';
+import { eventsOf, groupBySteps } from '../../trace/steps.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { sqlText } from '../narration/sql.ts';
 
 type Messages = Pick<Wording, 'programReport'>;
 

@@ -1,6 +1,6 @@
-import type { CheckedInvariant } from '../../engine/run.js';
-import type { Wording } from '../../messages/wordings.js';
-import { notExercisedReason } from '../../stored/problems/run-findings.js';
+import type { CheckedInvariant } from '../../engine/run.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import { notExercisedReason } from '../../stored/problems/run-findings.ts';
 
 /** Explains why an invariant had nothing to check. Unlike stored output, it uses the reason's `shownArgs`. */
 export function explainNotExercised(invariant: CheckedInvariant, wording: Wording): string {

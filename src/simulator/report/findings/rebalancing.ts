@@ -1,7 +1,7 @@
-import type { Run } from '../../engine/run.js';
-import { rebalancingText } from '../../stored/problems/difference.js';
-import type { TraceWords } from '../../stored/words/trace-en.js';
-import { eventsOf } from '../../trace/steps.js';
+import type { Run } from '../../engine/run.ts';
+import { rebalancingText } from '../../stored/problems/difference.ts';
+import type { TraceWords } from '../../stored/words/trace-en.ts';
+import { eventsOf } from '../../trace/steps.ts';
 
 /**
  * Returns one line for each `assignment` expectation that failed during a rebalance. A step shared by several branches

@@ -1,8 +1,8 @@
-import type { Language } from '../../../common/model/text.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import type { Run } from '../../engine/run.js';
-import type { RunWarning } from '../../engine/warnings/run-warning.js';
-import { settingTriggers } from '../../messages/setting-triggers.js';
+import type { Language } from '../../../common/model/text.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import type { Run } from '../../engine/run.ts';
+import type { RunWarning } from '../../engine/warnings/run-warning.ts';
+import { settingTriggers } from '../../messages/setting-triggers.ts';
 
 const texts = {
   en: {

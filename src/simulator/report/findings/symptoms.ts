@@ -1,14 +1,14 @@
-import { limits } from '../../../common/base/limits.js';
-import type { FileLine } from '../../../common/model/file-line.js';
-import { toOneLine } from '../../../common/model/text.js';
-import type { Run } from '../../engine/run.js';
-import type { Wording } from '../../messages/wordings.js';
-import { type Problem, problemsOf } from '../../stored/problems/problems.js';
-import { invariantFindings, type RunFinding } from '../../stored/problems/run-findings.js';
-import type { StepBegan } from '../../trace/event.js';
-import { eventsOf } from '../../trace/steps.js';
-import { includedStatement, locationPrefix } from '../errors/included-location.js';
-import { describeSqlError } from '../errors/sql-error.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { FileLine } from '../../../common/model/file-line.ts';
+import { toOneLine } from '../../../common/model/text.ts';
+import type { Run } from '../../engine/run.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import { type Problem, problemsOf } from '../../stored/problems/problems.ts';
+import { invariantFindings, type RunFinding } from '../../stored/problems/run-findings.ts';
+import type { StepBegan } from '../../trace/event.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import { includedStatement, locationPrefix } from '../errors/included-location.ts';
+import { describeSqlError } from '../errors/sql-error.ts';
 
 /** A finding of one run, with the facts that link it to a cause. */
 export interface Symptom extends Omit<RunFinding, 'code'> {

@@ -1,9 +1,9 @@
-import { escapeControlChars } from '../../../common/text/visible.js';
-import type { Picture, PictureChange } from '../../picture/picture.js';
-import type { Scene, SceneRow } from '../../picture/scene.js';
-import type { ScenePartition } from '../../picture/scene-partition.js';
-import { escapeInline, table } from './markdown-text.js';
-import type { FormatMessages } from './messages.js';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import type { Picture, PictureChange } from '../../picture/picture.ts';
+import type { Scene, SceneRow } from '../../picture/scene.ts';
+import type { ScenePartition } from '../../picture/scene-partition.ts';
+import { escapeInline, table } from './markdown-text.ts';
+import type { FormatMessages } from './messages.ts';
 
 const MAX_ROWS = 20;
 

@@ -1,6 +1,6 @@
-import { toOneLine } from '../../../common/model/text.js';
-import { escapeControlChars, escapeMultiline } from '../../../common/text/visible.js';
-import { toEntities } from '../../../common/text/xml.js';
+import { toOneLine } from '../../../common/model/text.ts';
+import { escapeControlChars, escapeMultiline } from '../../../common/text/visible.ts';
+import { toEntities } from '../../../common/text/xml.ts';
 
 const syntaxCharacter = /[\\`*[\]|#~$]/u;
 const underscoreAtWordEdge = /(?<![\p{L}\d])_|_(?![\p{L}\d])/u;

@@ -1,11 +1,11 @@
-import { isSqlOperation } from '../../../common/model/names.js';
-import type { Language, LocalText } from '../../../common/model/text.js';
-import type { Message, Moment, Picture, PictureEnd, PictureQuestion } from '../../picture/picture.js';
-import { advance, sceneAt } from '../../picture/scene.js';
-import { stateBlocks } from './markdown-state.js';
-import { codeBlock, escapeInline, table } from './markdown-text.js';
-import { formatMessages } from './messages.js';
-import { repeatsHeading } from './repeats.js';
+import { isSqlOperation } from '../../../common/model/names.ts';
+import type { Language, LocalText } from '../../../common/model/text.ts';
+import type { Message, Moment, Picture, PictureEnd, PictureQuestion } from '../../picture/picture.ts';
+import { advance, sceneAt } from '../../picture/scene.ts';
+import { stateBlocks } from './markdown-state.ts';
+import { codeBlock, escapeInline, table } from './markdown-text.ts';
+import { formatMessages } from './messages.ts';
+import { repeatsHeading } from './repeats.ts';
 
 /** The report as GitHub Flavored Markdown, for the text of a lesson. */
 export function renderMarkdown(pictures: readonly Picture[], lang: Language): string {

@@ -1,12 +1,12 @@
-import { type Language, toOneLine } from '../../../common/model/text.js';
-import { wrap } from '../../../common/text/layout.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { clientId, findReplication } from '../../picture/nodes.js';
-import type { Message, Moment, Picture } from '../../picture/picture.js';
-import { type LegendSymbol, laneTitle, symbolLabels } from '../timeline/labels.js';
-import { classifyLegs, hasAnswered, type Legs } from '../timeline/legs.js';
-import { formatMessages } from './messages.js';
-import { repeatsHeading } from './repeats.js';
+import { type Language, toOneLine } from '../../../common/model/text.ts';
+import { wrap } from '../../../common/text/layout.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { clientId, findReplication } from '../../picture/nodes.ts';
+import type { Message, Moment, Picture } from '../../picture/picture.ts';
+import { type LegendSymbol, laneTitle, symbolLabels } from '../timeline/labels.ts';
+import { classifyLegs, hasAnswered, type Legs } from '../timeline/legs.ts';
+import { formatMessages } from './messages.ts';
+import { repeatsHeading } from './repeats.ts';
 
 const noteColumnsPerLane = 22;
 /** Mermaid needs some text in every label. */

@@ -1,12 +1,12 @@
-import { type Language, toOneLine } from '../../../common/model/text.js';
-import { escapeXml } from '../../../common/text/xml.js';
-import { revealDeferredViolations } from '../../picture/deferred-violations.js';
-import type { Picture } from '../../picture/picture.js';
-import { type LegendSymbol, symbolLabels } from '../timeline/labels.js';
-import { type Layout, layOut } from '../timeline/layout.js';
-import { fitText, textWidth, wrapText } from '../timeline/measure.js';
-import { drawSection } from '../timeline/section.js';
-import { drawLegendSample, label, SAMPLE, type Shape, type Tone } from '../timeline/shapes.js';
+import { type Language, toOneLine } from '../../../common/model/text.ts';
+import { escapeXml } from '../../../common/text/xml.ts';
+import { revealDeferredViolations } from '../../picture/deferred-violations.ts';
+import type { Picture } from '../../picture/picture.ts';
+import { type LegendSymbol, symbolLabels } from '../timeline/labels.ts';
+import { type Layout, layOut } from '../timeline/layout.ts';
+import { fitText, textWidth, wrapText } from '../timeline/measure.ts';
+import { drawSection } from '../timeline/section.ts';
+import { drawLegendSample, label, SAMPLE, type Shape, type Tone } from '../timeline/shapes.ts';
 
 const MARGIN = 20;
 /** The maximum row width. A longer timeline wraps, so that it stays readable in an article. */

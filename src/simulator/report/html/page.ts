@@ -1,9 +1,9 @@
 import { platform } from '#platform';
-import { htmlDocument, type PageCode, plainCode } from '../../../common/html/markup.js';
-import { packJson } from '../../../common/html/packed-json.js';
-import { toEscapedJson } from '../../../common/text/escaped-json.js';
-import type { PageData } from '../../json-trace/page-data.js';
-import { extractPictures } from '../../json-trace/pictures.js';
+import { htmlDocument, type PageCode, plainCode } from '../../../common/html/markup.ts';
+import { packJson } from '../../../common/html/packed-json.ts';
+import { toEscapedJson } from '../../../common/text/escaped-json.ts';
+import type { PageData } from '../../json-trace/page-data.ts';
+import { extractPictures } from '../../json-trace/pictures.ts';
 
 /** Reads a file that the build has bundled from `src/page`, by its path in `dist`. */
 export function readBundle(name: string): string {

@@ -1,8 +1,8 @@
 // Prints code with line numbers.
-import { align } from '../../../common/base/align.js';
-import { limits } from '../../../common/base/limits.js';
-import type { Listing } from '../../engine/listings/find-listings.js';
-import type { Formatter } from '../formatter.js';
+import { align } from '../../../common/base/align.ts';
+import { limits } from '../../../common/base/limits.ts';
+import type { Listing } from '../../engine/listings/find-listings.ts';
+import type { Formatter } from '../formatter.ts';
 
 const en = {
   title: (names: string) => `Code of ${names}`,

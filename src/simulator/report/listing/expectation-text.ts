@@ -1,5 +1,5 @@
-import type { SqlValue } from '../../../common/model/sql.js';
-import type { SubjectWording } from '../../messages/end.en.js';
+import type { SqlValue } from '../../../common/model/sql.ts';
+import type { SubjectWording } from '../../messages/end.en.ts';
 import type {
   ExpectedOffset,
   ExpectedPartitions,
@@ -9,7 +9,7 @@ import type {
   KafkaExpectation,
   StateExpectation,
   StepExpectation,
-} from '../../scenario/expectation.js';
+} from '../../scenario/expectation.ts';
 
 /** Formats each part of a step's `expect` in the scenario language. */
 export function expectationTexts(expect: StepExpectation, subjects: SubjectWording): string[] {

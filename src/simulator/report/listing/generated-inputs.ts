@@ -1,10 +1,10 @@
 // Tells a student which inputs the grader generates.
 
-import { limits } from '../../../common/base/limits.js';
-import type { Language, LocalText } from '../../../common/model/text.js';
-import { inputWordings } from '../../messages/challenge-inputs.js';
-import type { InputDeclaration, InputKind, InputValue } from '../../scenario/challenge-inputs.js';
-import { localText } from '../picture/local-text.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Language, LocalText } from '../../../common/model/text.ts';
+import { inputWordings } from '../../messages/challenge-inputs.ts';
+import type { InputDeclaration, InputKind, InputValue } from '../../scenario/challenge-inputs.ts';
+import { localText } from '../picture/local-text.ts';
 
 /** Text that cannot be mistaken for a number, a keyword or several values. */
 const plainText = /^(?!(?:null|true|false)$)[\p{L}_][\p{L}\p{N}_.-]*$/u;

@@ -1,18 +1,18 @@
-import { limits } from '../../../common/base/limits.js';
-import type { Language } from '../../../common/model/text.js';
-import { excerpt } from '../../../common/text/excerpt.js';
-import { padEnd, wrapParagraph } from '../../../common/text/layout.js';
-import { wordings } from '../../messages/wordings.js';
-import { formatOptionValue } from '../../programs/option.js';
-import { programs } from '../../programs/registry.js';
-import { expectedViolationsFor } from '../../scenario/expectation.js';
-import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
-import { scenarioVariants } from '../../scenario/variants.js';
-import { scenarioHeading } from '../narration/heading.js';
-import { isInlineProgram } from '../narration/inline-program.js';
-import { expectationTexts, stateTexts } from './expectation-text.js';
-import { branchOverrideLines, setupLines } from './script-setup.js';
-import { stepText } from './step-text.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { excerpt } from '../../../common/text/excerpt.ts';
+import { padEnd, wrapParagraph } from '../../../common/text/layout.ts';
+import { wordings } from '../../messages/wordings.ts';
+import { formatOptionValue } from '../../programs/option.ts';
+import { programs } from '../../programs/registry.ts';
+import { expectedViolationsFor } from '../../scenario/expectation.ts';
+import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.ts';
+import { scenarioVariants } from '../../scenario/variants.ts';
+import { scenarioHeading } from '../narration/heading.ts';
+import { isInlineProgram } from '../narration/inline-program.ts';
+import { expectationTexts, stateTexts } from './expectation-text.ts';
+import { branchOverrideLines, setupLines } from './script-setup.ts';
+import { stepText } from './step-text.ts';
 
 /** The output of `show`: a scenario's setup, steps and variants, without running it. */
 export function renderScript(scenario: Scenario, language: Language, columns: number): string {

@@ -1,10 +1,10 @@
-import { faultText } from '../../../common/model/fault-text.js';
-import { siteText } from '../../../common/model/operation-site.js';
-import { templateText } from '../../../common/yaml/template.js';
-import { tokenize } from '../../../servers/postgres/sql/lexer.js';
-import type { DeclaredOutcome, ReadsItem, Step, WritesItem } from '../../scenario/scenario.js';
-import type { EventSpec } from '../../scenario/setup.js';
-import { stepType } from '../../scenario/steps/registry.js';
+import { faultText } from '../../../common/model/fault-text.ts';
+import { siteText } from '../../../common/model/operation-site.ts';
+import { templateText } from '../../../common/yaml/template.ts';
+import { tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import type { DeclaredOutcome, ReadsItem, Step, WritesItem } from '../../scenario/scenario.ts';
+import type { EventSpec } from '../../scenario/setup.ts';
+import { stepType } from '../../scenario/steps/registry.ts';
 
 /** Formats a step in the scenario language. */
 export function stepText(step: Step, events: readonly EventSpec[]): string {

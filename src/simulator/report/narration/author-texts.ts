@@ -1,6 +1,6 @@
-import { runsDefaultVariants } from '../../engine/participants/running-variants.js';
-import { listExternalHandlers } from '../../scenario/external-handlers.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import { runsDefaultVariants } from '../../engine/participants/running-variants.ts';
+import { listExternalHandlers } from '../../scenario/external-handlers.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 
 /**
  * Whether a report may show `intro`, `say`, `ask` and `teaches`. They describe the code that the author chose, even

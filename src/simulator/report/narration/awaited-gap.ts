@@ -1,4 +1,4 @@
-import type { OperationDone, StepBegan } from '../../trace/event.js';
+import type { OperationDone, StepBegan } from '../../trace/event.ts';
 
 /**
  * Returns the first missing `seq` if a relay with `gap-timeout` ended its unit of work at `operation` in order to wait for

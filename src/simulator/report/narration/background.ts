@@ -1,7 +1,7 @@
-import type { Wording } from '../../messages/wordings.js';
-import type { TraceEvent } from '../../trace/event.js';
-import type { Formatter } from '../formatter.js';
-import type { LazyText, Moment } from './moment.js';
+import type { Wording } from '../../messages/wordings.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { Formatter } from '../formatter.ts';
+import type { LazyText, Moment } from './moment.ts';
 
 type Label = keyof Wording['moments']['labels'];
 

@@ -1,11 +1,11 @@
 // Says where in the code a moment is.
 
-import { parseRowCount } from '../../../common/model/sql.js';
-import { type CodeTrace, findCodePosition } from '../../engine/listings/trace-code.js';
-import type { OperationDone } from '../../trace/event.js';
-import type { Formatter } from '../formatter.js';
-import { listingTexts, splitListing } from '../listing/code-lines.js';
-import type { Moment } from './moment.js';
+import { parseRowCount } from '../../../common/model/sql.ts';
+import { type CodeTrace, findCodePosition } from '../../engine/listings/trace-code.ts';
+import type { OperationDone } from '../../trace/event.ts';
+import type { Formatter } from '../formatter.ts';
+import { listingTexts, splitListing } from '../listing/code-lines.ts';
+import type { Moment } from './moment.ts';
 
 const en = { noRow: 'no row', waitsFor: (names: string) => `waits for ${names}` };
 const ru: typeof en = { noRow: 'нет строки', waitsFor: (names) => `ждёт ${names}` };

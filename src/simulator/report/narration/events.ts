@@ -1,18 +1,18 @@
 // Converts trace events other than operations to moments.
 
-import { limits } from '../../../common/base/limits.js';
-import { sessionName } from '../../../common/model/session-name.js';
-import { durationText } from '../../../common/text/duration.js';
-import { brokerId, databaseId } from '../../picture/nodes.js';
-import { differenceLines } from '../../stored/problems/difference.js';
-import { stopText } from '../../stored/problems/stop.js';
-import type { ClockAdvanced, OperationDone, ProcessChanged, TraceEvent } from '../../trace/event.js';
-import { isOptionalOperation } from '../../trace/external-handler.js';
-import type { TransactionChange } from '../../trace/session-history.js';
-import { backgroundMoment, labelWriter, standaloneMoment } from './background.js';
-import { withCrashLine } from './code-position.js';
-import { assignmentMoment, groupMoment, groupWaitMoment, positionMoment, stepWaitMoment } from './group-events.js';
-import { codeMoment } from './inline-code.js';
+import { limits } from '../../../common/base/limits.ts';
+import { sessionName } from '../../../common/model/session-name.ts';
+import { durationText } from '../../../common/text/duration.ts';
+import { brokerId, databaseId } from '../../picture/nodes.ts';
+import { differenceLines } from '../../stored/problems/difference.ts';
+import { stopText } from '../../stored/problems/stop.ts';
+import type { ClockAdvanced, OperationDone, ProcessChanged, TraceEvent } from '../../trace/event.ts';
+import { isOptionalOperation } from '../../trace/external-handler.ts';
+import type { TransactionChange } from '../../trace/session-history.ts';
+import { backgroundMoment, labelWriter, standaloneMoment } from './background.ts';
+import { withCrashLine } from './code-position.ts';
+import { assignmentMoment, groupMoment, groupWaitMoment, positionMoment, stepWaitMoment } from './group-events.ts';
+import { codeMoment } from './inline-code.ts';
 import {
   compactionMoment,
   markerMoment,
@@ -20,10 +20,10 @@ import {
   replicasMoment,
   transactionMoment,
   transactionOffsetMoment,
-} from './kafka-events.js';
-import type { LazyText, Line, Moment, StepContext } from './moment.js';
-import { outcomeMoment } from './outcome.js';
-import { logName } from './places.js';
+} from './kafka-events.ts';
+import type { LazyText, Line, Moment, StepContext } from './moment.ts';
+import { outcomeMoment } from './outcome.ts';
+import { logName } from './places.ts';
 
 type OtherEvent = Exclude<TraceEvent, OperationDone | ClockAdvanced>;
 type MomentBuilder<Event> = (event: Event, context: StepContext) => Moment | null;

@@ -1,8 +1,8 @@
 // Converts consumer group and read position events to moments.
 
-import { durationText } from '../../../common/text/duration.js';
-import type { Wording } from '../../messages/wordings.js';
-import { brokerId } from '../../picture/nodes.js';
+import { durationText } from '../../../common/text/duration.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import { brokerId } from '../../picture/nodes.ts';
 import {
   type AssignmentChanged,
   type GroupChanged,
@@ -10,11 +10,11 @@ import {
   isRebalancing,
   memberName,
   type PositionMoved,
-} from '../../trace/group-event.js';
-import { describeGroupWait, type GroupWaits, type StepWaited } from '../../trace/wait-event.js';
-import { backgroundMoment } from './background.js';
-import type { LazyText, Moment, StepContext } from './moment.js';
-import { partitionNote } from './places.js';
+} from '../../trace/group-event.ts';
+import { describeGroupWait, type GroupWaits, type StepWaited } from '../../trace/wait-event.ts';
+import { backgroundMoment } from './background.ts';
+import type { LazyText, Moment, StepContext } from './moment.ts';
+import { partitionNote } from './places.ts';
 
 export function groupMoment(event: GroupChanged): Moment {
   const { group, state, generation, members } = event;

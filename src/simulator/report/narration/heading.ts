@@ -1,14 +1,14 @@
-import { sessionName } from '../../../common/model/session-name.js';
-import type { Language, LocalText } from '../../../common/model/text.js';
-import type { Wording } from '../../messages/wordings.js';
-import { brokerId } from '../../picture/nodes.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { stepType } from '../../scenario/steps/registry.js';
-import type { StepBegan, StepSubject } from '../../trace/event.js';
-import type { StepEvents } from '../../trace/steps.js';
-import { eventsOf, operationsSentByStep } from '../../trace/steps.js';
-import type { Moment } from './moment.js';
-import { statementKeyword, statementName } from './sql.js';
+import { sessionName } from '../../../common/model/session-name.ts';
+import type { Language, LocalText } from '../../../common/model/text.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import { brokerId } from '../../picture/nodes.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { stepType } from '../../scenario/steps/registry.ts';
+import type { StepBegan, StepSubject } from '../../trace/event.ts';
+import type { StepEvents } from '../../trace/steps.ts';
+import { eventsOf, operationsSentByStep } from '../../trace/steps.ts';
+import type { Moment } from './moment.ts';
+import { statementKeyword, statementName } from './sql.ts';
 
 /** The first line of a report. */
 export function scenarioHeading({ id, title }: Scenario, language: Language): string {

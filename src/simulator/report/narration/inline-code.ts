@@ -1,11 +1,11 @@
 // Narrates waits, notifications, idempotency keys and `fail`.
 
-import { durationText } from '../../../common/text/duration.js';
-import type { CodeEvent } from '../../trace/code-event.js';
-import type { OperationDone } from '../../trace/event.js';
-import type { Formatter } from '../formatter.js';
-import { standaloneMoment } from './background.js';
-import type { Moment } from './moment.js';
+import { durationText } from '../../../common/text/duration.ts';
+import type { CodeEvent } from '../../trace/code-event.ts';
+import type { OperationDone } from '../../trace/event.ts';
+import type { Formatter } from '../formatter.ts';
+import { standaloneMoment } from './background.ts';
+import type { Moment } from './moment.ts';
 
 const en = {
   labels: { notified: 'notification', 'still-asleep': 'waits', 'code-failed': 'fail' },

@@ -1,7 +1,7 @@
 // An inline program has its code in the scenario. It has no statement names, variants or return value.
 
-import { inlinePrograms } from '../../programs/inline/programs.js';
-import type { WorldState } from '../../trace/world-state.js';
+import { inlinePrograms } from '../../programs/inline/programs.ts';
+import type { WorldState } from '../../trace/world-state.ts';
 
 export function isInlineProgram(program: string | null | undefined): boolean {
   return inlinePrograms.some(({ name }) => name === program);

@@ -1,17 +1,17 @@
 // Converts Kafka transaction, pause, compaction and replication events to moments.
 
-import { TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
-import { quoteBlank } from '../../../common/text/visible.js';
-import type { Wording } from '../../messages/wordings.js';
-import { brokerId } from '../../picture/nodes.js';
-import type { ClockAdvanced, OperationDone, TraceEvent } from '../../trace/event.js';
-import type { PauseChanged } from '../../trace/group-event.js';
-import { inSyncBrokers, type LogCompacted, type ReplicasChanged } from '../../trace/log-event.js';
-import type { OffsetCommitted, RecordAppended } from '../../trace/store-event.js';
-import type { MarkerAppended, OffsetPending, TransactionChanged } from '../../trace/transaction-event.js';
-import type { Formatter } from '../formatter.js';
-import type { Line, Moment, StepContext } from './moment.js';
-import { logName, partitionNote, recordList, truncatedList } from './places.js';
+import { TRANSACTION_OPERATIONS } from '../../../common/model/names.ts';
+import { quoteBlank } from '../../../common/text/visible.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import { brokerId } from '../../picture/nodes.ts';
+import type { ClockAdvanced, OperationDone, TraceEvent } from '../../trace/event.ts';
+import type { PauseChanged } from '../../trace/group-event.ts';
+import { inSyncBrokers, type LogCompacted, type ReplicasChanged } from '../../trace/log-event.ts';
+import type { OffsetCommitted, RecordAppended } from '../../trace/store-event.ts';
+import type { MarkerAppended, OffsetPending, TransactionChanged } from '../../trace/transaction-event.ts';
+import type { Formatter } from '../formatter.ts';
+import type { Line, Moment, StepContext } from './moment.ts';
+import { logName, partitionNote, recordList, truncatedList } from './places.ts';
 
 type CausedEvent = Exclude<TraceEvent, OperationDone | ClockAdvanced>;
 type Messages = Wording['kafka'];

@@ -1,10 +1,10 @@
-import type { PartitionOffset } from '../../../common/model/record.js';
-import type { CodeTrace } from '../../engine/listings/trace-code.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { OperationDone, StepBegan, TraceEvent } from '../../trace/event.js';
-import type { RecordAppended } from '../../trace/store-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { Formatter } from '../formatter.js';
+import type { PartitionOffset } from '../../../common/model/record.ts';
+import type { CodeTrace } from '../../engine/listings/trace-code.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { OperationDone, StepBegan, TraceEvent } from '../../trace/event.ts';
+import type { RecordAppended } from '../../trace/store-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { Formatter } from '../formatter.ts';
 
 /**
  * Produces text in the formatter's language. It is evaluated lazily, against the world state at the time of the call.

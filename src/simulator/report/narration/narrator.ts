@@ -1,21 +1,21 @@
-import { scenarioStart } from '../../../common/base/time.js';
-import { type CodeTrace, findCodePosition } from '../../engine/listings/trace-code.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { OperationDone, TraceEvent } from '../../trace/event.js';
-import { withoutIdleRecovery } from '../../trace/recovery-events.js';
-import type { SessionHistory } from '../../trace/session-history.js';
-import { emptyFetchReason, isEmptyPoll, transientGroupStates } from '../../trace/step-facts.js';
-import { eventsOf, operationsSentByStep, type StepEvents } from '../../trace/steps.js';
-import type { RecordAppended } from '../../trace/store-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { showsAuthorTexts } from './author-texts.js';
-import { eventMoment, timeMoment } from './events.js';
-import { flushMoment, groupBrokerEventsByCall, withElectionsFirst } from './kafka-events.js';
-import type { Moment, StepContext } from './moment.js';
-import { operationMoment } from './operation.js';
-import { ReadPositions } from './read-positions.js';
-import { isImmediateSuccess } from './reply.js';
-import { type Lookahead, type Violation, ViolationQueue } from './violation.js';
+import { scenarioStart } from '../../../common/base/time.ts';
+import { type CodeTrace, findCodePosition } from '../../engine/listings/trace-code.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { OperationDone, TraceEvent } from '../../trace/event.ts';
+import { withoutIdleRecovery } from '../../trace/recovery-events.ts';
+import type { SessionHistory } from '../../trace/session-history.ts';
+import { emptyFetchReason, isEmptyPoll, transientGroupStates } from '../../trace/step-facts.ts';
+import { eventsOf, operationsSentByStep, type StepEvents } from '../../trace/steps.ts';
+import type { RecordAppended } from '../../trace/store-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { showsAuthorTexts } from './author-texts.ts';
+import { eventMoment, timeMoment } from './events.ts';
+import { flushMoment, groupBrokerEventsByCall, withElectionsFirst } from './kafka-events.ts';
+import type { Moment, StepContext } from './moment.ts';
+import { operationMoment } from './operation.ts';
+import { ReadPositions } from './read-positions.ts';
+import { isImmediateSuccess } from './reply.ts';
+import { type Lookahead, type Violation, ViolationQueue } from './violation.ts';
 
 /** A step with its moments. `began` keeps the author's text only if it still applies to this run. */
 export interface NarratedStep extends StepEvents {

@@ -1,5 +1,5 @@
-import { effectOnRequest, isDelay, isLoss, outlastsRetries } from '../../../common/model/fault.js';
-import { faultTexts } from '../../../common/model/fault-descriptions.js';
+import { effectOnRequest, isDelay, isLoss, outlastsRetries } from '../../../common/model/fault.ts';
+import { faultTexts } from '../../../common/model/fault-descriptions.ts';
 import {
   type CommandOperation,
   IMPLICIT_COMMIT,
@@ -8,24 +8,24 @@ import {
   isLocalCall,
   isSqlOperation,
   TRANSACTION_OPERATIONS,
-} from '../../../common/model/names.js';
-import { statementFrame } from '../../../common/text/statement-frame.js';
-import { handlesAnyError } from '../../programs/inline/programs.js';
-import { statementKindOf } from '../../programs/operations.js';
-import type { OperationDone } from '../../trace/event.js';
-import { isFromBatch } from '../../trace/fetched-records.js';
-import { findMissingValue } from '../../trace/missing-value.js';
-import { isAborted } from '../../trace/partition-state.js';
-import { isOneWay } from '../../trace/step-facts.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { describeMissingValue } from '../errors/sql-error.js';
-import { type Formatter, indent } from '../formatter.js';
-import { listingTexts } from '../listing/code-lines.js';
-import { awaitedGap } from './awaited-gap.js';
-import { describeKey, describeWait } from './inline-code.js';
-import { runsInlineProgram } from './inline-program.js';
-import type { Line, Moment, Request, StepContext } from './moment.js';
-import { partitionNote, recordList } from './places.js';
+} from '../../../common/model/names.ts';
+import { statementFrame } from '../../../common/text/statement-frame.ts';
+import { handlesAnyError } from '../../programs/inline/programs.ts';
+import { statementKindOf } from '../../programs/operations.ts';
+import type { OperationDone } from '../../trace/event.ts';
+import { isFromBatch } from '../../trace/fetched-records.ts';
+import { findMissingValue } from '../../trace/missing-value.ts';
+import { isAborted } from '../../trace/partition-state.ts';
+import { isOneWay } from '../../trace/step-facts.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { describeMissingValue } from '../errors/sql-error.ts';
+import { type Formatter, indent } from '../formatter.ts';
+import { listingTexts } from '../listing/code-lines.ts';
+import { awaitedGap } from './awaited-gap.ts';
+import { describeKey, describeWait } from './inline-code.ts';
+import { runsInlineProgram } from './inline-program.ts';
+import type { Line, Moment, Request, StepContext } from './moment.ts';
+import { partitionNote, recordList } from './places.ts';
 import {
   clientRejectionText,
   describeCause,
@@ -36,9 +36,9 @@ import {
   replyText,
   subjectText,
   summarizeReply,
-} from './reply.js';
-import { describeBothViews } from './sides.js';
-import { sqlText, sqlValue } from './sql.js';
+} from './reply.ts';
+import { describeBothViews } from './sides.ts';
+import { sqlText, sqlValue } from './sql.ts';
 
 const commandSentences: Record<CommandOperation, (request: Request, format: Formatter) => string> = {
   effect: requestSentence,

@@ -1,10 +1,10 @@
-import type { RecordConcluded } from '../../trace/event.js';
-import { runsExternalHandler } from '../../trace/external-handler.js';
-import { checkpointStatus } from '../../trace/step-facts.js';
-import { standaloneMoment } from './background.js';
-import { runsInlineProgram } from './inline-program.js';
-import type { LazyText, Line, Moment, StepContext } from './moment.js';
-import { errorText, operationName } from './reply.js';
+import type { RecordConcluded } from '../../trace/event.ts';
+import { runsExternalHandler } from '../../trace/external-handler.ts';
+import { checkpointStatus } from '../../trace/step-facts.ts';
+import { standaloneMoment } from './background.ts';
+import { runsInlineProgram } from './inline-program.ts';
+import type { LazyText, Line, Moment, StepContext } from './moment.ts';
+import { errorText, operationName } from './reply.ts';
 
 /** Describes a consumer's outcome for a record, and its effect on the committed offset. */
 export function outcomeMoment(

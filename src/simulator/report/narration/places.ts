@@ -1,11 +1,11 @@
 // Names records and partitions, with no more detail than the run needs.
 
-import { limits } from '../../../common/base/limits.js';
-import type { PartitionRef, PhraseForm } from '../../../common/model/place-text.js';
-import type { PartitionOffset } from '../../../common/model/record.js';
-import { quoteBlank } from '../../../common/text/visible.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { Formatter } from '../formatter.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { PartitionRef, PhraseForm } from '../../../common/model/place-text.ts';
+import type { PartitionOffset } from '../../../common/model/record.ts';
+import { quoteBlank } from '../../../common/text/visible.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { Formatter } from '../formatter.ts';
 
 /** Names a partition, or just the topic if it has only one partition. */
 export function logName(place: PartitionRef, world: WorldState, format: Formatter, form: PhraseForm): string {

@@ -1,8 +1,8 @@
-import { type PartitionOffset, partitionKey } from '../../../common/model/record.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { polledRecords } from '../../trace/fetched-records.js';
-import { isAborted } from '../../trace/partition-state.js';
-import type { WorldState } from '../../trace/world-state.js';
+import { type PartitionOffset, partitionKey } from '../../../common/model/record.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { polledRecords } from '../../trace/fetched-records.ts';
+import { isAborted } from '../../trace/partition-state.ts';
+import type { WorldState } from '../../trace/world-state.ts';
 
 /** The skipped offset range [from, offset). */
 interface SkippedRange extends PartitionOffset {

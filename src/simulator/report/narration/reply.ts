@@ -1,19 +1,19 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import { effectOnRequest } from '../../../common/model/fault.js';
-import { faultTexts } from '../../../common/model/fault-descriptions.js';
-import { isKafkaOperation, isLocalCall } from '../../../common/model/names.js';
-import { parseRowCount, type Row } from '../../../common/model/sql.js';
-import { quoteBlank } from '../../../common/text/visible.js';
-import { statementKindOf } from '../../programs/operations.js';
-import type { OperationDone, OperationResult, RecordRef } from '../../trace/event.js';
-import { fetchedRecords } from '../../trace/fetched-records.js';
-import type { EmptyFetchReason } from '../../trace/group-event.js';
-import { emptyFetchReason, isOneWay } from '../../trace/step-facts.js';
-import { describeRebalance } from '../../trace/wait-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { sessionLabel } from '../findings/external-handler.js';
-import type { Formatter } from '../formatter.js';
-import type { Request } from './moment.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { effectOnRequest } from '../../../common/model/fault.ts';
+import { faultTexts } from '../../../common/model/fault-descriptions.ts';
+import { isKafkaOperation, isLocalCall } from '../../../common/model/names.ts';
+import { parseRowCount, type Row } from '../../../common/model/sql.ts';
+import { quoteBlank } from '../../../common/text/visible.ts';
+import { statementKindOf } from '../../programs/operations.ts';
+import type { OperationDone, OperationResult, RecordRef } from '../../trace/event.ts';
+import { fetchedRecords } from '../../trace/fetched-records.ts';
+import type { EmptyFetchReason } from '../../trace/group-event.ts';
+import { emptyFetchReason, isOneWay } from '../../trace/step-facts.ts';
+import { describeRebalance } from '../../trace/wait-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { sessionLabel } from '../findings/external-handler.ts';
+import type { Formatter } from '../formatter.ts';
+import type { Request } from './moment.ts';
 import {
   describeRecordContent,
   isPartitioned,
@@ -21,8 +21,8 @@ import {
   partitionNote,
   transactionNote,
   truncatedList,
-} from './places.js';
-import { conditionNames, statementKeyword, statementName } from './sql.js';
+} from './places.ts';
+import { conditionNames, statementKeyword, statementName } from './sql.ts';
 
 type SqlResult = OperationResult & { readonly kind: 'sql' };
 

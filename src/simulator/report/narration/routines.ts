@@ -1,20 +1,20 @@
 // Finds the routines in a lesson: steps that the reader already knows, which the terminal and the page show as one.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { sessionName } from '../../../common/model/session-name.js';
-import { runsDefaultVariants } from '../../engine/participants/running-variants.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { summarizeSql } from '../../scenario/sql-summary.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { fetchedRecords } from '../../trace/fetched-records.js';
-import { eventsOf, groupBySteps, type StepEvents } from '../../trace/steps.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { Formatter } from '../formatter.js';
-import type { ReportOptions } from '../report.js';
-import type { LazyText } from './moment.js';
-import { operationBrief } from './operation.js';
-import { isImmediateSuccess } from './reply.js';
-import { statementName } from './sql.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { sessionName } from '../../../common/model/session-name.ts';
+import { runsDefaultVariants } from '../../engine/participants/running-variants.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { summarizeSql } from '../../scenario/sql-summary.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { fetchedRecords } from '../../trace/fetched-records.ts';
+import { eventsOf, groupBySteps, type StepEvents } from '../../trace/steps.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { Formatter } from '../formatter.ts';
+import type { ReportOptions } from '../report.ts';
+import type { LazyText } from './moment.ts';
+import { operationBrief } from './operation.ts';
+import { isImmediateSuccess } from './reply.ts';
+import { statementName } from './sql.ts';
 
 /** Consecutive steps in which one actor processes a record or runs a whole transaction, and nothing else happens. */
 export interface Routine {

@@ -1,17 +1,17 @@
 // Describes an operation from the client's and the server's point of view.
 
-import { effectOnRequest } from '../../../common/model/fault.js';
-import { isCommit, isKafkaOperation, isLocalCall, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
-import { parseRowCount } from '../../../common/model/sql.js';
-import type { Wording } from '../../messages/wordings.js';
-import { statementKindOf } from '../../programs/operations.js';
-import type { OperationDone, ServerView } from '../../trace/event.js';
-import { fetchedRecords, isFromBatch } from '../../trace/fetched-records.js';
-import { isOneWay } from '../../trace/step-facts.js';
-import type { Formatter } from '../formatter.js';
-import { describeKey } from './inline-code.js';
-import type { Request } from './moment.js';
-import { errorText, hasReachedServer, isEmptyTransaction, operationKeyword, summarizeReply } from './reply.js';
+import { effectOnRequest } from '../../../common/model/fault.ts';
+import { isCommit, isKafkaOperation, isLocalCall, TRANSACTION_OPERATIONS } from '../../../common/model/names.ts';
+import { parseRowCount } from '../../../common/model/sql.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import { statementKindOf } from '../../programs/operations.ts';
+import type { OperationDone, ServerView } from '../../trace/event.ts';
+import { fetchedRecords, isFromBatch } from '../../trace/fetched-records.ts';
+import { isOneWay } from '../../trace/step-facts.ts';
+import type { Formatter } from '../formatter.ts';
+import { describeKey } from './inline-code.ts';
+import type { Request } from './moment.ts';
+import { errorText, hasReachedServer, isEmptyTransaction, operationKeyword, summarizeReply } from './reply.ts';
 
 export interface OperationFacts extends Request {
   /** The session's transaction after the operation. It is `lost` if it was rolled back because the session ended. */

@@ -1,7 +1,7 @@
-import type { SentSql, SqlValue } from '../../../common/model/sql.js';
-import { literal } from '../../../servers/postgres/sql/quote.js';
-import { isWord } from '../../../servers/postgres/sql/split.js';
-import { outsideParentheses, summarizeSql, withoutComments } from '../../scenario/sql-summary.js';
+import type { SentSql, SqlValue } from '../../../common/model/sql.ts';
+import { literal } from '../../../servers/postgres/sql/quote.ts';
+import { isWord } from '../../../servers/postgres/sql/split.ts';
+import { outsideParentheses, summarizeSql, withoutComments } from '../../scenario/sql-summary.ts';
 
 /** Formats a statement on one line, without comments, and substitutes its values for `$1`, `$2`, ... */
 export function sqlText({ text, values }: SentSql): string {

@@ -1,6 +1,6 @@
-import type { Run } from '../../engine/run.js';
-import { eventsOf } from '../../trace/steps.js';
-import { topicsOf } from '../../trace/world-event.js';
+import type { Run } from '../../engine/run.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import { topicsOf } from '../../trace/world-event.ts';
 
 /** Finds the topics that the run does not use, such as those of other branches, provided that it uses some topic. */
 export function findUnusedTopics({ trace, world }: Pick<Run, 'trace' | 'world'>): string[] {

@@ -1,17 +1,17 @@
 // Decides which violations each step reports. They are known only from the verdicts at the end of the run.
 
-import { assertDefined } from '../../../common/base/assert.js';
-import { formatLocation } from '../../../common/model/place-text.js';
-import { quoteBlank } from '../../../common/text/visible.js';
-import type { CodeTrace } from '../../engine/listings/trace-code.js';
-import type { Run } from '../../engine/run.js';
-import { invariantTraits } from '../../invariants/registry.js';
-import { type LocatedViolation, locateViolations } from '../../invariants/violations/locate-violations.js';
-import { eventsOf } from '../../trace/steps.js';
-import type { Formatter } from '../formatter.js';
-import type { LazyText } from './moment.js';
-import { findRoutines, type Routine } from './routines.js';
-import { findUnusedTopics } from './unused-topics.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { formatLocation } from '../../../common/model/place-text.ts';
+import { quoteBlank } from '../../../common/text/visible.ts';
+import type { CodeTrace } from '../../engine/listings/trace-code.ts';
+import type { Run } from '../../engine/run.ts';
+import { invariantTraits } from '../../invariants/registry.ts';
+import { type LocatedViolation, locateViolations } from '../../invariants/violations/locate-violations.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import type { Formatter } from '../formatter.ts';
+import type { LazyText } from './moment.ts';
+import { findRoutines, type Routine } from './routines.ts';
+import { findUnusedTopics } from './unused-topics.ts';
 
 /** An invariant violation caused by one step. */
 export interface Violation {

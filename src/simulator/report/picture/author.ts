@@ -1,6 +1,6 @@
-import type { Message, Moment } from '../../picture/picture.js';
-import { statementKindOf } from '../../programs/operations.js';
-import type { StepBegan } from '../../trace/event.js';
+import type { Message, Moment } from '../../picture/picture.ts';
+import { statementKindOf } from '../../programs/operations.ts';
+import type { StepBegan } from '../../trace/event.ts';
 
 /** Recognizes from a question's English text which operation answers it. */
 const answeringOperations: readonly { readonly question: RegExp; readonly isAnswer: (message: Message) => boolean }[] =

@@ -1,14 +1,14 @@
-import { scenarioStart } from '../../../common/base/time.js';
-import type { RowChange } from '../../../common/model/sql.js';
-import type { PictureChange, PictureRowChange } from '../../picture/picture.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { polledRecords } from '../../trace/fetched-records.js';
-import type { LogCompacted, ReplicasChanged } from '../../trace/log-event.js';
-import type { TransactionChange } from '../../trace/session-history.js';
-import type { MarkerAppended, OffsetPending, TransactionChanged } from '../../trace/transaction-event.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { formats } from './local-text.js';
+import { scenarioStart } from '../../../common/base/time.ts';
+import type { RowChange } from '../../../common/model/sql.ts';
+import type { PictureChange, PictureRowChange } from '../../picture/picture.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { polledRecords } from '../../trace/fetched-records.ts';
+import type { LogCompacted, ReplicasChanged } from '../../trace/log-event.ts';
+import type { TransactionChange } from '../../trace/session-history.ts';
+import type { MarkerAppended, OffsetPending, TransactionChanged } from '../../trace/transaction-event.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { formats } from './local-text.ts';
 
 /** Applies the event to `world` and returns what it changes in the picture. */
 export function applyEvent(event: TraceEvent, world: WorldState): PictureChange[] {

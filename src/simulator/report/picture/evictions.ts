@@ -1,6 +1,6 @@
-import type { PictureChange } from '../../picture/picture.js';
-import type { TraceEvent } from '../../trace/event.js';
-import type { WorldState } from '../../trace/world-state.js';
+import type { PictureChange } from '../../picture/picture.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
 
 /** Tracks live consumers that were removed from their group although the application never asked to leave. */
 export class EvictionTracker {

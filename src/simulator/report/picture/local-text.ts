@@ -1,7 +1,7 @@
-import type { LocalText } from '../../../common/model/text.js';
-import { Formatter } from '../formatter.js';
-import type { LazyText } from '../narration/moment.js';
-import { toSentence } from '../quiz-answer.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import { Formatter } from '../formatter.ts';
+import type { LazyText } from '../narration/moment.ts';
+import { toSentence } from '../quiz-answer.ts';
 
 const options = { columns: 80, color: 0, tables: 'changed' } as const;
 

@@ -1,6 +1,6 @@
-import type { Message } from '../../picture/picture.js';
-import { maxUncommittedRows } from '../../trace/session-history.js';
-import type { Request } from '../narration/moment.js';
+import type { Message } from '../../picture/picture.ts';
+import { maxUncommittedRows } from '../../trace/session-history.ts';
+import type { Request } from '../narration/moment.ts';
 
 /** A locking SELECT of plain columns from one table. */
 const lockingSelect =

@@ -1,26 +1,26 @@
-import { limits } from '../../../common/base/limits.js';
-import { faultText } from '../../../common/model/fault-text.js';
-import { builtInOperations } from '../../../common/model/operations.js';
-import type { LogRecord } from '../../../common/model/record.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { serverOf } from '../../picture/nodes.js';
-import type { Message } from '../../picture/picture.js';
-import type { OperationDone } from '../../trace/event.js';
-import { fetchedRecords, isFromBatch } from '../../trace/fetched-records.js';
-import { isOneWay } from '../../trace/step-facts.js';
-import { describeWait } from '../narration/inline-code.js';
-import { operationName } from '../narration/reply.js';
+import { limits } from '../../../common/base/limits.ts';
+import { faultText } from '../../../common/model/fault-text.ts';
+import { builtInOperations } from '../../../common/model/operations.ts';
+import type { LogRecord } from '../../../common/model/record.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { serverOf } from '../../picture/nodes.ts';
+import type { Message } from '../../picture/picture.ts';
+import type { OperationDone } from '../../trace/event.ts';
+import { fetchedRecords, isFromBatch } from '../../trace/fetched-records.ts';
+import { isOneWay } from '../../trace/step-facts.ts';
+import { describeWait } from '../narration/inline-code.ts';
+import { operationName } from '../narration/reply.ts';
 import {
   describeClientView,
   describeServerView,
   type OperationFacts,
   serverView,
   viewsDiffer,
-} from '../narration/sides.js';
-import { sqlText } from '../narration/sql.js';
-import { shownValue } from './changes.js';
-import { formats, localText } from './local-text.js';
-import { inferLockedRows } from './locks.js';
+} from '../narration/sides.ts';
+import { sqlText } from '../narration/sql.ts';
+import { shownValue } from './changes.ts';
+import { formats, localText } from './local-text.ts';
+import { inferLockedRows } from './locks.ts';
 
 /** The request and the reply that a picture draws between two lanes. */
 export function buildMessage(facts: OperationFacts, database: string): Message {

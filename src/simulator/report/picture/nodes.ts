@@ -1,10 +1,10 @@
-import type { Run } from '../../engine/run.js';
-import { brokerId, clientId, databaseId, externalSystemId } from '../../picture/nodes.js';
-import type { Moment, PictureNode } from '../../picture/picture.js';
-import { eventsOf } from '../../trace/steps.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { findUnusedTopics } from '../narration/unused-topics.js';
+import type { Run } from '../../engine/run.ts';
+import { brokerId, clientId, databaseId, externalSystemId } from '../../picture/nodes.ts';
+import type { Moment, PictureNode } from '../../picture/picture.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { findUnusedTopics } from '../narration/unused-topics.ts';
 
 /** Lists the participants and servers, omitting participants that do nothing in this branch. */
 export function buildNodes(

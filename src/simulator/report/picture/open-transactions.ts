@@ -1,6 +1,6 @@
-import type { OperationDone } from '../../trace/event.js';
-import type { TransactionChange } from '../../trace/session-history.js';
-import type { OperationFacts } from '../narration/sides.js';
+import type { OperationDone } from '../../trace/event.ts';
+import type { TransactionChange } from '../../trace/session-history.ts';
+import type { OperationFacts } from '../narration/sides.ts';
 
 /** As in `billing (2)`. */
 const sessionNumberSuffix = / \(\d+\)$/;

@@ -1,21 +1,21 @@
-import { isCommit } from '../../../common/model/names.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { brokerId, databaseId } from '../../picture/nodes.js';
-import type { PictureChange, Moment as PictureMoment } from '../../picture/picture.js';
-import type { ClockAdvanced, ProcessChanged, TraceEvent } from '../../trace/event.js';
-import type { SessionHistory, TransactionChange } from '../../trace/session-history.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { processMoment, rollbackMoment, timeMoment } from '../narration/events.js';
-import { findBrokerState, headingMoment, needsHeading } from '../narration/heading.js';
-import { withElectionsFirst } from '../narration/kafka-events.js';
-import type { Moment, Request } from '../narration/moment.js';
-import type { NarratedStep } from '../narration/narrator.js';
-import { lagTexts } from '../run-report/stores.js';
-import { applyEvent, transactionChange } from './changes.js';
-import type { EvictionTracker } from './evictions.js';
-import { localText, sentences } from './local-text.js';
-import { buildMessage, returnedRows } from './message.js';
-import type { OpenTransactions } from './open-transactions.js';
+import { isCommit } from '../../../common/model/names.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { brokerId, databaseId } from '../../picture/nodes.ts';
+import type { PictureChange, Moment as PictureMoment } from '../../picture/picture.ts';
+import type { ClockAdvanced, ProcessChanged, TraceEvent } from '../../trace/event.ts';
+import type { SessionHistory, TransactionChange } from '../../trace/session-history.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { processMoment, rollbackMoment, timeMoment } from '../narration/events.ts';
+import { findBrokerState, headingMoment, needsHeading } from '../narration/heading.ts';
+import { withElectionsFirst } from '../narration/kafka-events.ts';
+import type { Moment, Request } from '../narration/moment.ts';
+import type { NarratedStep } from '../narration/narrator.ts';
+import { lagTexts } from '../run-report/stores.ts';
+import { applyEvent, transactionChange } from './changes.ts';
+import type { EvictionTracker } from './evictions.ts';
+import { localText, sentences } from './local-text.ts';
+import { buildMessage, returnedRows } from './message.ts';
+import type { OpenTransactions } from './open-transactions.ts';
 
 /** The state carried from step to step. */
 export interface RunState {

@@ -1,6 +1,6 @@
-import { LANGUAGES, type LocalText } from '../../../common/model/text.js';
-import { GLOSSARY_TERMS, type GlossaryTerm, glossaries, termsInSentence } from '../../messages/glossary.js';
-import type { Picture, PictureChange, PictureNode, PictureTerm } from '../../picture/picture.js';
+import { LANGUAGES, type LocalText } from '../../../common/model/text.ts';
+import { GLOSSARY_TERMS, type GlossaryTerm, glossaries, termsInSentence } from '../../messages/glossary.ts';
+import type { Picture, PictureChange, PictureNode, PictureTerm } from '../../picture/picture.ts';
 
 type Role = Extract<PictureNode, { kind: 'participant' }>['role'];
 

@@ -1,9 +1,9 @@
-import { INVARIANTS } from '../../../common/model/names.js';
-import { type LocalText, toOneLine } from '../../../common/model/text.js';
-import type { Run } from '../../engine/run.js';
-import { type DataInvariantSpec, tableName } from '../../invariants/data/spec.js';
-import type { Formatter } from '../formatter.js';
-import { sentence } from './local-text.js';
+import { INVARIANTS } from '../../../common/model/names.ts';
+import { type LocalText, toOneLine } from '../../../common/model/text.ts';
+import type { Run } from '../../engine/run.ts';
+import { type DataInvariantSpec, tableName } from '../../invariants/data/spec.ts';
+import type { Formatter } from '../formatter.ts';
+import { sentence } from './local-text.ts';
 
 /** Describes an invariant's verdict. A custom invariant has a message only for its violation. */
 export function verdictText(name: string, verdict: 'holds' | 'violated', { branch }: Run): LocalText {

@@ -1,12 +1,12 @@
-import type { LocalText } from '../../../common/model/text.js';
-import type { Run } from '../../engine/run.js';
-import type { LocatedViolation } from '../../invariants/violations/locate-violations.js';
-import type { Moment, PictureViolation, ViolationSubject } from '../../picture/picture.js';
-import type { TraceEvent } from '../../trace/event.js';
-import type { NarratedStep } from '../narration/narrator.js';
-import { describeFoundRow, describeViolation, type Violation } from '../narration/violation.js';
-import { sentences } from './local-text.js';
-import { verdictText } from './verdict-text.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Run } from '../../engine/run.ts';
+import type { LocatedViolation } from '../../invariants/violations/locate-violations.ts';
+import type { Moment, PictureViolation, ViolationSubject } from '../../picture/picture.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { NarratedStep } from '../narration/narrator.ts';
+import { describeFoundRow, describeViolation, type Violation } from '../narration/violation.ts';
+import { sentences } from './local-text.ts';
+import { verdictText } from './verdict-text.ts';
 
 const maxEvidenceItems = 2;
 

@@ -1,15 +1,15 @@
-import { limits } from '../../../common/base/limits.js';
-import { wrapDiffLine, wrapHanging, wrapParagraph } from '../../../common/text/layout.js';
-import { createPalette, type Palette } from '../../../common/text/paint.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import type { Wording } from '../../messages/wordings.js';
-import type { CaseStatus } from '../../suite/case-status.js';
-import type { DiagnosticLayout } from '../errors/diagnostics.js';
-import { type Cause, groupByCause } from '../findings/causes.js';
-import type { TextOptions } from '../formatter.js';
-import { isHunkLabel } from '../snapshot-diff/snapshot-diff.js';
-import { listObsoleteNotes, type SuiteReporter, type SuiteSummary, statusCounts, worstStatus } from './reporter.js';
-import type { CaseResult, Finding } from './result.js';
+import { limits } from '../../../common/base/limits.ts';
+import { wrapDiffLine, wrapHanging, wrapParagraph } from '../../../common/text/layout.ts';
+import { createPalette, type Palette } from '../../../common/text/paint.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import type { CaseStatus } from '../../suite/case-status.ts';
+import type { DiagnosticLayout } from '../errors/diagnostics.ts';
+import { type Cause, groupByCause } from '../findings/causes.ts';
+import type { TextOptions } from '../formatter.ts';
+import { isHunkLabel } from '../snapshot-diff/snapshot-diff.ts';
+import { listObsoleteNotes, type SuiteReporter, type SuiteSummary, statusCounts, worstStatus } from './reporter.ts';
+import type { CaseResult, Finding } from './result.ts';
 
 export const signs: Readonly<Record<CaseStatus, string>> = {
   passed: '✓',

@@ -1,8 +1,8 @@
-import { escapeMultiline } from '../../../common/text/visible.js';
-import type { Wording } from '../../messages/wordings.js';
-import { type Cause, causeText, groupByCause, postgresFirst } from '../findings/causes.js';
-import { isAdvisory, listObsoleteNotes, type SuiteReporter } from './reporter.js';
-import type { CaseResult, Finding } from './result.js';
+import { escapeMultiline } from '../../../common/text/visible.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import { type Cause, causeText, groupByCause, postgresFirst } from '../findings/causes.ts';
+import { isAdvisory, listObsoleteNotes, type SuiteReporter } from './reporter.ts';
+import type { CaseResult, Finding } from './result.ts';
 
 /**
  * Prints GitHub Actions annotations that mark the failing scenario line

@@ -1,5 +1,5 @@
-import { toEscapedJson } from '../../../common/text/escaped-json.js';
-import { type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.js';
+import { toEscapedJson } from '../../../common/text/escaped-json.ts';
+import { type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.ts';
 
 /** Prints one JSON object at the end. Increase `version` when an existing key changes or is removed. */
 export function jsonReporter(): SuiteReporter {

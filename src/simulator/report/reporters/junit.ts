@@ -1,7 +1,7 @@
-import { escapeXml } from '../../../common/text/xml.js';
-import type { Wording } from '../../messages/wordings.js';
-import { isAdvisory, type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.js';
-import type { CaseResult } from './result.js';
+import { escapeXml } from '../../../common/text/xml.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import { isAdvisory, type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.ts';
+import type { CaseResult } from './result.ts';
 
 /**
  * Prints JUnit XML in the Ant format that CI servers read, with one suite per file. A failed case is a `failure`; a

@@ -1,5 +1,5 @@
-import { CASE_STATUSES, type CaseStatus } from '../../suite/case-status.js';
-import type { CaseResult, Finding } from './result.js';
+import { CASE_STATUSES, type CaseStatus } from '../../suite/case-status.ts';
+import type { CaseResult, Finding } from './result.ts';
 
 /** Reports a suite as it runs. Each method returns the next text to print. */
 export interface SuiteReporter {

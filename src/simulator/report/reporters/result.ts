@@ -1,22 +1,22 @@
-import { limits } from '../../../common/base/limits.js';
-import type { Language } from '../../../common/model/text.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { overallVerdict, type Run } from '../../engine/run.js';
-import { type Wording, wordings } from '../../messages/wordings.js';
-import { listExternalHandlers } from '../../scenario/external-handlers.js';
-import { scenarioLine } from '../../stored/snapshot/snapshot.js';
-import { storedWords } from '../../stored/words/en.js';
-import type { CaseStatus } from '../../suite/case-status.js';
-import type { SuiteCase } from '../../suite/cases.js';
-import type { ExecutedCase } from '../../suite/execute-case.js';
-import type { SnapshotResult } from '../../suite/snapshot.js';
-import { eventsOf } from '../../trace/steps.js';
-import { hintText } from '../errors/failures.js';
-import { type LinkedFinding, linkedFindings } from '../findings/causes.js';
-import { comparisonNotes } from '../findings/external-handler.js';
-import { describeFailureHints, describeRunWarning, listRunWarnings } from '../findings/run-warnings.js';
-import { snapshotDiff } from '../snapshot-diff/snapshot-diff.js';
-import type { SearchResult } from './search-result.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Language } from '../../../common/model/text.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { overallVerdict, type Run } from '../../engine/run.ts';
+import { type Wording, wordings } from '../../messages/wordings.ts';
+import { listExternalHandlers } from '../../scenario/external-handlers.ts';
+import { scenarioLine } from '../../stored/snapshot/snapshot.ts';
+import { storedWords } from '../../stored/words/en.ts';
+import type { CaseStatus } from '../../suite/case-status.ts';
+import type { SuiteCase } from '../../suite/cases.ts';
+import type { ExecutedCase } from '../../suite/execute-case.ts';
+import type { SnapshotResult } from '../../suite/snapshot.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import { hintText } from '../errors/failures.ts';
+import { type LinkedFinding, linkedFindings } from '../findings/causes.ts';
+import { comparisonNotes } from '../findings/external-handler.ts';
+import { describeFailureHints, describeRunWarning, listRunWarnings } from '../findings/run-warnings.ts';
+import { snapshotDiff } from '../snapshot-diff/snapshot-diff.ts';
+import type { SearchResult } from './search-result.ts';
 
 /** The result of one case, or of a file that could not be loaded. */
 export interface CaseResult {

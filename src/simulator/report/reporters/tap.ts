@@ -1,6 +1,6 @@
-import { toEscapedJson } from '../../../common/text/escaped-json.js';
-import type { Wording } from '../../messages/wordings.js';
-import { isAdvisory, listObsoleteNotes, type SuiteReporter } from './reporter.js';
+import { toEscapedJson } from '../../../common/text/escaped-json.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import { isAdvisory, listObsoleteNotes, type SuiteReporter } from './reporter.ts';
 
 /** TAP version 14 (https://testanything.org/tap-version-14-specification.html), with findings in YAML blocks. */
 export function tapReporter({ suite }: Wording): SuiteReporter {

@@ -1,11 +1,11 @@
 // Lists what a branch overrides, so that the reader sees why the same steps end differently. `NewListings` shows its code.
 
-import { limits } from '../../../common/base/limits.js';
-import { splitStatements } from '../../../servers/postgres/sql/split.js';
-import { findByName } from '../../scenario/link/symbol-table.js';
-import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
-import type { ActorSpec, ConfigValues, ProcessSpec, SchemaSource } from '../../scenario/setup.js';
-import { type Formatter, indent } from '../formatter.js';
+import { limits } from '../../../common/base/limits.ts';
+import { splitStatements } from '../../../servers/postgres/sql/split.ts';
+import { findByName } from '../../scenario/link/symbol-table.ts';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.ts';
+import type { ActorSpec, ConfigValues, ProcessSpec, SchemaSource } from '../../scenario/setup.ts';
+import { type Formatter, indent } from '../formatter.ts';
 
 const en = {
   changes: (subject: string) => `This branch changes ${subject}:`,

@@ -1,9 +1,9 @@
-import { renderTextTable } from '../../../common/text/table.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import type { Run } from '../../engine/run.js';
-import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
-import type { Formatter } from '../formatter.js';
-import { finalStateDifferences } from './final-states.js';
+import { renderTextTable } from '../../../common/text/table.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import type { Run } from '../../engine/run.ts';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.ts';
+import type { Formatter } from '../formatter.ts';
+import { finalStateDifferences } from './final-states.ts';
 
 /** Table cells do not wrap at this space. */
 const noBreakSpace = '\u00a0';

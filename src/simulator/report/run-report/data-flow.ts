@@ -1,12 +1,12 @@
-import { packItems } from '../../../common/text/layout.js';
-import { processVariant } from '../../engine/participants/variant.js';
-import { programOf } from '../../programs/registry.js';
-import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
-import { summarizeSql } from '../../scenario/sql-summary.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { Formatter } from '../formatter.js';
-import { listParticipants } from './tables.js';
+import { packItems } from '../../../common/text/layout.ts';
+import { processVariant } from '../../engine/participants/variant.ts';
+import { programOf } from '../../programs/registry.ts';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.ts';
+import { summarizeSql } from '../../scenario/sql-summary.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { Formatter } from '../formatter.ts';
+import { listParticipants } from './tables.ts';
 
 /** A directed graph: maps each node to the nodes it sends data to. A node is `actor X`, `database X` or `topic X`. */
 type Flows = Map<string, Set<string>>;

@@ -1,10 +1,10 @@
-import { limits } from '../../../common/base/limits.js';
-import { quoteBlank } from '../../../common/text/visible.js';
-import type { Run } from '../../engine/run.js';
-import { deadLetteredRecords } from '../../trace/dead-lettered-records.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { Formatter } from '../formatter.js';
+import { limits } from '../../../common/base/limits.ts';
+import { quoteBlank } from '../../../common/text/visible.ts';
+import type { Run } from '../../engine/run.ts';
+import { deadLetteredRecords } from '../../trace/dead-lettered-records.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { Formatter } from '../formatter.ts';
 
 /** Returns a sentence for each record in a dead-letter topic. */
 export function deadLetterTexts(world: WorldState, format: Formatter): string[] {

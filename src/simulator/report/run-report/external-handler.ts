@@ -1,16 +1,16 @@
-import { wrapDiffLine } from '../../../common/text/layout.js';
-import type { Run } from '../../engine/run.js';
-import { listExternalHandlers } from '../../scenario/external-handlers.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { isOptionalOperation } from '../../trace/external-handler.js';
-import { eventsOf } from '../../trace/steps.js';
+import { wrapDiffLine } from '../../../common/text/layout.ts';
+import type { Run } from '../../engine/run.ts';
+import { listExternalHandlers } from '../../scenario/external-handlers.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { isOptionalOperation } from '../../trace/external-handler.ts';
+import { eventsOf } from '../../trace/steps.ts';
 import {
   comparisonNotes,
   describeHandlerBugs,
   externalHandlerProcesses,
   logLines,
-} from '../findings/external-handler.js';
-import { type Formatter, indent } from '../formatter.js';
+} from '../findings/external-handler.ts';
+import { type Formatter, indent } from '../formatter.ts';
 
 /** One sentence for each command, with the processes that run it. */
 export function commandNotes(scenario: Scenario, { wording }: Formatter): string[] {

@@ -1,14 +1,14 @@
-import type { Run } from '../../engine/run.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { RecordConcluded } from '../../trace/event.js';
-import { eventsOf } from '../../trace/steps.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { Formatter } from '../formatter.js';
-import { runsInlineProgram } from '../narration/inline-program.js';
-import { findUnusedTopics } from '../narration/unused-topics.js';
-import { listDifferingRows } from './row-facts.js';
-import { uncommittedNote } from './store-counts.js';
-import { findUsedDatabases, namedTables } from './tables.js';
+import type { Run } from '../../engine/run.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { RecordConcluded } from '../../trace/event.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { Formatter } from '../formatter.ts';
+import { runsInlineProgram } from '../narration/inline-program.ts';
+import { findUnusedTopics } from '../narration/unused-topics.ts';
+import { listDifferingRows } from './row-facts.ts';
+import { uncommittedNote } from './store-counts.ts';
+import { findUsedDatabases, namedTables } from './tables.ts';
 
 const maxFacts = 4;
 const maxValueLength = 16;

@@ -1,17 +1,17 @@
-import { limits } from '../../../common/base/limits.js';
-import { headers } from '../../stored/state-rows.js';
-import type { ReplicasChanged } from '../../trace/log-event.js';
+import { limits } from '../../../common/base/limits.ts';
+import { headers } from '../../stored/state-rows.ts';
+import type { ReplicasChanged } from '../../trace/log-event.ts';
 import {
   offsetOfEntry,
   type PartitionState,
   type StoredMarker,
   type StoredRecord,
-} from '../../trace/partition-state.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { Formatter } from '../formatter.js';
-import { logName } from '../narration/places.js';
-import { drawTable, omittedNote, type ShownRow } from './store-grid.js';
-import type { ViolationSubjects } from './violation-subjects.js';
+} from '../../trace/partition-state.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { Formatter } from '../formatter.ts';
+import { logName } from '../narration/places.ts';
+import { drawTable, omittedNote, type ShownRow } from './store-grid.ts';
+import type { ViolationSubjects } from './violation-subjects.ts';
 
 /** Whether a record count alone would hide important details, such as transactions, compaction or lagging replicas. */
 export function needsTable({ markers, records, compacted, replicas, end }: PartitionState): boolean {

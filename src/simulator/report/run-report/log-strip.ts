@@ -4,24 +4,24 @@
  *     Kafka log  [0: order-1] +[1: order-2]
  *                              ▲ committed offset 1
  */
-import { limits } from '../../../common/base/limits.js';
-import { widthOf } from '../../../common/text/layout.js';
-import { shorten } from '../../../common/text/shorten.js';
-import { escapeControlChars, quoteBlank } from '../../../common/text/visible.js';
-import type { TraceEvent } from '../../trace/event.js';
+import { limits } from '../../../common/base/limits.ts';
+import { widthOf } from '../../../common/text/layout.ts';
+import { shorten } from '../../../common/text/shorten.ts';
+import { escapeControlChars, quoteBlank } from '../../../common/text/visible.ts';
+import type { TraceEvent } from '../../trace/event.ts';
 import {
   offsetOfEntry,
   type PartitionState,
   type StoredMarker,
   type StoredRecord,
-} from '../../trace/partition-state.js';
-import { changedPartitions } from '../../trace/step-facts.js';
-import { eventsOf } from '../../trace/steps.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { type Formatter, indent } from '../formatter.js';
-import { isPartitioned } from '../narration/places.js';
-import { omittedNote } from './store-grid.js';
+} from '../../trace/partition-state.ts';
+import { changedPartitions } from '../../trace/step-facts.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { type Formatter, indent } from '../formatter.ts';
+import { isPartitioned } from '../narration/places.ts';
+import { omittedNote } from './store-grid.ts';
 
 interface Cell {
   /** The last offset that the cell covers. */

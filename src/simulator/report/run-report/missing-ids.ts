@@ -1,6 +1,6 @@
-import type { Run } from '../../engine/run.js';
-import { findMissingIds, listTopicContents } from '../../invariants/missing-ids.js';
-import type { Formatter } from '../formatter.js';
+import type { Run } from '../../engine/run.ts';
+import { findMissingIds, listTopicContents } from '../../invariants/missing-ids.ts';
+import type { Formatter } from '../formatter.ts';
 
 /**
  * Names the topics without event ids. The warning at load time cannot see records whose values come

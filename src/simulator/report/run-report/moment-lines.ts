@@ -1,19 +1,19 @@
-import { limits } from '../../../common/base/limits.js';
-import { recordName } from '../../../common/model/record.js';
-import { packItems, wrap, wrapDiffLine } from '../../../common/text/layout.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import type { OperationDone, TraceEvent } from '../../trace/event.js';
-import { runsExternalHandler } from '../../trace/external-handler.js';
-import { countOutcomes, createUnitLookup, type UnitLookup, unitsToShow } from '../../trace/step-facts.js';
-import { eventsOf } from '../../trace/steps.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { type Formatter, indent } from '../formatter.js';
-import { runsInlineProgram } from '../narration/inline-program.js';
-import type { Line, Moment, Request } from '../narration/moment.js';
-import type { NarratedStep } from '../narration/narrator.js';
-import { operationBrief } from '../narration/operation.js';
-import { sqlText, statementName } from '../narration/sql.js';
-import { findRepeatedAttempts, type RepeatedAttempts } from './repeated-attempts.js';
+import { limits } from '../../../common/base/limits.ts';
+import { recordName } from '../../../common/model/record.ts';
+import { packItems, wrap, wrapDiffLine } from '../../../common/text/layout.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import type { OperationDone, TraceEvent } from '../../trace/event.ts';
+import { runsExternalHandler } from '../../trace/external-handler.ts';
+import { countOutcomes, createUnitLookup, type UnitLookup, unitsToShow } from '../../trace/step-facts.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { type Formatter, indent } from '../formatter.ts';
+import { runsInlineProgram } from '../narration/inline-program.ts';
+import type { Line, Moment, Request } from '../narration/moment.ts';
+import type { NarratedStep } from '../narration/narrator.ts';
+import { operationBrief } from '../narration/operation.ts';
+import { sqlText, statementName } from '../narration/sql.ts';
+import { findRepeatedAttempts, type RepeatedAttempts } from './repeated-attempts.ts';
 
 const shownCounts = limits.report;
 

@@ -1,8 +1,8 @@
-import { type CodeTrace, findCodePosition } from '../../engine/listings/trace-code.js';
-import { isEmptyPoll } from '../../trace/step-facts.js';
-import { eventsOf, type StepEvents } from '../../trace/steps.js';
-import type { Formatter } from '../formatter.js';
-import { groupListings, listingLines } from '../listing/code-lines.js';
+import { type CodeTrace, findCodePosition } from '../../engine/listings/trace-code.ts';
+import { isEmptyPoll } from '../../trace/step-facts.ts';
+import { eventsOf, type StepEvents } from '../../trace/steps.ts';
+import type { Formatter } from '../formatter.ts';
+import { groupListings, listingLines } from '../listing/code-lines.ts';
 
 /** Prints each listing once in a report, before the first step that follows it. */
 export class NewListings {

@@ -1,14 +1,14 @@
 /** Renders finished runs by feeding their traces to the same code that prints a live run. */
-import type { Language } from '../../../common/model/text.js';
-import type { TraceEvent } from '../../trace/event.js';
-import type { OpenTransaction } from '../../trace/session-history.js';
-import { eventsOf } from '../../trace/steps.js';
-import { WorldState } from '../../trace/world-state.js';
-import { block, Formatter, type TextOptions } from '../formatter.js';
-import { buildLookahead, type Lookahead } from '../narration/violation.js';
-import type { Report } from '../report.js';
-import { RunReport } from './run-report.js';
-import { allStoreLines } from './stores.js';
+import type { Language } from '../../../common/model/text.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { OpenTransaction } from '../../trace/session-history.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import { WorldState } from '../../trace/world-state.ts';
+import { block, Formatter, type TextOptions } from '../formatter.ts';
+import { buildLookahead, type Lookahead } from '../narration/violation.ts';
+import type { Report } from '../report.ts';
+import { RunReport } from './run-report.ts';
+import { allStoreLines } from './stores.ts';
 
 export function renderText({ scenario, runs, options }: Report, textOptions: TextOptions): string {
   const report = new RunReport(scenario, options, textOptions);

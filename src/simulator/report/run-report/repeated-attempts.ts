@@ -1,9 +1,9 @@
 // Finds the attempts at a record that fail exactly as an earlier one in the same step did.
 
-import { isApplied } from '../../../common/model/names.js';
-import type { OperationDone, RecordConcluded, TraceEvent } from '../../trace/event.js';
-import type { UnitLookup } from '../../trace/step-facts.js';
-import { eventsOf } from '../../trace/steps.js';
+import { isApplied } from '../../../common/model/names.ts';
+import type { OperationDone, RecordConcluded, TraceEvent } from '../../trace/event.ts';
+import type { UnitLookup } from '../../trace/step-facts.ts';
+import { eventsOf } from '../../trace/steps.ts';
 
 /** The units of work that repeat the failed unit `original`. */
 export interface RepeatedAttempts {

@@ -1,9 +1,9 @@
-import { packItems } from '../../../common/text/layout.js';
-import type { StepEvents } from '../../trace/steps.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { type Formatter, indent } from '../formatter.js';
-import { type Routine, summarizeRoutineStep } from '../narration/routines.js';
-import type { Lookahead } from '../narration/violation.js';
+import { packItems } from '../../../common/text/layout.ts';
+import type { StepEvents } from '../../trace/steps.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { type Formatter, indent } from '../formatter.ts';
+import { type Routine, summarizeRoutineStep } from '../narration/routines.ts';
+import type { Lookahead } from '../narration/violation.ts';
 
 /** Collects the steps of a routine, and renders them under one heading. */
 export class RoutineLines {

@@ -1,10 +1,10 @@
 // Tells final states apart whose tables have the same sizes, but different rows.
 
-import type { Row } from '../../../common/model/sql.js';
-import { excerpt } from '../../../common/text/excerpt.js';
-import type { Run } from '../../engine/run.js';
-import type { Formatter } from '../formatter.js';
-import { namedTables } from './tables.js';
+import type { Row } from '../../../common/model/sql.ts';
+import { excerpt } from '../../../common/text/excerpt.ts';
+import type { Run } from '../../engine/run.ts';
+import type { Formatter } from '../formatter.ts';
+import { namedTables } from './tables.ts';
 
 const maxRowLength = 32;
 

@@ -1,5 +1,5 @@
-import { overallVerdict, type Run } from '../../engine/run.js';
-import type { Wording } from '../../messages/wordings.js';
+import { overallVerdict, type Run } from '../../engine/run.ts';
+import type { Wording } from '../../messages/wordings.ts';
 
 /**
  * Returns the final verdict for a scenario without external handlers. If an invariant was violated, even as expected,

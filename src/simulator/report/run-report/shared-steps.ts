@@ -1,4 +1,4 @@
-import type { StepBegan } from '../../trace/event.js';
+import type { StepBegan } from '../../trace/event.ts';
 
 /** Detects the leading steps that a branch shares with the previous branch, so that the report can fold them. */
 export class SharedSteps {

@@ -1,10 +1,10 @@
-import { inSyncBrokers } from '../../trace/log-event.js';
-import type { PartitionState } from '../../trace/partition-state.js';
-import { maxUncommittedRows, type OpenTransaction } from '../../trace/session-history.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { Formatter } from '../formatter.js';
-import { namedTables } from './tables.js';
+import { inSyncBrokers } from '../../trace/log-event.ts';
+import type { PartitionState } from '../../trace/partition-state.ts';
+import { maxUncommittedRows, type OpenTransaction } from '../../trace/session-history.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import type { Formatter } from '../formatter.ts';
+import { namedTables } from './tables.ts';
 
 /** The size of a table or a log, or a committed offset. */
 export interface StoreCount {

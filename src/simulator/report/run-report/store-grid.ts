@@ -1,7 +1,7 @@
-import type { GridRow } from '../../../common/text/table.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import type { StoreRow } from '../../stored/state-rows.js';
-import { type Formatter, indent } from '../formatter.js';
+import type { GridRow } from '../../../common/text/table.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import type { StoreRow } from '../../stored/state-rows.ts';
+import { type Formatter, indent } from '../formatter.ts';
 
 export interface ShownRow extends StoreRow {
   /** Whether the row or record violates an invariant in this step. */

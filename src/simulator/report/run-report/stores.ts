@@ -1,8 +1,8 @@
-import { limits } from '../../../common/base/limits.js';
-import { isoInstant } from '../../../common/base/time.js';
-import type { TableInfo } from '../../../common/model/sql.js';
-import { packItems } from '../../../common/text/layout.js';
-import { renderTextTable, tableFits } from '../../../common/text/table.js';
+import { limits } from '../../../common/base/limits.ts';
+import { isoInstant } from '../../../common/base/time.ts';
+import type { TableInfo } from '../../../common/model/sql.ts';
+import { packItems } from '../../../common/text/layout.ts';
+import { renderTextTable, tableFits } from '../../../common/text/table.ts';
 import {
   changedRow,
   groupRows,
@@ -12,23 +12,23 @@ import {
   replicaRows,
   type StoreRow,
   tableRows,
-} from '../../stored/state-rows.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { formerPartitionsOf, memberPartitions } from '../../trace/group-event.js';
-import type { OpenTransaction } from '../../trace/session-history.js';
-import { changedPartitions, changesTable, removedRows, unchangedGroups } from '../../trace/step-facts.js';
-import { eventsOf, type StepEvents } from '../../trace/steps.js';
-import { describeRebalance } from '../../trace/wait-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { type Formatter, indent } from '../formatter.js';
-import { groupMoment } from '../narration/group-events.js';
-import type { NarratedStep } from '../narration/narrator.js';
-import { logLines, needsTable } from './log-lines.js';
-import { changedLogLines } from './log-strip.js';
-import { kafkaCounts, type StoreCount } from './store-counts.js';
-import { drawTable, gridRows, omittedNote, type ShownRow } from './store-grid.js';
-import { type NamedTable, namedTables } from './tables.js';
-import { ViolationSubjects } from './violation-subjects.js';
+} from '../../stored/state-rows.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { formerPartitionsOf, memberPartitions } from '../../trace/group-event.ts';
+import type { OpenTransaction } from '../../trace/session-history.ts';
+import { changedPartitions, changesTable, removedRows, unchangedGroups } from '../../trace/step-facts.ts';
+import { eventsOf, type StepEvents } from '../../trace/steps.ts';
+import { describeRebalance } from '../../trace/wait-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { type Formatter, indent } from '../formatter.ts';
+import { groupMoment } from '../narration/group-events.ts';
+import type { NarratedStep } from '../narration/narrator.ts';
+import { logLines, needsTable } from './log-lines.ts';
+import { changedLogLines } from './log-strip.ts';
+import { kafkaCounts, type StoreCount } from './store-counts.ts';
+import { drawTable, gridRows, omittedNote, type ShownRow } from './store-grid.ts';
+import { type NamedTable, namedTables } from './tables.ts';
+import { ViolationSubjects } from './violation-subjects.ts';
 
 const shownCounts = limits.report;
 const maxChangeLength = 24;

@@ -1,12 +1,12 @@
-import { nextInChapters, nextOnPath, type Suggestion, startOfPath } from '../../catalog/course-suggestions.js';
-import { currentCourse } from '../../catalog/current-course.js';
-import { runningVariants } from '../../engine/participants/running-variants.js';
-import type { Run } from '../../engine/run.js';
-import { programOf } from '../../programs/registry.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { Formatter } from '../formatter.js';
-import type { Report } from '../report.js';
-import { branchNumber, branchTitle } from './branches.js';
+import { nextInChapters, nextOnPath, type Suggestion, startOfPath } from '../../catalog/course-suggestions.ts';
+import { currentCourse } from '../../catalog/current-course.ts';
+import { runningVariants } from '../../engine/participants/running-variants.ts';
+import type { Run } from '../../engine/run.ts';
+import { programOf } from '../../programs/registry.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Formatter } from '../formatter.ts';
+import type { Report } from '../report.ts';
+import { branchNumber, branchTitle } from './branches.ts';
 
 /** The commands to suggest after a report. `shownRuns` holds the runs that it printed in full. */
 export function suggestionsFor(

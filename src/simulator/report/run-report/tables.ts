@@ -1,8 +1,8 @@
-import { tokenize } from '../../../servers/postgres/sql/lexer.js';
-import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
-import type { ProcessSpec } from '../../scenario/setup.js';
-import type { TableRows } from '../../trace/table-rows.js';
-import type { WorldState } from '../../trace/world-state.js';
+import { tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.ts';
+import type { ProcessSpec } from '../../scenario/setup.ts';
+import type { TableRows } from '../../trace/table-rows.ts';
+import type { WorldState } from '../../trace/world-state.ts';
 
 export interface NamedTable {
   readonly database: string;

@@ -1,10 +1,10 @@
-import { widthOf } from '../../../common/text/layout.js';
-import { withoutColors } from '../../../common/text/paint.js';
-import { courseLessons } from '../../catalog/course.js';
-import { currentCourse } from '../../catalog/current-course.js';
-import { type GlossaryTerm, glossaries, termsInSentence } from '../../messages/glossary.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { Formatter } from '../formatter.js';
+import { widthOf } from '../../../common/text/layout.ts';
+import { withoutColors } from '../../../common/text/paint.ts';
+import { courseLessons } from '../../catalog/course.ts';
+import { currentCourse } from '../../catalog/current-course.ts';
+import { type GlossaryTerm, glossaries, termsInSentence } from '../../messages/glossary.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Formatter } from '../formatter.ts';
 
 /** Terms that get no hint, because backend developers know them or the context explains them. */
 const everydayTerms = ['kafka', 'event', 'record', 'log', 'duplicate', 'transaction', 'commit', 'rollback'] as const;

@@ -1,6 +1,6 @@
-import type { PartitionRef } from '../../../common/model/place-text.js';
-import type { Row } from '../../../common/model/sql.js';
-import type { Violation } from '../narration/violation.js';
+import type { PartitionRef } from '../../../common/model/place-text.ts';
+import type { Row } from '../../../common/model/sql.ts';
+import type { Violation } from '../narration/violation.ts';
 
 /** The rows, records and external calls involved in a step's violations. */
 export class ViolationSubjects {

@@ -1,7 +1,7 @@
-import type { Run } from '../../engine/run.js';
-import type { RunWarning } from '../../engine/warnings/run-warning.js';
-import { describeRunWarning, listRunWarnings, warningKey } from '../findings/run-warnings.js';
-import type { Formatter } from '../formatter.js';
+import type { Run } from '../../engine/run.ts';
+import type { RunWarning } from '../../engine/warnings/run-warning.ts';
+import { describeRunWarning, listRunWarnings, warningKey } from '../findings/run-warnings.ts';
+import type { Formatter } from '../formatter.ts';
 
 const maxListed = 10;
 

@@ -1,6 +1,6 @@
 // Splits a snapshot into branches and steps. The stored side of a diff exists only as text.
 
-import { storedWords } from '../../stored/words/en.js';
+import { storedWords } from '../../stored/words/en.ts';
 
 export interface StepOutline {
   readonly number: number;

@@ -1,8 +1,8 @@
 // Finds the stored counterpart of each branch and step by its content, because numbers move.
 
-import { align, commonAffixLengths, type Pair } from '../../../common/base/align.js';
-import { limits } from '../../../common/base/limits.js';
-import { type BranchOutline, headingLine, type StepOutline } from './outline.js';
+import { align, commonAffixLengths, type Pair } from '../../../common/base/align.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { type BranchOutline, headingLine, type StepOutline } from './outline.ts';
 
 interface Comparable<T> {
   readonly item: T;

@@ -1,9 +1,9 @@
-import type { Pair } from '../../../common/base/align.js';
-import { limits } from '../../../common/base/limits.js';
-import type { Wording } from '../../messages/wordings.js';
-import { lineDifference } from '../../stored/problems/line-difference.js';
-import { type BranchOutline, headingLine, outlineSnapshot, type StepOutline } from './outline.js';
-import { pairBranches, pairSteps } from './pairing.js';
+import type { Pair } from '../../../common/base/align.ts';
+import { limits } from '../../../common/base/limits.ts';
+import type { Wording } from '../../messages/wordings.ts';
+import { lineDifference } from '../../stored/problems/line-difference.ts';
+import { type BranchOutline, headingLine, outlineSnapshot, type StepOutline } from './outline.ts';
+import { pairBranches, pairSteps } from './pairing.ts';
 
 interface Hunk {
   /** The branches that have this change. Empty outside of a branch. */

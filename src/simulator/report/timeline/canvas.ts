@@ -1,4 +1,4 @@
-import { arrow, type Mark, mark, type Point, type Shape, type Stroke } from './shapes.js';
+import { arrow, type Mark, mark, type Point, type Shape, type Stroke } from './shapes.ts';
 
 /** The horizontal space for one moment. Column 0 is the start, before any moment. */
 export interface Column {

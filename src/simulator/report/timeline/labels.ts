@@ -1,8 +1,8 @@
 // The page bundles these labels, so they are kept out of the large message tables in ../wording.
 
-import type { Language, LocalText } from '../../../common/model/text.js';
-import { clientId } from '../../picture/nodes.js';
-import type { PictureNode } from '../../picture/picture.js';
+import type { Language, LocalText } from '../../../common/model/text.ts';
+import { clientId } from '../../picture/nodes.ts';
+import type { PictureNode } from '../../picture/picture.ts';
 
 /** Symbol labels, in legend order. */
 export const symbolLabels = {

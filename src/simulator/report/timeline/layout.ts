@@ -1,15 +1,15 @@
 // The geometry of a timeline, for the page and for `--format svg`. Time runs to the right.
 
-import type { Language } from '../../../common/model/text.js';
-import { activeNodes, brokerId, databaseId, externalSystemId, findReplication } from '../../picture/nodes.js';
-import type { Message, Moment, Picture } from '../../picture/picture.js';
-import { findViolatingMoments } from '../../picture/violating-moments.js';
-import { Canvas, type Column, type Span } from './canvas.js';
-import { type LegendSymbol, laneTitle, symbolLabels } from './labels.js';
-import { drawChanges, laneKey } from './lifelines.js';
-import { fitText, textWidth } from './measure.js';
-import { drawMessage, LEG_WIDTH, messageKey } from './messages.js';
-import { label, line, type Tone } from './shapes.js';
+import type { Language } from '../../../common/model/text.ts';
+import { activeNodes, brokerId, databaseId, externalSystemId, findReplication } from '../../picture/nodes.ts';
+import type { Message, Moment, Picture } from '../../picture/picture.ts';
+import { findViolatingMoments } from '../../picture/violating-moments.ts';
+import { Canvas, type Column, type Span } from './canvas.ts';
+import { type LegendSymbol, laneTitle, symbolLabels } from './labels.ts';
+import { drawChanges, laneKey } from './lifelines.ts';
+import { fitText, textWidth } from './measure.ts';
+import { drawMessage, LEG_WIDTH, messageKey } from './messages.ts';
+import { label, line, type Tone } from './shapes.ts';
 
 /** The height of the step header row. */
 export const HEADER = 26;

@@ -1,6 +1,6 @@
-import { effectOnRequest, isCrash } from '../../../common/model/fault.js';
-import { isLocalCall } from '../../picture/nodes.js';
-import type { Message } from '../../picture/picture.js';
+import { effectOnRequest, isCrash } from '../../../common/model/fault.ts';
+import { isLocalCall } from '../../picture/nodes.ts';
+import type { Message } from '../../picture/picture.ts';
 
 /** The delivery status of an operation's request and reply in one moment. Each is null if nothing happens to it. */
 export interface Legs {

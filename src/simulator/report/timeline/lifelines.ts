@@ -1,6 +1,6 @@
-import type { PictureChange } from '../../picture/picture.js';
-import type { Canvas } from './canvas.js';
-import { LEG_WIDTH } from './messages.js';
+import type { PictureChange } from '../../picture/picture.ts';
+import type { Canvas } from './canvas.ts';
+import { LEG_WIDTH } from './messages.ts';
 
 /** Separates two state changes of one participant in the same column, such as a stop and a start. */
 const RESTART_SHIFT = 12;

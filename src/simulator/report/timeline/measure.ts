@@ -1,5 +1,5 @@
-import { toOneLine } from '../../../common/model/text.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
+import { toOneLine } from '../../../common/model/text.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
 
 /**
  * Estimates the text width in pixels at font size 12, erring on the wide side. Real font metrics differ between

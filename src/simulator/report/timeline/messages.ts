@@ -1,7 +1,7 @@
-import type { Message } from '../../picture/picture.js';
-import type { Canvas } from './canvas.js';
-import { classifyLegs, hasAnswered } from './legs.js';
-import { line, type Point } from './shapes.js';
+import type { Message } from '../../picture/picture.ts';
+import type { Canvas } from './canvas.ts';
+import { classifyLegs, hasAnswered } from './legs.ts';
+import { line, type Point } from './shapes.ts';
 
 /** The horizontal extent of a request or reply arrow. */
 export const LEG_WIDTH = 17;

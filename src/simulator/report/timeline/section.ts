@@ -1,6 +1,6 @@
-import { HEADER, type Layout } from './layout.js';
-import { fitText } from './measure.js';
-import { label, line, type Shape } from './shapes.js';
+import { HEADER, type Layout } from './layout.ts';
+import { fitText } from './measure.ts';
+import { label, line, type Shape } from './shapes.ts';
 
 const MIN_HEADING_WIDTH = 100;
 

@@ -1,6 +1,6 @@
 // The shapes of the timeline symbols. No two symbols differ by color alone.
 
-import type { LegendSymbol } from './labels.js';
+import type { LegendSymbol } from './labels.ts';
 
 /** The names of the page's color tokens. */
 export type Tone = 'ink' | 'soft' | 'line' | 'card' | 'done' | 'lost' | 'unknown' | 'changed';

@@ -1,17 +1,17 @@
 import { type Node, visit } from 'yaml';
-import { limits } from '../../../common/base/limits.js';
-import type { Span } from '../../../common/model/diagnostic.js';
-import { countAliasedCharacters } from '../../../common/yaml/anchors.js';
-import type { Entry } from '../../../common/yaml/collections.js';
-import { normalizeSource } from '../../../common/yaml/normalize-source.js';
-import { type IncludedFile, pairsOf, type Reader, valueNode } from '../../../common/yaml/reader.js';
-import type { Read, Rule } from '../../../common/yaml/rules.js';
-import { parseYaml } from '../../../common/yaml/syntax.js';
-import { definitionFields } from '../grammar/definitions.js';
-import { includedFileGrammar } from '../grammar/included-file.js';
-import type { ReadFile } from '../link/databases.js';
-import { childOf, textOf } from './nodes.js';
-import { mergeSetup, type SharedSetup } from './shared-setup.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { countAliasedCharacters } from '../../../common/yaml/anchors.ts';
+import type { Entry } from '../../../common/yaml/collections.ts';
+import { normalizeSource } from '../../../common/yaml/normalize-source.ts';
+import { type IncludedFile, pairsOf, type Reader, valueNode } from '../../../common/yaml/reader.ts';
+import type { Read, Rule } from '../../../common/yaml/rules.ts';
+import { parseYaml } from '../../../common/yaml/syntax.ts';
+import { definitionFields } from '../grammar/definitions.ts';
+import { includedFileGrammar } from '../grammar/included-file.ts';
+import type { ReadFile } from '../link/databases.ts';
+import { childOf, textOf } from './nodes.ts';
+import { mergeSetup, type SharedSetup } from './shared-setup.ts';
 
 export interface Definitions {
   readonly define: readonly Entry<Node[]>[];

@@ -1,9 +1,9 @@
-import { nameInstances } from '../../../common/model/instance-name.js';
-import type { Entry } from '../../../common/yaml/collections.js';
-import type { Reader } from '../../../common/yaml/reader.js';
-import { actorNamePattern } from '../grammar/names.js';
-import type { ParsedProcess } from '../grammar/process.js';
-import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
+import { nameInstances } from '../../../common/model/instance-name.ts';
+import type { Entry } from '../../../common/yaml/collections.ts';
+import type { Reader } from '../../../common/yaml/reader.ts';
+import { actorNamePattern } from '../grammar/names.ts';
+import type { ParsedProcess } from '../grammar/process.ts';
+import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.ts';
 
 /** Replaces each process that has `instances` with one entry per instance, in the setup and in the branches. */
 export function expandInstances(parsed: ParsedScenario, reader: Reader): ParsedScenario {

@@ -1,6 +1,6 @@
 import { isSeq, type Node, Pair } from 'yaml';
-import { isCrash } from '../../../common/model/fault.js';
-import { findSimilarNames } from '../../../common/yaml/nearest.js';
+import { isCrash } from '../../../common/model/fault.ts';
+import { findSimilarNames } from '../../../common/yaml/nearest.ts';
 import {
   type Located,
   type NodePair,
@@ -9,10 +9,10 @@ import {
   spanOf,
   truncateNames,
   valueNode,
-} from '../../../common/yaml/reader.js';
-import { tokenize } from '../../../servers/postgres/sql/lexer.js';
-import { longForm } from '../grammar/fault.js';
-import { childOf, newList, newMap, newScalar, textOf, withPair } from './nodes.js';
+} from '../../../common/yaml/reader.ts';
+import { tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import { longForm } from '../grammar/fault.ts';
+import { childOf, newList, newMap, newScalar, textOf, withPair } from './nodes.ts';
 
 /** One step of an expanded definition. */
 export interface ExpandedStep {

@@ -1,5 +1,5 @@
 import { isScalar, type Node, Pair, Scalar, YAMLMap, YAMLSeq } from 'yaml';
-import { type NodePair, pairsOf, sourceOf, valueNode } from '../../../common/yaml/reader.js';
+import { type NodePair, pairsOf, sourceOf, valueNode } from '../../../common/yaml/reader.ts';
 
 // Several steps share the nodes of a definition, so these functions never change a node. A new node takes the source
 // position of `origin`.

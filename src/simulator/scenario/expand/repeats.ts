@@ -1,12 +1,12 @@
 // Replaces a step with `times`, or one that produces a list, with several plain steps.
 
 import { isSeq, type Node, Pair } from 'yaml';
-import { limits } from '../../../common/base/limits.js';
-import { selectModifiers } from '../../../common/model/names.js';
-import { type NodePair, pairsOf, valueNode } from '../../../common/yaml/reader.js';
-import { unsignedInteger } from '../../../common/yaml/rules.js';
-import { childOf, newList, newMap, textOf } from './nodes.js';
-import type { ExpansionBudget } from './steps.js';
+import { limits } from '../../../common/base/limits.ts';
+import { selectModifiers } from '../../../common/model/names.ts';
+import { type NodePair, pairsOf, valueNode } from '../../../common/yaml/reader.ts';
+import { unsignedInteger } from '../../../common/yaml/rules.ts';
+import { childOf, newList, newMap, textOf } from './nodes.ts';
+import type { ExpansionBudget } from './steps.ts';
 
 /** Without these, a later repeat would not send what the first one does. */
 const actionModifiers = ['params', 'each', 'unless'];

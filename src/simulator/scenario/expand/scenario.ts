@@ -1,14 +1,14 @@
 import { isSeq, type Node } from 'yaml';
-import { limits } from '../../../common/base/limits.js';
-import type { Entry } from '../../../common/yaml/collections.js';
-import { type Located, pairsOf, type Reader, valueNode } from '../../../common/yaml/reader.js';
-import { type ParsedScenario, scenario as scenarioRule } from '../grammar/scenario.js';
-import { defaultVariantName } from '../variants.js';
-import type { Definitions } from './definitions.js';
-import { expandInstances } from './instances.js';
-import { childOf, mapValues, newMap, textOf } from './nodes.js';
-import { expandRepeats, isRepeated } from './repeats.js';
-import { ExpansionBudget, findActorUse, StepExpander } from './steps.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Entry } from '../../../common/yaml/collections.ts';
+import { type Located, pairsOf, type Reader, valueNode } from '../../../common/yaml/reader.ts';
+import { type ParsedScenario, scenario as scenarioRule } from '../grammar/scenario.ts';
+import { defaultVariantName } from '../variants.ts';
+import type { Definitions } from './definitions.ts';
+import { expandInstances } from './instances.ts';
+import { childOf, mapValues, newMap, textOf } from './nodes.ts';
+import { expandRepeats, isRepeated } from './repeats.ts';
+import { ExpansionBudget, findActorUse, StepExpander } from './steps.ts';
 
 interface ParsedVariant {
   readonly name: Located<string>;

@@ -1,8 +1,8 @@
 import { isMap, isScalar, isSeq, type Node, Pair } from 'yaml';
-import type { FileLine } from '../../../common/model/file-line.js';
-import { type NodePair, pairsOf, type Reader, spanOf } from '../../../common/yaml/reader.js';
-import { DATA_INVARIANTS } from '../../invariants/data/spec.js';
-import { childOf, newList, newMap, newScalar, textOf } from './nodes.js';
+import type { FileLine } from '../../../common/model/file-line.ts';
+import { type NodePair, pairsOf, type Reader, spanOf } from '../../../common/yaml/reader.ts';
+import { DATA_INVARIANTS } from '../../invariants/data/spec.ts';
+import { childOf, newList, newMap, newScalar, textOf } from './nodes.ts';
 
 export interface SharedSetup {
   /** The scenario's YAML with the included entries merged in. */

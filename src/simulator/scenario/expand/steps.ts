@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Node, Pair } from 'yaml';
-import { limits } from '../../../common/base/limits.js';
-import { BARE_STEPS, canStandAlone } from '../../../common/model/actor-step-traits.js';
+import { limits } from '../../../common/base/limits.ts';
+import { BARE_STEPS, canStandAlone } from '../../../common/model/actor-step-traits.ts';
 import {
   ACTOR_STEPS,
   LOCAL_CALLS,
@@ -8,9 +8,9 @@ import {
   STEP_MODIFIERS,
   selectModifiers,
   TRANSACTION_OPERATIONS,
-} from '../../../common/model/names.js';
-import { parseSessionName } from '../../../common/model/session-name.js';
-import { countAliasedCharacters } from '../../../common/yaml/anchors.js';
+} from '../../../common/model/names.ts';
+import { parseSessionName } from '../../../common/model/session-name.ts';
+import { countAliasedCharacters } from '../../../common/yaml/anchors.ts';
 import {
   isRestOfText,
   type Located,
@@ -19,13 +19,13 @@ import {
   type Reader,
   spanOf,
   valueNode,
-} from '../../../common/yaml/reader.js';
-import type { Read } from '../../../common/yaml/rules.js';
-import { oneWordStatements } from '../grammar/step.js';
-import { use as useRule } from '../grammar/use.js';
-import { summarizeSql } from '../sql-summary.js';
-import { applyModifiers, type ExpandedStep, reportUnknownStep } from './modifiers.js';
-import { childOf, newList, newMap, newScalar, textOf } from './nodes.js';
+} from '../../../common/yaml/reader.ts';
+import type { Read } from '../../../common/yaml/rules.ts';
+import { oneWordStatements } from '../grammar/step.ts';
+import { use as useRule } from '../grammar/use.ts';
+import { summarizeSql } from '../sql-summary.ts';
+import { applyModifiers, type ExpandedStep, reportUnknownStep } from './modifiers.ts';
+import { childOf, newList, newMap, newScalar, textOf } from './nodes.ts';
 
 /** Limits how much text expansion can add, because a few nested definitions can expand to billions of steps. */
 export class ExpansionBudget {

@@ -1,15 +1,15 @@
 // Writes down how a consumer behaves in a generated scenario, where the defaults would give something else.
 
 import { type Document, isMap, type Node, type YAMLMap } from 'yaml';
-import { limits } from '../../../common/base/limits.js';
-import { declaredName } from '../../../common/model/instance-name.js';
-import type { SettingNeed } from '../../../common/model/kafka-setting.js';
-import { parseExpanded } from '../../../common/yaml/rewrite.js';
-import { autoCommitsByDefault, choosesEachPoll, lacksCommit, outlastsOffsets } from '../consumer-defaults.js';
-import { findSetting } from '../link/config.js';
-import type { Scenario } from '../scenario.js';
-import type { ProcessSpec } from '../setup.js';
-import { asMap } from './step-node.js';
+import { limits } from '../../../common/base/limits.ts';
+import { declaredName } from '../../../common/model/instance-name.ts';
+import type { SettingNeed } from '../../../common/model/kafka-setting.ts';
+import { parseExpanded } from '../../../common/yaml/rewrite.ts';
+import { autoCommitsByDefault, choosesEachPoll, lacksCommit, outlastsOffsets } from '../consumer-defaults.ts';
+import { findSetting } from '../link/config.ts';
+import type { Scenario } from '../scenario.ts';
+import type { ProcessSpec } from '../setup.ts';
+import { asMap } from './step-node.ts';
 
 /** See `BaseScenario`. */
 interface Generation {

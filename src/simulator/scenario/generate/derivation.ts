@@ -1,4 +1,4 @@
-import type { ScheduledStep } from './schedule.js';
+import type { ScheduledStep } from './schedule.ts';
 
 /** Gives the instances of one consumer different partitions. */
 export interface PartitionSplit {

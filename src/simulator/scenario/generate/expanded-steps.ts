@@ -1,7 +1,7 @@
 import { isMap, type Node, stringify, YAMLSeq } from 'yaml';
-import { expectedViolationsFor } from '../expectation.js';
-import type { BranchSpec, Scenario } from '../scenario.js';
-import { branchInVariant } from '../variants.js';
+import { expectedViolationsFor } from '../expectation.ts';
+import type { BranchSpec, Scenario } from '../scenario.ts';
+import { branchInVariant } from '../variants.ts';
 
 /**
  * The steps of a branch as YAML that needs no definitions, variants or included files. Undefined if the steps in

@@ -1,10 +1,10 @@
 // Converts between `worker: {instances: 2}` and one YAML entry per instance, which the generator can edit separately.
 
 import { isMap, Pair, Scalar, type YAMLMap } from 'yaml';
-import { limits } from '../../../common/base/limits.js';
-import { nameInstances } from '../../../common/model/instance-name.js';
-import type { ProcessSpec } from '../setup.js';
-import { asMap } from './step-node.js';
+import { limits } from '../../../common/base/limits.ts';
+import { nameInstances } from '../../../common/model/instance-name.ts';
+import type { ProcessSpec } from '../setup.ts';
+import { asMap } from './step-node.ts';
 
 /** Splits the entries of a scenario's or a branch's `processes`. An instance's own entry takes precedence. */
 export function splitInstances(entries: YAMLMap, processes: readonly ProcessSpec[]): void {

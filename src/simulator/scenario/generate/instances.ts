@@ -1,7 +1,7 @@
-import { declaredName } from '../../../common/model/instance-name.js';
-import { programOf } from '../../programs/registry.js';
-import { type Scenario, withBranchCode } from '../scenario.js';
-import type { ProcessSpec } from '../setup.js';
+import { declaredName } from '../../../common/model/instance-name.ts';
+import { programOf } from '../../programs/registry.ts';
+import { type Scenario, withBranchCode } from '../scenario.ts';
+import type { ProcessSpec } from '../setup.ts';
 
 export interface InstanceCounts {
   /** The minimum number of processes that do the same work. Extra instances are added to reach it. */

@@ -1,6 +1,6 @@
 // Turns a setup into one in which the instances of a consumer get different records.
 import type { Document, Node, YAMLMap } from 'yaml';
-import { asMap } from './step-node.js';
+import { asMap } from './step-node.ts';
 
 /** Gives these topics, or else all, this many partitions, and spreads their records over them. */
 export function spreadRecords(

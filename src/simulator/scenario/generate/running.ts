@@ -1,6 +1,6 @@
 import type { Node, YAMLMap } from 'yaml';
-import type { Scenario } from '../scenario.js';
-import { asMap } from './step-node.js';
+import type { Scenario } from '../scenario.ts';
+import { asMap } from './step-node.ts';
 
 /**
  * New steps must not change which processes run from the beginning, so this writes it down. In a search, all of them

@@ -1,34 +1,34 @@
 import { Document, isMap, isScalar, isSeq, type Node, type Pair, Scalar, visit, YAMLMap, YAMLSeq } from 'yaml';
-import { assertDefined } from '../../../common/base/assert.js';
-import { formatDuration } from '../../../common/base/time.js';
-import { declaredName, listDeclared } from '../../../common/model/instance-name.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { normalizeSource } from '../../../common/yaml/normalize-source.js';
-import { keepNumberText } from '../../../common/yaml/number-text.js';
-import { parseYaml } from '../../../common/yaml/syntax.js';
-import { tokenize } from '../../../servers/postgres/sql/lexer.js';
-import { withSeededFunctions } from '../../../servers/postgres/sql/unrepeatable.js';
-import { programOf } from '../../programs/registry.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import { formatDuration } from '../../../common/base/time.ts';
+import { declaredName, listDeclared } from '../../../common/model/instance-name.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { normalizeSource } from '../../../common/yaml/normalize-source.ts';
+import { keepNumberText } from '../../../common/yaml/number-text.ts';
+import { parseYaml } from '../../../common/yaml/syntax.ts';
+import { tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import { withSeededFunctions } from '../../../servers/postgres/sql/unrepeatable.ts';
+import { programOf } from '../../programs/registry.ts';
 import {
   type ResolvedVariant,
   resolveVariant,
   retainedOptions,
   switchVariant,
-} from '../../programs/resolve-variant.js';
-import { topicsOf } from '../../trace/world-event.js';
-import { invalidStatementCodes, listDeclaredErrors } from '../declared-errors.js';
-import { invariantNameOf } from '../expand/shared-setup.js';
-import { type Scenario, withBranchCode } from '../scenario.js';
-import type { ProcessSpec, SchemaFile } from '../setup.js';
-import { writeConsumerSettings } from './consumer-settings.js';
-import type { Derivation, PartitionSplit } from './derivation.js';
-import { expandedSteps } from './expanded-steps.js';
-import { joinInstances, overrideKeys, splitInstances } from './instance-entries.js';
-import { type InstanceCounts, nameExtraInstances } from './instances.js';
-import { assignPartitions, spreadRecords } from './partitioning.js';
-import { writeRunning } from './running.js';
-import type { Schedule } from './schedule.js';
-import { asMap, requestLiteralTag, stepNode } from './step-node.js';
+} from '../../programs/resolve-variant.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import { invalidStatementCodes, listDeclaredErrors } from '../declared-errors.ts';
+import { invariantNameOf } from '../expand/shared-setup.ts';
+import { type Scenario, withBranchCode } from '../scenario.ts';
+import type { ProcessSpec, SchemaFile } from '../setup.ts';
+import { writeConsumerSettings } from './consumer-settings.ts';
+import type { Derivation, PartitionSplit } from './derivation.ts';
+import { expandedSteps } from './expanded-steps.ts';
+import { joinInstances, overrideKeys, splitInstances } from './instance-entries.ts';
+import { type InstanceCounts, nameExtraInstances } from './instances.ts';
+import { assignPartitions, spreadRecords } from './partitioning.ts';
+import { writeRunning } from './running.ts';
+import type { Schedule } from './schedule.ts';
+import { asMap, requestLiteralTag, stepNode } from './step-node.ts';
 
 /** A scenario's setup, with the changes to make before it is explored or run interactively. */
 export interface BaseScenario extends InstanceCounts {

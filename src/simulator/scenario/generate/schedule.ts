@@ -1,7 +1,7 @@
-import type { Fault } from '../../../common/model/fault.js';
-import type { Outcome } from '../../../common/model/names.js';
-import type { OperationSite } from '../../../common/model/operation-site.js';
-import type { Request } from '../../programs/ports.js';
+import type { Fault } from '../../../common/model/fault.ts';
+import type { Outcome } from '../../../common/model/names.ts';
+import type { OperationSite } from '../../../common/model/operation-site.ts';
+import type { Request } from '../../programs/ports.ts';
 
 /** The nth time that a step sends `operation`, counting from 1. */
 export interface OperationOccurrence extends OperationSite {

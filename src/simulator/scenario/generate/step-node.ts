@@ -1,10 +1,10 @@
 import { type Document, isMap, type Node, type ScalarTag, YAMLMap } from 'yaml';
-import { assert, assertDefined } from '../../../common/base/assert.js';
-import { type Arrival, outlastsRetries } from '../../../common/model/fault.js';
-import { selectModifiers } from '../../../common/model/names.js';
-import { parseYaml } from '../../../common/yaml/syntax.js';
-import type { Request } from '../../programs/ports.js';
-import type { OperationOccurrence, ScheduledFault, ScheduledStep } from './schedule.js';
+import { assert, assertDefined } from '../../../common/base/assert.ts';
+import { type Arrival, outlastsRetries } from '../../../common/model/fault.ts';
+import { selectModifiers } from '../../../common/model/names.ts';
+import { parseYaml } from '../../../common/yaml/syntax.ts';
+import type { Request } from '../../programs/ports.ts';
+import type { OperationOccurrence, ScheduledFault, ScheduledStep } from './schedule.ts';
 
 /** The modifiers that hold only if the steps run in the author's order. */
 const orderDependentKeys = ['expect', 'fault', 'first-partition', 'say', 'ask', 'label'];

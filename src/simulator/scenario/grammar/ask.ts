@@ -1,5 +1,5 @@
-import { limits } from '../../../common/base/limits.js';
-import type { Quiz } from '../../../common/model/text.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Quiz } from '../../../common/model/text.ts';
 import {
   list,
   localText,
@@ -8,9 +8,9 @@ import {
   required,
   toLocalText,
   withSpan,
-} from '../../../common/yaml/collections.js';
-import { pairsOf } from '../../../common/yaml/reader.js';
-import { described, integer, type Rule } from '../../../common/yaml/rules.js';
+} from '../../../common/yaml/collections.ts';
+import { pairsOf } from '../../../common/yaml/reader.ts';
+import { described, integer, type Rule } from '../../../common/yaml/rules.ts';
 
 export interface ParsedAsk {
   readonly question: ReadText;

@@ -1,9 +1,9 @@
 import { isMap, isScalar, type Node } from 'yaml';
-import type { Span } from '../../../common/model/diagnostic.js';
-import { type Entry, entries } from '../../../common/yaml/collections.js';
-import { pairsOf, spanOf, valueNode } from '../../../common/yaml/reader.js';
-import type { Rule } from '../../../common/yaml/rules.js';
-import { topicName } from './names.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { type Entry, entries } from '../../../common/yaml/collections.ts';
+import { pairsOf, spanOf, valueNode } from '../../../common/yaml/reader.ts';
+import type { Rule } from '../../../common/yaml/rules.ts';
+import { topicName } from './names.ts';
 
 /** A value for a group's only topic, or one for each topic. */
 export type ByTopic<T> = { readonly plain: T; readonly span: Span } | { readonly byTopic: readonly Entry<T>[] };

@@ -1,11 +1,11 @@
 import { isScalar } from 'yaml';
-import { limits } from '../../../common/base/limits.js';
-import { entries, list, mapping, oneOrMore, optional, withSpan } from '../../../common/yaml/collections.js';
-import { sourceOf } from '../../../common/yaml/reader.js';
-import { described, integer, type Read, type Rule, sqlValue, text, trueOrFalse } from '../../../common/yaml/rules.js';
-import type { InputValue } from '../challenge-inputs.js';
-import { name } from './names.js';
-import { isJsonLiteral } from './values.js';
+import { limits } from '../../../common/base/limits.ts';
+import { entries, list, mapping, oneOrMore, optional, withSpan } from '../../../common/yaml/collections.ts';
+import { sourceOf } from '../../../common/yaml/reader.ts';
+import { described, integer, type Read, type Rule, sqlValue, text, trueOrFalse } from '../../../common/yaml/rules.ts';
+import type { InputValue } from '../challenge-inputs.ts';
+import { name } from './names.ts';
+import { isJsonLiteral } from './values.ts';
 
 const { defaultRuns } = limits.inputs;
 

@@ -1,5 +1,5 @@
-import { limits } from '../../../common/base/limits.js';
-import { defaultFaults } from '../../../common/model/fault.js';
+import { limits } from '../../../common/base/limits.ts';
+import { defaultFaults } from '../../../common/model/fault.ts';
 import {
   entries,
   list,
@@ -9,7 +9,7 @@ import {
   optional,
   required,
   withSpan,
-} from '../../../common/yaml/collections.js';
+} from '../../../common/yaml/collections.ts';
 import {
   described,
   integer,
@@ -19,8 +19,8 @@ import {
   type Rule,
   text,
   trueOrFalse,
-} from '../../../common/yaml/rules.js';
-import { inputKeys } from './challenge-inputs.js';
+} from '../../../common/yaml/rules.ts';
+import { inputKeys } from './challenge-inputs.ts';
 
 const optionalKey = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
 const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));

@@ -1,7 +1,7 @@
 import { isScalar } from 'yaml';
-import { entries } from '../../../common/yaml/collections.js';
-import { type Located, sourceOf, spanOf } from '../../../common/yaml/reader.js';
-import { type Rule, textMatching } from '../../../common/yaml/rules.js';
+import { entries } from '../../../common/yaml/collections.ts';
+import { type Located, sourceOf, spanOf } from '../../../common/yaml/reader.ts';
+import { type Rule, textMatching } from '../../../common/yaml/rules.ts';
 
 /** A setting's value as text. `linkConfig` parses it, because its type depends on the setting. */
 const setting: Rule<Located<string>> = {

@@ -1,13 +1,13 @@
 import { isMap, isScalar, type Node } from 'yaml';
-import { INVARIANTS } from '../../../common/model/names.js';
-import { findOurWord } from '../../../common/model/vocabulary.js';
-import { entries, mapping, oneOrMore, optional, required } from '../../../common/yaml/collections.js';
-import { findClearlyIntended } from '../../../common/yaml/intended-word.js';
-import { findSimilarNames } from '../../../common/yaml/nearest.js';
-import { type NodePair, pairsOf, type Reader, sourceOf, spanOf } from '../../../common/yaml/reader.js';
-import { described, type Read, type Rule, text, textMatching, trueOrFalse } from '../../../common/yaml/rules.js';
-import { type ColumnPair, DATA_INVARIANTS } from '../../invariants/data/spec.js';
-import { topicName } from './names.js';
+import { INVARIANTS } from '../../../common/model/names.ts';
+import { findOurWord } from '../../../common/model/vocabulary.ts';
+import { entries, mapping, oneOrMore, optional, required } from '../../../common/yaml/collections.ts';
+import { findClearlyIntended } from '../../../common/yaml/intended-word.ts';
+import { findSimilarNames } from '../../../common/yaml/nearest.ts';
+import { type NodePair, pairsOf, type Reader, sourceOf, spanOf } from '../../../common/yaml/reader.ts';
+import { described, type Read, type Rule, text, textMatching, trueOrFalse } from '../../../common/yaml/rules.ts';
+import { type ColumnPair, DATA_INVARIANTS } from '../../invariants/data/spec.ts';
+import { topicName } from './names.ts';
 
 export const invariantName = textMatching(/^[a-z][a-z0-9-]{0,63}$/, 'invariant-name');
 

@@ -1,9 +1,9 @@
 import { isMap, isScalar, type Node } from 'yaml';
-import { entries, oneOrMore, optional } from '../../../common/yaml/collections.js';
-import { described, type JsonSchema, type Rule, text } from '../../../common/yaml/rules.js';
-import { stepType } from '../steps/registry.js';
-import { name } from './names.js';
-import { operationWords, step } from './step.js';
+import { entries, oneOrMore, optional } from '../../../common/yaml/collections.ts';
+import { described, type JsonSchema, type Rule, text } from '../../../common/yaml/rules.ts';
+import { stepType } from '../steps/registry.ts';
+import { name } from './names.ts';
+import { operationWords, step } from './step.ts';
 
 /** A step that may omit its actor. It stays a YAML node, and is read as a step wherever it is used. */
 export const definedStep: Rule<Node> = {

@@ -1,8 +1,8 @@
 import { isMap } from 'yaml';
-import { limits } from '../../../common/base/limits.js';
-import type { Span } from '../../../common/model/diagnostic.js';
-import { enumValueCode } from '../../../common/model/expected.js';
-import { OUTCOMES } from '../../../common/model/names.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { enumValueCode } from '../../../common/model/expected.ts';
+import { OUTCOMES } from '../../../common/model/names.ts';
 import {
   entries,
   list,
@@ -14,9 +14,9 @@ import {
   scalarOr,
   shorthand,
   withSpan,
-} from '../../../common/yaml/collections.js';
-import { expectedRow } from '../../../common/yaml/expected-row.js';
-import { spanOf } from '../../../common/yaml/reader.js';
+} from '../../../common/yaml/collections.ts';
+import { expectedRow } from '../../../common/yaml/expected-row.ts';
+import { spanOf } from '../../../common/yaml/reader.ts';
 import {
   described,
   integer,
@@ -26,9 +26,9 @@ import {
   sqlValue,
   text,
   textMatching,
-} from '../../../common/yaml/rules.js';
-import { byTopic } from './by-topic.js';
-import { brokerId, databaseName, name, numberOrNone, offset, partition, partitionKey, topicName } from './names.js';
+} from '../../../common/yaml/rules.ts';
+import { byTopic } from './by-topic.ts';
+import { brokerId, databaseName, name, numberOrNone, offset, partition, partitionKey, topicName } from './names.ts';
 
 const seedValue: Rule<{ readonly sql: string | null; readonly span: Span }> = {
   ...sqlValue,

@@ -1,8 +1,8 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
-import { assertDefined, unreachable } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
-import { parseDuration } from '../../../common/base/time.js';
-import type { ImpossibleFault, Span } from '../../../common/model/diagnostic.js';
+import { assertDefined, unreachable } from '../../../common/base/assert.ts';
+import { limits } from '../../../common/base/limits.ts';
+import { parseDuration } from '../../../common/base/time.ts';
+import type { ImpossibleFault, Span } from '../../../common/model/diagnostic.ts';
 import {
   type Arrival,
   DELAY_KINDS,
@@ -13,7 +13,7 @@ import {
   isCrash,
   isLoss,
   takesValue,
-} from '../../../common/model/fault.js';
+} from '../../../common/model/fault.ts';
 import {
   type CommandOperation,
   isCommandOperation,
@@ -21,11 +21,11 @@ import {
   type Operation,
   SLOT_OPERATIONS,
   TRANSACTION_OPERATIONS,
-} from '../../../common/model/names.js';
-import type { OperationSite } from '../../../common/model/operation-site.js';
-import { closesSession } from '../../../common/model/sql.js';
-import { type Field, mapping, optional } from '../../../common/yaml/collections.js';
-import { findSimilarNames } from '../../../common/yaml/nearest.js';
+} from '../../../common/model/names.ts';
+import type { OperationSite } from '../../../common/model/operation-site.ts';
+import { closesSession } from '../../../common/model/sql.ts';
+import { type Field, mapping, optional } from '../../../common/yaml/collections.ts';
+import { findSimilarNames } from '../../../common/yaml/nearest.ts';
 import {
   type Located,
   type NodePair,
@@ -34,13 +34,13 @@ import {
   sourceOf,
   spanOf,
   valueNode,
-} from '../../../common/yaml/reader.js';
-import { integer, type JsonSchema, oneOf, type Read, type Rule, text } from '../../../common/yaml/rules.js';
-import { injectableErrors } from '../../../servers/kafka/errors.js';
-import { allOperations } from '../../programs/operations.js';
-import type { PlannedFault } from '../scenario.js';
-import { type FaultTarget, suggestFault } from '../suggest/fault.js';
-import { codeLineRule } from './values.js';
+} from '../../../common/yaml/reader.ts';
+import { integer, type JsonSchema, oneOf, type Read, type Rule, text } from '../../../common/yaml/rules.ts';
+import { injectableErrors } from '../../../servers/kafka/errors.ts';
+import { allOperations } from '../../programs/operations.ts';
+import type { PlannedFault } from '../scenario.ts';
+import { type FaultTarget, suggestFault } from '../suggest/fault.ts';
+import { codeLineRule } from './values.ts';
 
 const plainKinds = FAULT_KINDS.filter((kind) => !takesValue(kind));
 

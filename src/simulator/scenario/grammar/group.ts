@@ -1,10 +1,10 @@
-import { RESET_POLICIES } from '../../../common/model/names.js';
-import { entries, list, mapping, optional, withSpan } from '../../../common/yaml/collections.js';
-import type { Located } from '../../../common/yaml/reader.js';
-import { described, type Read, type Rule, textMatching } from '../../../common/yaml/rules.js';
-import { firstCharacterOf } from '../first-character.js';
-import { byTopic } from './by-topic.js';
-import { offset, partitionKey, topicName } from './names.js';
+import { RESET_POLICIES } from '../../../common/model/names.ts';
+import { entries, list, mapping, optional, withSpan } from '../../../common/yaml/collections.ts';
+import type { Located } from '../../../common/yaml/reader.ts';
+import { described, type Read, type Rule, textMatching } from '../../../common/yaml/rules.ts';
+import { firstCharacterOf } from '../first-character.ts';
+import { byTopic } from './by-topic.ts';
+import { offset, partitionKey, topicName } from './names.ts';
 
 const reset = textMatching(new RegExp(`^(${RESET_POLICIES.join('|')}|by_duration:P[0-9DTHMS.]+)$`), 'reset-policy');
 

@@ -1,5 +1,5 @@
-import { mapping } from '../../../common/yaml/collections.js';
-import { scenario } from './scenario.js';
+import { mapping } from '../../../common/yaml/collections.ts';
+import { scenario } from './scenario.ts';
 
 const { databases, topics, events, groups, processes, actors, invariants, define, variants } = scenario.fields;
 

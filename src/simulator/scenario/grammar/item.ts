@@ -1,6 +1,6 @@
-import { mapping, optional, required, shorthand } from '../../../common/yaml/collections.js';
-import { described, text } from '../../../common/yaml/rules.js';
-import { template, value } from './values.js';
+import { mapping, optional, required, shorthand } from '../../../common/yaml/collections.ts';
+import { described, text } from '../../../common/yaml/rules.ts';
+import { template, value } from './values.ts';
 
 export const writesItem = described(
   'The item that this step writes, and its new value (~ if deleted). The write counts once it is committed.',

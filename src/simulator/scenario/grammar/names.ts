@@ -1,6 +1,6 @@
-import { limits } from '../../../common/base/limits.js';
-import { integer, textMatching } from '../../../common/yaml/rules.js';
-import { topicNamePattern } from '../../../servers/kafka/protocol/topic-name.js';
+import { limits } from '../../../common/base/limits.ts';
+import { integer, textMatching } from '../../../common/yaml/rules.ts';
+import { topicNamePattern } from '../../../servers/kafka/protocol/topic-name.ts';
 
 const largestOffset = Number.MAX_SAFE_INTEGER - 1;
 

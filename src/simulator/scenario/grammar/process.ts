@@ -1,7 +1,7 @@
 import { isMap, isScalar, type Node } from 'yaml';
-import { limits } from '../../../common/base/limits.js';
-import type { Span } from '../../../common/model/diagnostic.js';
-import { enumValueCode } from '../../../common/model/expected.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { enumValueCode } from '../../../common/model/expected.ts';
 import {
   type Entry,
   type Field,
@@ -10,8 +10,8 @@ import {
   oneOrMore,
   optional,
   required,
-} from '../../../common/yaml/collections.js';
-import { type Located, pairsOf, sourceOf } from '../../../common/yaml/reader.js';
+} from '../../../common/yaml/collections.ts';
+import { type Located, pairsOf, sourceOf } from '../../../common/yaml/reader.ts';
 import {
   described,
   duration,
@@ -22,12 +22,12 @@ import {
   type Rule,
   text,
   trueOrFalse,
-} from '../../../common/yaml/rules.js';
-import type { ProgramOption } from '../../programs/option.js';
-import type { PortName, Program } from '../../programs/program.js';
-import { programs } from '../../programs/registry.js';
-import { config } from './config.js';
-import { databaseName, name, partition, topicName } from './names.js';
+} from '../../../common/yaml/rules.ts';
+import type { ProgramOption } from '../../programs/option.ts';
+import type { PortName, Program } from '../../programs/program.ts';
+import { programs } from '../../programs/registry.ts';
+import { config } from './config.ts';
+import { databaseName, name, partition, topicName } from './names.ts';
 
 /** The keys that make a process or an actor a Kafka consumer. */
 export const consumerFields = {

@@ -1,7 +1,7 @@
-import { limits } from '../../../common/base/limits.js';
-import { entries, list, mapping, optional, shorthand } from '../../../common/yaml/collections.js';
-import { described, instant, integer, text } from '../../../common/yaml/rules.js';
-import { payload, value } from './values.js';
+import { limits } from '../../../common/base/limits.ts';
+import { entries, list, mapping, optional, shorthand } from '../../../common/yaml/collections.ts';
+import { described, instant, integer, text } from '../../../common/yaml/rules.ts';
+import { payload, value } from './values.ts';
 
 /** The fields of a record, in a step or in an event. */
 export const recordFields = {

@@ -1,11 +1,11 @@
 import { isMap } from 'yaml';
-import { limits } from '../../../common/base/limits.js';
-import { parseDuration } from '../../../common/base/time.js';
-import { eventIdPathPattern } from '../../../common/model/event-id.js';
-import { enumValueCode } from '../../../common/model/expected.js';
-import { INVARIANTS } from '../../../common/model/names.js';
-import { TABLE_ROLES } from '../../../common/model/sql.js';
-import { CONDITIONS } from '../../../common/model/survives.js';
+import { limits } from '../../../common/base/limits.ts';
+import { parseDuration } from '../../../common/base/time.ts';
+import { eventIdPathPattern } from '../../../common/model/event-id.ts';
+import { enumValueCode } from '../../../common/model/expected.ts';
+import { INVARIANTS } from '../../../common/model/names.ts';
+import { TABLE_ROLES } from '../../../common/model/sql.ts';
+import { CONDITIONS } from '../../../common/model/survives.ts';
 import {
   entries,
   list,
@@ -17,9 +17,9 @@ import {
   required,
   scalarOr,
   shorthand,
-} from '../../../common/yaml/collections.js';
-import { type Located, spanOf } from '../../../common/yaml/reader.js';
-import { withRenamedKey } from '../../../common/yaml/renamed-key.js';
+} from '../../../common/yaml/collections.ts';
+import { type Located, spanOf } from '../../../common/yaml/reader.ts';
+import { withRenamedKey } from '../../../common/yaml/renamed-key.ts';
 import {
   described,
   duration,
@@ -31,19 +31,19 @@ import {
   text,
   textMatching,
   trueOrFalse,
-} from '../../../common/yaml/rules.js';
-import { CHECK_TIMES } from '../../invariants/custom-invariant.js';
-import { challenge } from './challenge.js';
-import { config } from './config.js';
-import { invariantName, orDataInvariant } from './data-invariant.js';
-import { definitionFields } from './definitions.js';
-import { row, stateExpectation } from './expectation.js';
-import { group, groupStart } from './group.js';
-import { actorName, brokerId, databaseName, name, topicName, variableName } from './names.js';
-import { consumerFields, process } from './process.js';
-import { initialRecords, recordFields } from './record.js';
-import { schemaSource } from './schema-source.js';
-import { steps } from './step.js';
+} from '../../../common/yaml/rules.ts';
+import { CHECK_TIMES } from '../../invariants/custom-invariant.ts';
+import { challenge } from './challenge.ts';
+import { config } from './config.ts';
+import { invariantName, orDataInvariant } from './data-invariant.ts';
+import { definitionFields } from './definitions.ts';
+import { row, stateExpectation } from './expectation.ts';
+import { group, groupStart } from './group.ts';
+import { actorName, brokerId, databaseName, name, topicName, variableName } from './names.ts';
+import { consumerFields, process } from './process.ts';
+import { initialRecords, recordFields } from './record.ts';
+import { schemaSource } from './schema-source.ts';
+import { steps } from './step.ts';
 
 // The grammar checks only the shape of a scenario. `src/simulator/scenario/link` resolves the names afterwards.
 

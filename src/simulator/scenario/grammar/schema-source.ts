@@ -1,7 +1,7 @@
 import { isSeq } from 'yaml';
-import { list } from '../../../common/yaml/collections.js';
-import { type Located, spanFrom } from '../../../common/yaml/reader.js';
-import { type Rule, text } from '../../../common/yaml/rules.js';
+import { list } from '../../../common/yaml/collections.ts';
+import { type Located, spanFrom } from '../../../common/yaml/reader.ts';
+import { type Rule, text } from '../../../common/yaml/rules.ts';
 
 const paths = list(text);
 

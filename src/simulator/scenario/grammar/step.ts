@@ -1,7 +1,7 @@
 import { isMap, isScalar, type Node, Pair, Scalar, YAMLMap } from 'yaml';
-import { limits } from '../../../common/base/limits.js';
-import { BARE_STEPS } from '../../../common/model/actor-step-traits.js';
-import type { Span } from '../../../common/model/diagnostic.js';
+import { limits } from '../../../common/base/limits.ts';
+import { BARE_STEPS } from '../../../common/model/actor-step-traits.ts';
+import type { Span } from '../../../common/model/diagnostic.ts';
 import {
   ACTOR_STEPS,
   type ActorStep,
@@ -11,8 +11,8 @@ import {
   selectModifiers,
   WORLD_STEPS,
   type WorldStep,
-} from '../../../common/model/names.js';
-import { list, localText, mapping, optional, required, shorthand } from '../../../common/yaml/collections.js';
+} from '../../../common/model/names.ts';
+import { list, localText, mapping, optional, required, shorthand } from '../../../common/yaml/collections.ts';
 import {
   isRestOfText,
   type Located,
@@ -22,16 +22,16 @@ import {
   sourceOf,
   spanOf,
   valueNode,
-} from '../../../common/yaml/reader.js';
-import { described, integer, type JsonSchema, oneOf, type Read, type Rule, text } from '../../../common/yaml/rules.js';
-import { actorStepType, stepType, worldStepType } from '../steps/registry.js';
-import { ask } from './ask.js';
-import { stepExpectation } from './expectation.js';
-import { faultSchema } from './fault.js';
-import { readsItem, writesItem } from './item.js';
-import { partition, variableName } from './names.js';
-import { use } from './use.js';
-import { template, value } from './values.js';
+} from '../../../common/yaml/reader.ts';
+import { described, integer, type JsonSchema, oneOf, type Read, type Rule, text } from '../../../common/yaml/rules.ts';
+import { actorStepType, stepType, worldStepType } from '../steps/registry.ts';
+import { ask } from './ask.ts';
+import { stepExpectation } from './expectation.ts';
+import { faultSchema } from './fault.ts';
+import { readsItem, writesItem } from './item.ts';
+import { partition, variableName } from './names.ts';
+import { use } from './use.ts';
+import { template, value } from './values.ts';
 
 /** Keeps the YAML node. The linker reads it with `readFaults` once it knows the step's operations. */
 const rawFault: Rule<Node> = { expects: 'fault', schema: faultSchema, read: (node) => node };

@@ -1,6 +1,6 @@
-import { mapping, optional, required } from '../../../common/yaml/collections.js';
-import { described } from '../../../common/yaml/rules.js';
-import { name } from './names.js';
+import { mapping, optional, required } from '../../../common/yaml/collections.ts';
+import { described } from '../../../common/yaml/rules.ts';
+import { name } from './names.ts';
 
 /** A step that invokes a definition: `{do: handle, until: commit}`. */
 export const use = mapping({

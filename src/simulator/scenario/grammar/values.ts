@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Node, type Scalar } from 'yaml';
-import type { Span } from '../../../common/model/diagnostic.js';
-import type { FoundValue } from '../../../common/model/expected.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import type { FoundValue } from '../../../common/model/expected.ts';
 import {
   describeNode,
   isRestOfText,
@@ -9,9 +9,9 @@ import {
   sourceOf,
   spanOf,
   valueNode,
-} from '../../../common/yaml/reader.js';
-import { integer, type Rule, sqlValue, text } from '../../../common/yaml/rules.js';
-import { parseTemplate, type Template, type ValueTemplate } from '../../../common/yaml/template.js';
+} from '../../../common/yaml/reader.ts';
+import { integer, type Rule, sqlValue, text } from '../../../common/yaml/rules.ts';
+import { parseTemplate, type Template, type ValueTemplate } from '../../../common/yaml/template.ts';
 
 function readTemplate(source: string, span: Span, reader: Reader): Template | undefined {
   const parsed = parseTemplate(source);

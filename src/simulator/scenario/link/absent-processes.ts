@@ -1,6 +1,6 @@
-import type { ParsedScenario } from '../grammar/scenario.js';
-import type { BranchSpec } from '../scenario.js';
-import type { ProcessSpec } from '../setup.js';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import type { BranchSpec } from '../scenario.ts';
+import type { ProcessSpec } from '../setup.ts';
 
 /** Marks the processes that some branch first names with `start`, unless their key `running` says otherwise. */
 export function markAbsentProcesses(

@@ -1,13 +1,13 @@
-import { RESERVED_WORDS } from '../../../common/model/names.js';
-import type { Located } from '../../../common/yaml/reader.js';
-import { eachName } from '../../../common/yaml/template.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { ParsedProcess } from '../grammar/process.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import type { ActorSpec, ConfigValues, ConsumerSpec } from '../setup.js';
-import { readCode } from './code.js';
-import { allowsSessionTimeout, linkConfig } from './config.js';
-import type { SymbolTable } from './symbol-table.js';
+import { RESERVED_WORDS } from '../../../common/model/names.ts';
+import type { Located } from '../../../common/yaml/reader.ts';
+import { eachName } from '../../../common/yaml/template.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { ParsedProcess } from '../grammar/process.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import type { ActorSpec, ConfigValues, ConsumerSpec } from '../setup.ts';
+import { readCode } from './code.ts';
+import { allowsSessionTimeout, linkConfig } from './config.ts';
+import type { SymbolTable } from './symbol-table.ts';
 
 type ParsedActor = NonNullable<ParsedScenario['actors']>[number];
 

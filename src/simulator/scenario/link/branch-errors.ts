@@ -1,5 +1,5 @@
-import { type Diagnostic, isWarning, type Span } from '../../../common/model/diagnostic.js';
-import type { Reader } from '../../../common/yaml/reader.js';
+import { type Diagnostic, isWarning, type Span } from '../../../common/model/diagnostic.ts';
+import type { Reader } from '../../../common/yaml/reader.ts';
 
 /** Shared steps are linked once per branch. This finds their errors that arise in only some branches. */
 export class BranchErrors {

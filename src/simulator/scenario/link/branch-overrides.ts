@@ -1,14 +1,14 @@
 // Links a topic, a process or an actor again, with the keys that a branch overrides.
 
-import type { Entry } from '../../../common/yaml/collections.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { type ParsedProcess, ruleByProgram } from '../grammar/process.js';
-import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
-import type { ActorSpec, ProcessSpec, TopicSpec } from '../setup.js';
-import { linkActor } from './actors.js';
-import { linkProcess } from './processes.js';
-import { findByName, type SymbolTable } from './symbol-table.js';
-import { linkTopics } from './topics.js';
+import type { Entry } from '../../../common/yaml/collections.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import { type ParsedProcess, ruleByProgram } from '../grammar/process.ts';
+import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.ts';
+import type { ActorSpec, ProcessSpec, TopicSpec } from '../setup.ts';
+import { linkActor } from './actors.ts';
+import { linkProcess } from './processes.ts';
+import { findByName, type SymbolTable } from './symbol-table.ts';
+import { linkTopics } from './topics.ts';
 
 type ProcessOverride = NonNullable<ParsedBranch['processes']>[number];
 type KafkaSettings = Pick<ParsedProcess, 'consumer' | 'producer'>;

@@ -1,5 +1,5 @@
-import type { ByTopic } from '../grammar/by-topic.js';
-import type { SymbolTable } from './symbol-table.js';
+import type { ByTopic } from '../grammar/by-topic.ts';
+import type { SymbolTable } from './symbol-table.ts';
 
 /** The value for each topic of a group. Only a group with one topic may leave its name out; `example` shows a value. */
 export function splitByTopic<T extends readonly unknown[]>(

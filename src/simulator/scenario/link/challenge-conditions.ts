@@ -1,10 +1,10 @@
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { tokenize } from '../../../servers/postgres/sql/lexer.js';
-import { requestTexts } from '../../programs/request.js';
-import { type FixChallenge, numberPlaceholder, type OutageTarget } from '../challenge.js';
-import { type FirstInput, findFirstInput } from '../first-input.js';
-import type { ParsedChallenge } from '../grammar/challenge.js';
-import type { Scenario } from '../scenario.js';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import { tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import { requestTexts } from '../../programs/request.ts';
+import { type FixChallenge, numberPlaceholder, type OutageTarget } from '../challenge.ts';
+import { type FirstInput, findFirstInput } from '../first-input.ts';
+import type { ParsedChallenge } from '../grammar/challenge.ts';
+import type { Scenario } from '../scenario.ts';
 
 const problemTexts = {
   noInput: {

@@ -1,9 +1,9 @@
-import { limits } from '../../../common/base/limits.js';
-import type { Span } from '../../../common/model/diagnostic.js';
-import { declaredName } from '../../../common/model/instance-name.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { programOf } from '../../programs/registry.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { declaredName } from '../../../common/model/instance-name.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import { programOf } from '../../programs/registry.ts';
 import {
   type Comparison,
   fieldReference,
@@ -12,13 +12,13 @@ import {
   type InputKind,
   type InputParent,
   type InputTarget,
-} from '../challenge-inputs.js';
-import { firstCharacterOf } from '../first-character.js';
-import { findFirstInput } from '../first-input.js';
-import type { ParsedChallenge } from '../grammar/challenge.js';
-import type { ParsedComparison, ParsedInputKind } from '../grammar/challenge-inputs.js';
-import type { Scenario } from '../scenario.js';
-import type { SymbolTable } from './symbol-table.js';
+} from '../challenge-inputs.ts';
+import { firstCharacterOf } from '../first-character.ts';
+import { findFirstInput } from '../first-input.ts';
+import type { ParsedChallenge } from '../grammar/challenge.ts';
+import type { ParsedComparison, ParsedInputKind } from '../grammar/challenge-inputs.ts';
+import type { Scenario } from '../scenario.ts';
+import type { SymbolTable } from './symbol-table.ts';
 
 const problemTexts = {
   onlyForFix: {

@@ -1,19 +1,19 @@
-import type { Span } from '../../../common/model/diagnostic.js';
-import { defaultFaults } from '../../../common/model/fault.js';
-import { listDeclared } from '../../../common/model/instance-name.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { toLocalText } from '../../../common/yaml/collections.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { type BranchSearch, type Challenge, type ChallengePart, LOSS_KINDS, type LossMessage } from '../challenge.js';
-import { firstCharacterOf } from '../first-character.js';
-import type { ParsedChallenge } from '../grammar/challenge.js';
-import { listInvariants, type Scenario } from '../scenario.js';
-import { linkConditions } from './challenge-conditions.js';
-import { linkInputs } from './challenge-inputs.js';
-import { readCode } from './code.js';
-import { linkInterleaved } from './interleave.js';
-import { linkMoves, linkSchedule, linkTestSolutions } from './solution.js';
-import type { SymbolTable } from './symbol-table.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { defaultFaults } from '../../../common/model/fault.ts';
+import { listDeclared } from '../../../common/model/instance-name.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { toLocalText } from '../../../common/yaml/collections.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import { type BranchSearch, type Challenge, type ChallengePart, LOSS_KINDS, type LossMessage } from '../challenge.ts';
+import { firstCharacterOf } from '../first-character.ts';
+import type { ParsedChallenge } from '../grammar/challenge.ts';
+import { listInvariants, type Scenario } from '../scenario.ts';
+import { linkConditions } from './challenge-conditions.ts';
+import { linkInputs } from './challenge-inputs.ts';
+import { readCode } from './code.ts';
+import { linkInterleaved } from './interleave.ts';
+import { linkMoves, linkSchedule, linkTestSolutions } from './solution.ts';
+import type { SymbolTable } from './symbol-table.ts';
 
 /** Kept small because `test` tries every shorter list of moves. */
 const maxMoves = 3;

@@ -1,10 +1,10 @@
-import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.js';
-import type { OperationSite } from '../../../common/model/operation-site.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { lastLineOf, operationOf } from '../../programs/inline/code.js';
-import { listProcessInstructions } from '../../programs/inline/programs.js';
-import type { ProcessSpec } from '../setup.js';
+import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.ts';
+import type { OperationSite } from '../../../common/model/operation-site.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import { lastLineOf, operationOf } from '../../programs/inline/code.ts';
+import { listProcessInstructions } from '../../programs/inline/programs.ts';
+import type { ProcessSpec } from '../setup.ts';
 
 const texts = {
   noCode: {

@@ -1,14 +1,14 @@
 // Checks the code of a handler, an endpoint or a poller, and maps its lines to the scenario's.
 
-import type { Span } from '../../../common/model/diagnostic.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { type Code, CodeProblem, findUnknownLines, listInstructions, parseCode } from '../../programs/inline/code.js';
-import { codeTexts } from '../../programs/inline/code-texts.js';
-import type { CodeRole } from '../../programs/inline/commands.js';
-import type { ParsedProcess } from '../grammar/process.js';
-import type { ProcessSpec } from '../setup.js';
-import type { SymbolTable } from './symbol-table.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import { type Code, CodeProblem, findUnknownLines, listInstructions, parseCode } from '../../programs/inline/code.ts';
+import { codeTexts } from '../../programs/inline/code-texts.ts';
+import type { CodeRole } from '../../programs/inline/commands.ts';
+import type { ParsedProcess } from '../grammar/process.ts';
+import type { ProcessSpec } from '../setup.ts';
+import type { SymbolTable } from './symbol-table.ts';
 
 export type LinkedCode = Pick<ProcessSpec, 'sendsTo' | 'codeLines'>;
 

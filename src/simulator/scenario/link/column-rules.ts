@@ -1,6 +1,6 @@
-import { isName, skipModifiers } from '../../../servers/postgres/sql/defined-tables.js';
-import type { Token } from '../../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
+import { isName, skipModifiers } from '../../../servers/postgres/sql/defined-tables.ts';
+import type { Token } from '../../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.ts';
 
 export interface ColumnRules {
   isNotNull: boolean;

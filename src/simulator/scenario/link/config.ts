@@ -1,24 +1,24 @@
-import { parseDuration } from '../../../common/base/time.js';
-import type { SettingConflict } from '../../../common/model/kafka-setting.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { Entry } from '../../../common/yaml/collections.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
+import { parseDuration } from '../../../common/base/time.ts';
+import type { SettingConflict } from '../../../common/model/kafka-setting.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Entry } from '../../../common/yaml/collections.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.ts';
 import {
   consumerSettings,
   findConsumerConflict,
   findIdempotenceConflict,
   findTimeoutConflict,
   producerSettings,
-} from '../../../servers/kafka/config/client-config.js';
+} from '../../../servers/kafka/config/client-config.ts';
 import {
   configure,
   type Setting,
   type SettingProblem,
   type Settings,
   validateSetting,
-} from '../../../servers/kafka/config/settings.js';
-import type { ConfigValues } from '../setup.js';
+} from '../../../servers/kafka/config/settings.ts';
+import type { ConfigValues } from '../setup.ts';
 
 const settingsByOwner = {
   topic: topicSettings,

@@ -1,10 +1,10 @@
-import type { Span } from '../../../common/model/diagnostic.js';
-import { isInstanceOf } from '../../../common/model/instance-name.js';
-import { INVARIANTS } from '../../../common/model/names.js';
-import type { Located } from '../../../common/yaml/reader.js';
-import { DATA_INVARIANTS, type DataInvariantKind, type DataInvariantSpec } from '../../invariants/data/spec.js';
-import type { ParsedDataInvariant } from '../grammar/data-invariant.js';
-import type { SymbolTable } from './symbol-table.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { isInstanceOf } from '../../../common/model/instance-name.ts';
+import { INVARIANTS } from '../../../common/model/names.ts';
+import type { Located } from '../../../common/yaml/reader.ts';
+import { DATA_INVARIANTS, type DataInvariantKind, type DataInvariantSpec } from '../../invariants/data/spec.ts';
+import type { ParsedDataInvariant } from '../grammar/data-invariant.ts';
+import type { SymbolTable } from './symbol-table.ts';
 
 type Declared<Kind extends DataInvariantKind> = NonNullable<ParsedDataInvariant[Kind]>;
 

@@ -1,17 +1,17 @@
-import { limits } from '../../../common/base/limits.js';
-import { type RoleBinding, type SqlValue, TABLE_ROLES } from '../../../common/model/sql.js';
-import type { Entry } from '../../../common/yaml/collections.js';
-import type { ReadFile } from '../../../common/yaml/read-file.js';
-import type { Reader } from '../../../common/yaml/reader.js';
-import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.js';
-import { builtInSchemas } from '../../programs/schemas.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import type { DatabaseSpec, SchemaSource } from '../setup.js';
-import { linkRows } from './rows.js';
-import { linkSchema, locateInFiles, type WrittenSchema } from './schema-source.js';
-import { linkSchemaTables } from './statement.js';
-import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
-import { type TableNames, tableNamerFor } from './table-names.js';
+import { limits } from '../../../common/base/limits.ts';
+import { type RoleBinding, type SqlValue, TABLE_ROLES } from '../../../common/model/sql.ts';
+import type { Entry } from '../../../common/yaml/collections.ts';
+import type { ReadFile } from '../../../common/yaml/read-file.ts';
+import type { Reader } from '../../../common/yaml/reader.ts';
+import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.ts';
+import { builtInSchemas } from '../../programs/schemas.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import type { DatabaseSpec, SchemaSource } from '../setup.ts';
+import { linkRows } from './rows.ts';
+import { linkSchema, locateInFiles, type WrittenSchema } from './schema-source.ts';
+import { linkSchemaTables } from './statement.ts';
+import type { DatabaseSymbol, SymbolTable } from './symbol-table.ts';
+import { type TableNames, tableNamerFor } from './table-names.ts';
 
 export type { ReadFile };
 

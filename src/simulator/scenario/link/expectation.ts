@@ -1,5 +1,5 @@
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import type { Read } from '../../../common/yaml/rules.js';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import type { Read } from '../../../common/yaml/rules.ts';
 import type {
   ExpectedPartitionValue,
   ExpectedRecord,
@@ -8,11 +8,11 @@ import type {
   ExpectedViolations,
   StateExpectation,
   StepExpectation,
-} from '../expectation.js';
-import type { stateExpectation, stepExpectation } from '../grammar/expectation.js';
-import { RESULT_KEYS, type ResultKey } from '../steps/step-type.js';
-import { linkKafkaState, linkPartitions } from './kafka-expectation.js';
-import type { SymbolTable } from './symbol-table.js';
+} from '../expectation.ts';
+import type { stateExpectation, stepExpectation } from '../grammar/expectation.ts';
+import { RESULT_KEYS, type ResultKey } from '../steps/step-type.ts';
+import { linkKafkaState, linkPartitions } from './kafka-expectation.ts';
+import type { SymbolTable } from './symbol-table.ts';
 
 type ParsedState = Read<typeof stateExpectation>;
 export type ParsedStepExpectation = Read<typeof stepExpectation>;

@@ -1,10 +1,10 @@
-import type { ResetPolicy } from '../../../common/model/names.js';
-import type { Located } from '../../../common/yaml/reader.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
-import type { GroupSpec } from '../setup.js';
-import { splitByTopic } from './by-topic.js';
-import { findByName, type SymbolTable } from './symbol-table.js';
+import type { ResetPolicy } from '../../../common/model/names.ts';
+import type { Located } from '../../../common/yaml/reader.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.ts';
+import type { GroupSpec } from '../setup.ts';
+import { splitByTopic } from './by-topic.ts';
+import { findByName, type SymbolTable } from './symbol-table.ts';
 
 type ParsedGroup = NonNullable<ParsedScenario['groups']>[number]['value'];
 

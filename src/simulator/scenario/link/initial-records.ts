@@ -1,20 +1,20 @@
-import { limits } from '../../../common/base/limits.js';
-import { scenarioStart } from '../../../common/base/time.js';
-import type { Span } from '../../../common/model/diagnostic.js';
-import { numberedRecord } from '../../../common/model/numbered-record.js';
-import type { Read } from '../../../common/yaml/rules.js';
-import { referencesOf, type ValueTemplate } from '../../../common/yaml/template.js';
-import { PartitionLog } from '../../../servers/kafka/broker/partition-log.js';
-import { topicSettings } from '../../../servers/kafka/config/broker-config.js';
-import { configure } from '../../../servers/kafka/config/settings.js';
-import { KafkaRejection } from '../../../servers/kafka/errors.js';
-import { createBatch } from '../../../servers/kafka/protocol/record-text.js';
-import type { initialRecords } from '../grammar/record.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import { constantPayload, type Payload } from '../grammar/values.js';
-import { type InitialRecord, isCompacted, type TopicSpec } from '../setup.js';
-import { linkRecord } from './record.js';
-import type { SymbolTable } from './symbol-table.js';
+import { limits } from '../../../common/base/limits.ts';
+import { scenarioStart } from '../../../common/base/time.ts';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { numberedRecord } from '../../../common/model/numbered-record.ts';
+import type { Read } from '../../../common/yaml/rules.ts';
+import { referencesOf, type ValueTemplate } from '../../../common/yaml/template.ts';
+import { PartitionLog } from '../../../servers/kafka/broker/partition-log.ts';
+import { topicSettings } from '../../../servers/kafka/config/broker-config.ts';
+import { configure } from '../../../servers/kafka/config/settings.ts';
+import { KafkaRejection } from '../../../servers/kafka/errors.ts';
+import { createBatch } from '../../../servers/kafka/protocol/record-text.ts';
+import type { initialRecords } from '../grammar/record.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import { constantPayload, type Payload } from '../grammar/values.ts';
+import { type InitialRecord, isCompacted, type TopicSpec } from '../setup.ts';
+import { linkRecord } from './record.ts';
+import type { SymbolTable } from './symbol-table.ts';
 
 type ParsedRecord = Read<typeof initialRecords>[number];
 

@@ -1,11 +1,11 @@
-import type { Span } from '../../../common/model/diagnostic.js';
-import { declaredName } from '../../../common/model/instance-name.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { listProcessInstructions } from '../../programs/inline/programs.js';
-import { firstCharacterOf } from '../first-character.js';
-import type { ParsedChallenge } from '../grammar/challenge.js';
-import type { Scenario } from '../scenario.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { declaredName } from '../../../common/model/instance-name.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import { listProcessInstructions } from '../../programs/inline/programs.ts';
+import { firstCharacterOf } from '../first-character.ts';
+import type { ParsedChallenge } from '../grammar/challenge.ts';
+import type { Scenario } from '../scenario.ts';
 
 /** With more, a lock could pass to another process while the trace still names its first holder. */
 const processCount = 2;

@@ -1,9 +1,9 @@
-import type { Read } from '../../../common/yaml/rules.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { ExpectedOffset, ExpectedPartitions, KafkaExpectation } from '../expectation.js';
-import type { stateExpectation } from '../grammar/expectation.js';
-import { splitByTopic } from './by-topic.js';
-import { findByName, type SymbolTable } from './symbol-table.js';
+import type { Read } from '../../../common/yaml/rules.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { ExpectedOffset, ExpectedPartitions, KafkaExpectation } from '../expectation.ts';
+import type { stateExpectation } from '../grammar/expectation.ts';
+import { splitByTopic } from './by-topic.ts';
+import { findByName, type SymbolTable } from './symbol-table.ts';
 
 type ParsedState = Omit<Read<typeof stateExpectation>, 'span'>;
 type ParsedPartitions = NonNullable<ParsedState['paused']>[number]['value'];

@@ -1,13 +1,13 @@
 import type { Node } from 'yaml';
-import { acceptsProcess, canStandAlone } from '../../../common/model/actor-step-traits.js';
-import { ACTOR_STEPS, type ActorStep } from '../../../common/model/names.js';
-import { whyNotAStep } from '../../../common/model/not-a-step.js';
-import { findOurWord, toHyphenated } from '../../../common/model/vocabulary.js';
-import { findSimilarNames } from '../../../common/yaml/nearest.js';
-import { type Located, type Reader, spanFrom, spanOf } from '../../../common/yaml/reader.js';
-import { textOf } from '../expand/nodes.js';
-import type { ActorSpec } from '../setup.js';
-import type { SymbolTable } from './symbol-table.js';
+import { acceptsProcess, canStandAlone } from '../../../common/model/actor-step-traits.ts';
+import { ACTOR_STEPS, type ActorStep } from '../../../common/model/names.ts';
+import { whyNotAStep } from '../../../common/model/not-a-step.ts';
+import { findOurWord, toHyphenated } from '../../../common/model/vocabulary.ts';
+import { findSimilarNames } from '../../../common/yaml/nearest.ts';
+import { type Located, type Reader, spanFrom, spanOf } from '../../../common/yaml/reader.ts';
+import { textOf } from '../expand/nodes.ts';
+import type { ActorSpec } from '../setup.ts';
+import type { SymbolTable } from './symbol-table.ts';
 
 const operationWords = ACTOR_STEPS.filter((word) => word !== 'sql');
 export const participantSteps = ['crash', 'restart', 'freeze', 'thaw', 'kill-session'];

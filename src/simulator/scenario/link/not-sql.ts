@@ -1,8 +1,8 @@
-import { canStandAlone } from '../../../common/model/actor-step-traits.js';
-import type { Span } from '../../../common/model/diagnostic.js';
-import { ACTOR_STEPS } from '../../../common/model/names.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.js';
+import { canStandAlone } from '../../../common/model/actor-step-traits.ts';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { ACTOR_STEPS } from '../../../common/model/names.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.ts';
 
 /** The text that the author wrote, and its correct form. */
 interface Correction {

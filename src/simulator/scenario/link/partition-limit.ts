@@ -1,6 +1,6 @@
-import { limits } from '../../../common/base/limits.js';
-import type { Span } from '../../../common/model/diagnostic.js';
-import type { Reader } from '../../../common/yaml/reader.js';
+import { limits } from '../../../common/base/limits.ts';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import type { Reader } from '../../../common/yaml/reader.ts';
 
 /** Reports only the partitions that exceed the limit. */
 export function checkTotalPartitions(

@@ -1,12 +1,12 @@
-import type { Instant } from '../../../common/base/time.js';
-import type { Span } from '../../../common/model/diagnostic.js';
-import { type Read, unsignedInteger } from '../../../common/yaml/rules.js';
-import { type Template, templateText, type ValueTemplate } from '../../../common/yaml/template.js';
-import { firstCharacterOf } from '../first-character.js';
-import type { sentRecord } from '../grammar/record.js';
-import { isJson, type ParsedPayload, type Payload } from '../grammar/values.js';
-import type { ActorContext } from '../steps/step-type.js';
-import { findByName, type SymbolTable } from './symbol-table.js';
+import type { Instant } from '../../../common/base/time.ts';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { type Read, unsignedInteger } from '../../../common/yaml/rules.ts';
+import { type Template, templateText, type ValueTemplate } from '../../../common/yaml/template.ts';
+import { firstCharacterOf } from '../first-character.ts';
+import type { sentRecord } from '../grammar/record.ts';
+import { isJson, type ParsedPayload, type Payload } from '../grammar/values.ts';
+import type { ActorContext } from '../steps/step-type.ts';
+import { findByName, type SymbolTable } from './symbol-table.ts';
 
 /** A record that a step sends. Its expressions are evaluated at run time. */
 export interface RecordTemplate {

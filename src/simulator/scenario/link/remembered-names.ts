@@ -1,8 +1,8 @@
-import type { Span } from '../../../common/model/diagnostic.js';
-import { findSimilarNames } from '../../../common/yaml/nearest.js';
-import { type Located, truncateNames } from '../../../common/yaml/reader.js';
-import { eachName, type Reference, referencesOf, type ValueTemplate } from '../../../common/yaml/template.js';
-import type { SymbolTable } from './symbol-table.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { findSimilarNames } from '../../../common/yaml/nearest.ts';
+import { type Located, truncateNames } from '../../../common/yaml/reader.ts';
+import { eachName, type Reference, referencesOf, type ValueTemplate } from '../../../common/yaml/template.ts';
+import type { SymbolTable } from './symbol-table.ts';
 
 /**
  * The names that each actor has defined with `memory` or `as`, up to the step being linked. A crash does not remove

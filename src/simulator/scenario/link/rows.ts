@@ -1,12 +1,12 @@
-import type { Span } from '../../../common/model/diagnostic.js';
-import { type Located, type Reader, spanFrom } from '../../../common/yaml/reader.js';
-import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.js';
-import type { Token } from '../../../servers/postgres/sql/lexer.js';
-import { isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import type { SeedRow } from '../setup.js';
-import { splitColumnList } from './column-rules.js';
-import type { TableNames } from './table-names.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { type Located, type Reader, spanFrom } from '../../../common/yaml/reader.ts';
+import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.ts';
+import type { Token } from '../../../servers/postgres/sql/lexer.ts';
+import { isWord, splitStatements } from '../../../servers/postgres/sql/split.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import type { SeedRow } from '../setup.ts';
+import { splitColumnList } from './column-rules.ts';
+import type { TableNames } from './table-names.ts';
 
 type ParsedRows = NonNullable<NonNullable<ParsedScenario['databases']>[number]['value']['rows']>;
 

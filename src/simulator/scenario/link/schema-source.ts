@@ -1,11 +1,11 @@
-import { limits } from '../../../common/base/limits.js';
-import { pathBeside } from '../../../common/model/file-line.js';
-import type { ReadFile } from '../../../common/yaml/read-file.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { fileAt, filesAt, plainPath } from '../../../servers/postgres/migrations/files.js';
-import { tokenize } from '../../../servers/postgres/sql/lexer.js';
-import { builtInSchemas } from '../../programs/schemas.js';
-import type { SchemaFile, SchemaSource } from '../setup.js';
+import { limits } from '../../../common/base/limits.ts';
+import { pathBeside } from '../../../common/model/file-line.ts';
+import type { ReadFile } from '../../../common/yaml/read-file.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import { fileAt, filesAt, plainPath } from '../../../servers/postgres/migrations/files.ts';
+import { tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import { builtInSchemas } from '../../programs/schemas.ts';
+import type { SchemaFile, SchemaSource } from '../setup.ts';
 
 /** The value of `schema`: a text, or a list of paths. */
 export type WrittenSchema = Located<string | readonly Located<string>[]>;

@@ -1,8 +1,8 @@
-import type { Entry } from '../../../common/yaml/collections.js';
-import type { Reader } from '../../../common/yaml/reader.js';
-import { programOf } from '../../programs/registry.js';
-import { resolveVariant } from '../../programs/resolve-variant.js';
-import type { ProcessSpec } from '../setup.js';
+import type { Entry } from '../../../common/yaml/collections.ts';
+import type { Reader } from '../../../common/yaml/reader.ts';
+import { programOf } from '../../programs/registry.ts';
+import { resolveVariant } from '../../programs/resolve-variant.ts';
+import type { ProcessSpec } from '../setup.ts';
 
 /** Reports processes that share a database although their variants need different schemas. */
 export function checkSharedDatabases(

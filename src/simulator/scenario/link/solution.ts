@@ -1,13 +1,13 @@
 // Links the solutions that must follow a challenge's rules: `must-win`, `must-lose` and a student's solution file.
 
-import type { Span } from '../../../common/model/diagnostic.js';
-import { isInstanceOf } from '../../../common/model/instance-name.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { Reader } from '../../../common/yaml/reader.js';
-import type { Challenge, ChallengeMove, Solution, TestSolution } from '../challenge.js';
-import { firstCharacterOf } from '../first-character.js';
-import type { ParsedChallenge, ParsedSolution } from '../grammar/challenge.js';
-import type { Scenario } from '../scenario.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import { isInstanceOf } from '../../../common/model/instance-name.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Reader } from '../../../common/yaml/reader.ts';
+import type { Challenge, ChallengeMove, Solution, TestSolution } from '../challenge.ts';
+import { firstCharacterOf } from '../first-character.ts';
+import type { ParsedChallenge, ParsedSolution } from '../grammar/challenge.ts';
+import type { Scenario } from '../scenario.ts';
 
 type ChallengeRules = Pick<Challenge, 'kind' | 'faults' | 'parts'> & { readonly interleaved?: readonly string[] };
 

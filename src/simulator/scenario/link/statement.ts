@@ -1,13 +1,13 @@
-import type { Span } from '../../../common/model/diagnostic.js';
-import type { SqlOperation } from '../../../common/model/names.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { parseTemplate, type ValueTemplate } from '../../../common/yaml/template.js';
-import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.js';
-import { tokenize } from '../../../servers/postgres/sql/lexer.js';
-import { isWord } from '../../../servers/postgres/sql/split.js';
-import { describeDefinition, describeStatement } from '../../../servers/postgres/sql/statement.js';
-import { findIdCasts, idColumnsIn } from '../../../servers/postgres/sql/transaction-ids.js';
-import type { UnsupportedSql } from '../../../servers/postgres/sql/unsupported.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import type { SqlOperation } from '../../../common/model/names.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import { parseTemplate, type ValueTemplate } from '../../../common/yaml/template.ts';
+import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.ts';
+import { tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import { isWord } from '../../../servers/postgres/sql/split.ts';
+import { describeDefinition, describeStatement } from '../../../servers/postgres/sql/statement.ts';
+import { findIdCasts, idColumnsIn } from '../../../servers/postgres/sql/transaction-ids.ts';
+import type { UnsupportedSql } from '../../../servers/postgres/sql/unsupported.ts';
 
 /** A statement whose expressions have become parameters. */
 export interface Statement {

@@ -1,7 +1,7 @@
 import type { Node } from 'yaml';
-import { limits } from '../../../common/base/limits.js';
-import { acceptsProcess } from '../../../common/model/actor-step-traits.js';
-import type { Expected } from '../../../common/model/expected.js';
+import { limits } from '../../../common/base/limits.ts';
+import { acceptsProcess } from '../../../common/model/actor-step-traits.ts';
+import type { Expected } from '../../../common/model/expected.ts';
 import {
   type ActorStep,
   findUnreservedStep,
@@ -10,25 +10,25 @@ import {
   STEP_MODIFIERS,
   WORLD_STEPS,
   type WorldStep,
-} from '../../../common/model/names.js';
-import { parseSessionName } from '../../../common/model/session-name.js';
-import { explainWord, findOurWord } from '../../../common/model/vocabulary.js';
-import { toLocalText } from '../../../common/yaml/collections.js';
-import { findIntended } from '../../../common/yaml/intended-word.js';
-import { type Located, pairsOf, type Reader, spanOf } from '../../../common/yaml/reader.js';
-import { eachName } from '../../../common/yaml/template.js';
-import { topicsOf } from '../../trace/world-event.js';
-import { type FaultContext, readFaults } from '../grammar/fault.js';
-import { operationWords, type ParsedAction, type ParsedStep, readWorldAction, runKeys } from '../grammar/step.js';
-import type { DeclaredOutcome, Step } from '../scenario.js';
-import { actorStepType, type StepAction, stepType, worldStepType } from '../steps/registry.js';
-import { type LinkContext, RESTRICTED_MODIFIERS, type RestrictedModifier } from '../steps/step-type.js';
-import { linkCodeLine, listCodeLines } from './code-line.js';
-import { checkResultKeys, linkStepExpectation } from './expectation.js';
-import { requireDeadLetter } from './groups.js';
-import { reportStepAsOperation } from './mistyped-step.js';
-import { ActorVariables } from './remembered-names.js';
-import { findByName, type SymbolTable } from './symbol-table.js';
+} from '../../../common/model/names.ts';
+import { parseSessionName } from '../../../common/model/session-name.ts';
+import { explainWord, findOurWord } from '../../../common/model/vocabulary.ts';
+import { toLocalText } from '../../../common/yaml/collections.ts';
+import { findIntended } from '../../../common/yaml/intended-word.ts';
+import { type Located, pairsOf, type Reader, spanOf } from '../../../common/yaml/reader.ts';
+import { eachName } from '../../../common/yaml/template.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import { type FaultContext, readFaults } from '../grammar/fault.ts';
+import { operationWords, type ParsedAction, type ParsedStep, readWorldAction, runKeys } from '../grammar/step.ts';
+import type { DeclaredOutcome, Step } from '../scenario.ts';
+import { actorStepType, type StepAction, stepType, worldStepType } from '../steps/registry.ts';
+import { type LinkContext, RESTRICTED_MODIFIERS, type RestrictedModifier } from '../steps/step-type.ts';
+import { linkCodeLine, listCodeLines } from './code-line.ts';
+import { checkResultKeys, linkStepExpectation } from './expectation.ts';
+import { requireDeadLetter } from './groups.ts';
+import { reportStepAsOperation } from './mistyped-step.ts';
+import { ActorVariables } from './remembered-names.ts';
+import { findByName, type SymbolTable } from './symbol-table.ts';
 
 const millisecondsPerDay = 86_400_000;
 const maxListedLabels = 10;

@@ -1,13 +1,13 @@
-import { sum } from '../../../common/base/sum.js';
-import type { NameKind } from '../../../common/model/expected.js';
-import { INVARIANTS } from '../../../common/model/names.js';
-import { isEntryConsumer } from '../../../common/model/program-module.js';
-import { parseSessionName, sessionName } from '../../../common/model/session-name.js';
-import type { Entry } from '../../../common/yaml/collections.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { programs } from '../../programs/registry.js';
-import type { ActorSpec, ConfigValues, EventSpec, GroupSpec, ProcessSpec, TopicSpec } from '../setup.js';
-import type { TableNames } from './table-names.js';
+import { sum } from '../../../common/base/sum.ts';
+import type { NameKind } from '../../../common/model/expected.ts';
+import { INVARIANTS } from '../../../common/model/names.ts';
+import { isEntryConsumer } from '../../../common/model/program-module.ts';
+import { parseSessionName, sessionName } from '../../../common/model/session-name.ts';
+import type { Entry } from '../../../common/yaml/collections.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import { programs } from '../../programs/registry.ts';
+import type { ActorSpec, ConfigValues, EventSpec, GroupSpec, ProcessSpec, TopicSpec } from '../setup.ts';
+import type { TableNames } from './table-names.ts';
 
 const maxListedPartitions = 8;
 

@@ -1,4 +1,4 @@
-import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.js';
+import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.ts';
 
 export interface TableNames {
   /** Null if they cannot be determined without running the schema. */

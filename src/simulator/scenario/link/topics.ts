@@ -1,9 +1,9 @@
-import { defaultEventIdPath, type EventIdPaths } from '../../../common/model/event-id.js';
-import type { Reader } from '../../../common/yaml/reader.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import type { TopicSpec } from '../setup.js';
-import { linkConfig } from './config.js';
-import { checkTotalPartitions } from './partition-limit.js';
+import { defaultEventIdPath, type EventIdPaths } from '../../../common/model/event-id.ts';
+import type { Reader } from '../../../common/yaml/reader.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import type { TopicSpec } from '../setup.ts';
+import { linkConfig } from './config.ts';
+import { checkTotalPartitions } from './partition-limit.ts';
 
 const replicaSettings = ['min.insync.replicas', 'unclean.leader.election.enable'];
 

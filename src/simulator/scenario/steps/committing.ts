@@ -1,13 +1,13 @@
-import { entries, type FieldValues, optional } from '../../../common/yaml/collections.js';
-import { type Read, signedInteger, text } from '../../../common/yaml/rules.js';
-import { type Template, templateText, withValues } from '../../../common/yaml/template.js';
-import type { StepEvents } from '../../trace/steps.js';
-import { partitionKey } from '../grammar/names.js';
-import { template } from '../grammar/values.js';
-import { canBeNumber, checkPartition } from '../link/record.js';
-import type { ConsumerSpec } from '../setup.js';
-import { findConsumer, linkTopic, onlyPartitionOf, topicsReadBy } from './consuming.js';
-import type { ActorContext } from './step-type.js';
+import { entries, type FieldValues, optional } from '../../../common/yaml/collections.ts';
+import { type Read, signedInteger, text } from '../../../common/yaml/rules.ts';
+import { type Template, templateText, withValues } from '../../../common/yaml/template.ts';
+import type { StepEvents } from '../../trace/steps.ts';
+import { partitionKey } from '../grammar/names.ts';
+import { template } from '../grammar/values.ts';
+import { canBeNumber, checkPartition } from '../link/record.ts';
+import type { ConsumerSpec } from '../setup.ts';
+import { findConsumer, linkTopic, onlyPartitionOf, topicsReadBy } from './consuming.ts';
+import type { ActorContext } from './step-type.ts';
 
 /** The keys that `commit-offset` and `send-offsets` share. */
 export const offsetFields = {

@@ -1,13 +1,13 @@
-import type { LocalText } from '../../../common/model/text.js';
-import { type FieldValues, optional } from '../../../common/yaml/collections.js';
-import { type Located, type Reader, truncateNames } from '../../../common/yaml/reader.js';
-import { text } from '../../../common/yaml/rules.js';
-import type { StepSubject } from '../../trace/event.js';
-import { topicsOf } from '../../trace/world-event.js';
-import { partition } from '../grammar/names.js';
-import { findByName, type SymbolTable } from '../link/symbol-table.js';
-import type { ConsumerSpec } from '../setup.js';
-import type { ActorContext } from './step-type.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import { type FieldValues, optional } from '../../../common/yaml/collections.ts';
+import { type Located, type Reader, truncateNames } from '../../../common/yaml/reader.ts';
+import { text } from '../../../common/yaml/rules.ts';
+import type { StepSubject } from '../../trace/event.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import { partition } from '../grammar/names.ts';
+import { findByName, type SymbolTable } from '../link/symbol-table.ts';
+import type { ConsumerSpec } from '../setup.ts';
+import type { ActorContext } from './step-type.ts';
 
 /** The consumer settings of the step's participant. Reports an error if it has no group. */
 export function findConsumer({ symbols, reader, key, actor, word }: ActorContext): ConsumerSpec | undefined {

@@ -1,11 +1,11 @@
 // What the steps that start, stop and run processes share.
 
-import { expectedText } from '../../../common/model/expected.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { durationText } from '../../../common/text/duration.js';
-import type { Located } from '../../../common/yaml/reader.js';
-import { eventsOf, type StepEvents } from '../../trace/steps.js';
-import type { LinkContext } from './step-type.js';
+import { expectedText } from '../../../common/model/expected.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { durationText } from '../../../common/text/duration.ts';
+import type { Located } from '../../../common/yaml/reader.ts';
+import { eventsOf, type StepEvents } from '../../trace/steps.ts';
+import type { LinkContext } from './step-type.ts';
 
 /** An actor has no work of its own to begin or finish, so the message names the steps that fit one. */
 export function linkProcessOnly(name: Located<string>, word: 'start' | 'stop', { symbols, reader }: LinkContext) {

@@ -1,13 +1,13 @@
-import { quoteBlank } from '../../../common/text/visible.js';
-import type { Located } from '../../../common/yaml/reader.js';
-import type { Read } from '../../../common/yaml/rules.js';
-import { templateText, withValues } from '../../../common/yaml/template.js';
-import { eventsOf, operationsSentByStep, type StepEvents } from '../../trace/steps.js';
-import type { sentRecord } from '../grammar/record.js';
-import { linkRecord, type RecordTemplate } from '../link/record.js';
-import { recordText } from '../record-text.js';
-import type { EventSpec } from '../setup.js';
-import type { ActorContext } from './step-type.js';
+import { quoteBlank } from '../../../common/text/visible.ts';
+import type { Located } from '../../../common/yaml/reader.ts';
+import type { Read } from '../../../common/yaml/rules.ts';
+import { templateText, withValues } from '../../../common/yaml/template.ts';
+import { eventsOf, operationsSentByStep, type StepEvents } from '../../trace/steps.ts';
+import type { sentRecord } from '../grammar/record.ts';
+import { linkRecord, type RecordTemplate } from '../link/record.ts';
+import { recordText } from '../record-text.ts';
+import type { EventSpec } from '../setup.ts';
+import type { ActorContext } from './step-type.ts';
 
 /** The action of `produce` and `enqueue`. */
 export interface SendAction {

@@ -1,45 +1,45 @@
-import type { ActorStep, WorldStep } from '../../../common/model/names.js';
-import type { StepSubject } from '../../trace/event.js';
-import { ack } from './actor/ack.js';
-import { commitOffset } from './actor/commit-offset.js';
-import { effect } from './actor/effect.js';
-import { enqueue } from './actor/enqueue.js';
-import { fetch } from './actor/fetch.js';
-import { join } from './actor/join.js';
-import { leave } from './actor/leave.js';
-import { nack } from './actor/nack.js';
-import { pause, resume } from './actor/pausing.js';
-import { produce } from './actor/produce.js';
-import { seek } from './actor/seek.js';
-import { sql } from './actor/sql.js';
+import type { ActorStep, WorldStep } from '../../../common/model/names.ts';
+import type { StepSubject } from '../../trace/event.ts';
+import { ack } from './actor/ack.ts';
+import { commitOffset } from './actor/commit-offset.ts';
+import { effect } from './actor/effect.ts';
+import { enqueue } from './actor/enqueue.ts';
+import { fetch } from './actor/fetch.ts';
+import { join } from './actor/join.ts';
+import { leave } from './actor/leave.ts';
+import { nack } from './actor/nack.ts';
+import { pause, resume } from './actor/pausing.ts';
+import { produce } from './actor/produce.ts';
+import { seek } from './actor/seek.ts';
+import { sql } from './actor/sql.ts';
 import {
   abortTransaction,
   beginTransaction,
   commitTransaction,
   initTransactions,
   sendOffsets,
-} from './actor/transactions.js';
-import type { ActorStepType, StepType, WorldStepType } from './step-type.js';
-import { addPartitions } from './world/add-partitions.js';
-import { advance } from './world/advance.js';
-import { broker } from './world/broker.js';
-import { check } from './world/check.js';
-import { crash } from './world/crash.js';
-import { deleteRecords } from './world/delete-records.js';
-import { freeze } from './world/freeze.js';
-import { killSession } from './world/kill-session.js';
-import { postgres } from './world/postgres.js';
-import { rebalance } from './world/rebalance.js';
-import { recreateSlot } from './world/recreate-slot.js';
-import { replay } from './world/replay.js';
-import { resetOffsets } from './world/reset-offsets.js';
-import { restart } from './world/restart.js';
-import { run } from './world/run.js';
-import { runAll } from './world/run-all.js';
-import { say } from './world/say.js';
-import { start } from './world/start.js';
-import { stop } from './world/stop.js';
-import { thaw } from './world/thaw.js';
+} from './actor/transactions.ts';
+import type { ActorStepType, StepType, WorldStepType } from './step-type.ts';
+import { addPartitions } from './world/add-partitions.ts';
+import { advance } from './world/advance.ts';
+import { broker } from './world/broker.ts';
+import { check } from './world/check.ts';
+import { crash } from './world/crash.ts';
+import { deleteRecords } from './world/delete-records.ts';
+import { freeze } from './world/freeze.ts';
+import { killSession } from './world/kill-session.ts';
+import { postgres } from './world/postgres.ts';
+import { rebalance } from './world/rebalance.ts';
+import { recreateSlot } from './world/recreate-slot.ts';
+import { replay } from './world/replay.ts';
+import { resetOffsets } from './world/reset-offsets.ts';
+import { restart } from './world/restart.ts';
+import { run } from './world/run.ts';
+import { runAll } from './world/run-all.ts';
+import { say } from './world/say.ts';
+import { start } from './world/start.ts';
+import { stop } from './world/stop.ts';
+import { thaw } from './world/thaw.ts';
 
 // To add a step type, add its name to src/common/model/names.ts, a module with all its texts, and a function in
 // src/simulator/engine/steps.

@@ -1,14 +1,14 @@
-import type { Span } from '../../../common/model/diagnostic.js';
-import type { ActorStep, Operation, StepModifier } from '../../../common/model/names.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import type { Rule } from '../../../common/yaml/rules.js';
-import type { ValueTemplate } from '../../../common/yaml/template.js';
-import type { StepSubject } from '../../trace/event.js';
-import type { StepEvents } from '../../trace/steps.js';
-import type { ActorVariables } from '../link/remembered-names.js';
-import type { SymbolTable } from '../link/symbol-table.js';
-import type { EventSpec } from '../setup.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import type { ActorStep, Operation, StepModifier } from '../../../common/model/names.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import type { Rule } from '../../../common/yaml/rules.ts';
+import type { ValueTemplate } from '../../../common/yaml/template.ts';
+import type { StepSubject } from '../../trace/event.ts';
+import type { StepEvents } from '../../trace/steps.ts';
+import type { ActorVariables } from '../link/remembered-names.ts';
+import type { SymbolTable } from '../link/symbol-table.ts';
+import type { EventSpec } from '../setup.ts';
 
 /** The modifiers that a step type accepts only if it lists them in `modifiers`. */
 export const RESTRICTED_MODIFIERS = [

@@ -1,17 +1,17 @@
 // Reads an invalid fault as a set of words, whatever their nesting, and writes the fault that they describe.
 
 import { isScalar, isSeq, type Node } from 'yaml';
-import { parseDuration } from '../../../common/base/time.js';
-import type { Help } from '../../../common/model/diagnostic.js';
-import { DELAY_KINDS, FAULT_KINDS } from '../../../common/model/fault.js';
-import { isKafkaOperation, isSqlOperation, type Operation } from '../../../common/model/names.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { findOurWord, toHyphenated } from '../../../common/model/vocabulary.js';
-import { inBraces, toPairText } from '../../../common/yaml/flow-text.js';
-import { findClearlyIntended } from '../../../common/yaml/intended-word.js';
-import { pairsOf, spanOf, valueNode } from '../../../common/yaml/reader.js';
-import { injectableErrors } from '../../../servers/kafka/errors.js';
-import { textOf } from '../expand/nodes.js';
+import { parseDuration } from '../../../common/base/time.ts';
+import type { Help } from '../../../common/model/diagnostic.ts';
+import { DELAY_KINDS, FAULT_KINDS } from '../../../common/model/fault.ts';
+import { isKafkaOperation, isSqlOperation, type Operation } from '../../../common/model/names.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { findOurWord, toHyphenated } from '../../../common/model/vocabulary.ts';
+import { inBraces, toPairText } from '../../../common/yaml/flow-text.ts';
+import { findClearlyIntended } from '../../../common/yaml/intended-word.ts';
+import { pairsOf, spanOf, valueNode } from '../../../common/yaml/reader.ts';
+import { injectableErrors } from '../../../servers/kafka/errors.ts';
+import { textOf } from '../expand/nodes.ts';
 
 /** An operation that a fault can hit. `line` is set in inline code. */
 export interface FaultTarget {

@@ -2,13 +2,13 @@
 // scenario, and adds the edits that need the scenario's names.
 
 import { isSeq, type Node } from 'yaml';
-import { pairsOf, valueNode } from '../../../common/yaml/reader.js';
-import { childOf } from '../expand/nodes.js';
-import type { SymbolTable } from '../link/symbol-table.js';
-import { suggestSettingPlaces } from './settings.js';
-import { suggestGroup, suggestProgram, suggestTopic } from './setup.js';
-import { suggestDatabase, suggestStateForms } from './state.js';
-import { suggestStepForm } from './steps.js';
+import { pairsOf, valueNode } from '../../../common/yaml/reader.ts';
+import { childOf } from '../expand/nodes.ts';
+import type { SymbolTable } from '../link/symbol-table.ts';
+import { suggestSettingPlaces } from './settings.ts';
+import { suggestGroup, suggestProgram, suggestTopic } from './setup.ts';
+import { suggestDatabase, suggestStateForms } from './state.ts';
+import { suggestStepForm } from './steps.ts';
 
 export function suggestForms(root: Node, symbols: SymbolTable): void {
   // Each suggestion searches the errors, so the limit also bounds the time.

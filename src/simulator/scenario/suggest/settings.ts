@@ -1,12 +1,12 @@
 // Says where a Kafka setting belongs that stands directly in a process, an actor, a group or a topic.
 
 import type { Node } from 'yaml';
-import type { Help } from '../../../common/model/diagnostic.js';
-import { toHyphenated } from '../../../common/model/vocabulary.js';
-import { inBraces, toFlowText } from '../../../common/yaml/flow-text.js';
-import { type NodePair, pairsOf, type Reader, spanFrom, spanOf, valueNode } from '../../../common/yaml/reader.js';
-import { childOf, textOf } from '../expand/nodes.js';
-import { type ConfigOwner, describePlace, findOwners } from '../link/config.js';
+import type { Help } from '../../../common/model/diagnostic.ts';
+import { toHyphenated } from '../../../common/model/vocabulary.ts';
+import { inBraces, toFlowText } from '../../../common/yaml/flow-text.ts';
+import { type NodePair, pairsOf, type Reader, spanFrom, spanOf, valueNode } from '../../../common/yaml/reader.ts';
+import { childOf, textOf } from '../expand/nodes.ts';
+import { type ConfigOwner, describePlace, findOwners } from '../link/config.ts';
 
 type Section = 'processes' | 'actors' | 'groups' | 'topics';
 

@@ -1,9 +1,9 @@
 // Completes the declaration of a topic, a group or a process.
 
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
-import { pairsOf, type Reader, spanOf, valueNode } from '../../../common/yaml/reader.js';
-import { childOf, textOf } from '../expand/nodes.js';
-import { findByName, type SymbolTable } from '../link/symbol-table.js';
+import { pairsOf, type Reader, spanOf, valueNode } from '../../../common/yaml/reader.ts';
+import { childOf, textOf } from '../expand/nodes.ts';
+import { findByName, type SymbolTable } from '../link/symbol-table.ts';
 
 export function suggestTopic(topic: Node, reader: Reader): void {
   if (pairsOf(topic).length > 0) {

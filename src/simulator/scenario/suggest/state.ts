@@ -1,14 +1,14 @@
 // Completes an expected state that leaves out a level, such as the partition in `log: {orders: []}`.
 
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
-import { inBraces, toFlowText, toPairText } from '../../../common/yaml/flow-text.js';
-import { findIntended } from '../../../common/yaml/intended-word.js';
-import { pairsOf, spanOf, valueNode } from '../../../common/yaml/reader.js';
-import { unsignedInteger } from '../../../common/yaml/rules.js';
-import { topicsOf } from '../../trace/world-event.js';
-import { childOf, textOf } from '../expand/nodes.js';
-import { expectedRecord } from '../grammar/expectation.js';
-import { findByName, type SymbolTable } from '../link/symbol-table.js';
+import { inBraces, toFlowText, toPairText } from '../../../common/yaml/flow-text.ts';
+import { findIntended } from '../../../common/yaml/intended-word.ts';
+import { pairsOf, spanOf, valueNode } from '../../../common/yaml/reader.ts';
+import { unsignedInteger } from '../../../common/yaml/rules.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import { childOf, textOf } from '../expand/nodes.ts';
+import { expectedRecord } from '../grammar/expectation.ts';
+import { findByName, type SymbolTable } from '../link/symbol-table.ts';
 
 type Level = 'group' | 'topic' | 'partition' | 'member';
 

@@ -1,16 +1,16 @@
 // Rewrites a step that has the right words in the wrong form.
 
 import { isMap, isScalar, type Node } from 'yaml';
-import { canStandAlone } from '../../../common/model/actor-step-traits.js';
-import type { Help, Span } from '../../../common/model/diagnostic.js';
-import { selectModifiers } from '../../../common/model/names.js';
-import { explainWord, findOurWord } from '../../../common/model/vocabulary.js';
-import { inBraces, toFlowText, toPairText } from '../../../common/yaml/flow-text.js';
-import { type NodePair, pairsOf, spanFrom, spanOf, valueNode } from '../../../common/yaml/reader.js';
-import { unsignedInteger } from '../../../common/yaml/rules.js';
-import { childOf, textOf } from '../expand/nodes.js';
-import { findOperationByName, participantSteps } from '../link/mistyped-step.js';
-import { findByName, type SymbolTable } from '../link/symbol-table.js';
+import { canStandAlone } from '../../../common/model/actor-step-traits.ts';
+import type { Help, Span } from '../../../common/model/diagnostic.ts';
+import { selectModifiers } from '../../../common/model/names.ts';
+import { explainWord, findOurWord } from '../../../common/model/vocabulary.ts';
+import { inBraces, toFlowText, toPairText } from '../../../common/yaml/flow-text.ts';
+import { type NodePair, pairsOf, spanFrom, spanOf, valueNode } from '../../../common/yaml/reader.ts';
+import { unsignedInteger } from '../../../common/yaml/rules.ts';
+import { childOf, textOf } from '../expand/nodes.ts';
+import { findOperationByName, participantSteps } from '../link/mistyped-step.ts';
+import { findByName, type SymbolTable } from '../link/symbol-table.ts';
 
 const texts = {
   until: {

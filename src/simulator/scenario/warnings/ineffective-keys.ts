@@ -1,16 +1,16 @@
 // Warns about settings and keys that cannot take effect in any branch.
 
-import type { Span } from '../../../common/model/diagnostic.js';
-import type { LocalText } from '../../../common/model/text.js';
-import type { Entry } from '../../../common/yaml/collections.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import { type ConfigOwner, findSetting } from '../link/config.js';
-import { findByName } from '../link/symbol-table.js';
-import type { Scenario, Step } from '../scenario.js';
-import type { ActorSpec, ProcessSpec } from '../setup.js';
-import { listSentTopics } from './sent-topics.js';
-import { type SettingPlace, settingNeeds } from './setting-needs.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { Entry } from '../../../common/yaml/collections.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import { type ConfigOwner, findSetting } from '../link/config.ts';
+import { findByName } from '../link/symbol-table.ts';
+import type { Scenario, Step } from '../scenario.ts';
+import type { ActorSpec, ProcessSpec } from '../setup.ts';
+import { listSentTopics } from './sent-topics.ts';
+import { type SettingPlace, settingNeeds } from './setting-needs.ts';
 
 /** One branch in one variant. */
 export interface BranchUse {

@@ -1,11 +1,11 @@
-import type { TransactionPhase } from '../../../common/model/not-a-step.js';
-import type { Reader } from '../../../common/yaml/reader.js';
-import { topicSettings } from '../../../servers/kafka/config/broker-config.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import { findByName } from '../link/symbol-table.js';
-import type { Scenario, Step } from '../scenario.js';
-import { isCompacted } from '../setup.js';
-import type { StepPair } from './step-warnings.js';
+import type { TransactionPhase } from '../../../common/model/not-a-step.ts';
+import type { Reader } from '../../../common/yaml/reader.ts';
+import { topicSettings } from '../../../servers/kafka/config/broker-config.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import { findByName } from '../link/symbol-table.ts';
+import type { Scenario, Step } from '../scenario.ts';
+import { isCompacted } from '../setup.ts';
+import type { StepPair } from './step-warnings.ts';
 
 type State = 'new' | 'ready' | 'open';
 

@@ -1,9 +1,9 @@
-import type { Reader } from '../../../common/yaml/reader.js';
-import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.js';
-import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.js';
-import { splitStatements } from '../../../servers/postgres/sql/split.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import type { Scenario } from '../scenario.js';
+import type { Reader } from '../../../common/yaml/reader.ts';
+import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.ts';
+import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.ts';
+import { splitStatements } from '../../../servers/postgres/sql/split.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import type { Scenario } from '../scenario.ts';
 
 const keyColumns = ['ticket_id', 'aggregate_id'];
 

@@ -1,9 +1,9 @@
-import type { Reader } from '../../../common/yaml/reader.js';
-import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.js';
-import { builtInSchemas } from '../../programs/schemas.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import { type ColumnRules, parseColumnRules } from '../link/column-rules.js';
-import type { Scenario } from '../scenario.js';
+import type { Reader } from '../../../common/yaml/reader.ts';
+import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.ts';
+import { builtInSchemas } from '../../programs/schemas.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import { type ColumnRules, parseColumnRules } from '../link/column-rules.ts';
+import type { Scenario } from '../scenario.ts';
 
 /** Warns about a `pending` column that must be NULL for a row to be pending, but is not NULL in a new row. */
 export function warnOfPendingColumns({ databases }: Scenario, parsed: ParsedScenario, reader: Reader): void {

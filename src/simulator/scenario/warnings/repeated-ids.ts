@@ -1,10 +1,10 @@
-import type { Span } from '../../../common/model/diagnostic.js';
-import type { Reader } from '../../../common/yaml/reader.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import { constantPayload } from '../grammar/values.js';
-import type { TopicSpec } from '../setup.js';
-import type { StepPair } from './step-warnings.js';
-import { findEventId, withPlaceholders } from './written-ids.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import type { Reader } from '../../../common/yaml/reader.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import { constantPayload } from '../grammar/values.ts';
+import type { TopicSpec } from '../setup.ts';
+import type { StepPair } from './step-warnings.ts';
+import { findEventId, withPlaceholders } from './written-ids.ts';
 
 /** A step or an initial record with a constant event id. */
 interface Send {

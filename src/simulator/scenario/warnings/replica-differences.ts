@@ -1,7 +1,7 @@
-import type { Span } from '../../../common/model/diagnostic.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { tokenize } from '../../../servers/postgres/sql/lexer.js';
-import { isWord } from '../../../servers/postgres/sql/split.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import { isWord } from '../../../servers/postgres/sql/split.ts';
 
 const texts = {
   remoteApply: {

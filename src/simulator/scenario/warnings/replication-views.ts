@@ -1,13 +1,13 @@
 // Replication slots and replicas are simulated outside PostgreSQL, so its views and functions know nothing of them.
 
-import type { Span } from '../../../common/model/diagnostic.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { listCommands } from '../../../servers/postgres/sql/commands.js';
-import { isName } from '../../../servers/postgres/sql/defined-tables.js';
-import { programOf } from '../../programs/registry.js';
-import { resolveVariant } from '../../programs/resolve-variant.js';
-import type { Scenario } from '../scenario.js';
-import type { ProcessSpec } from '../setup.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { listCommands } from '../../../servers/postgres/sql/commands.ts';
+import { isName } from '../../../servers/postgres/sql/defined-tables.ts';
+import { programOf } from '../../programs/registry.ts';
+import { resolveVariant } from '../../programs/resolve-variant.ts';
+import type { Scenario } from '../scenario.ts';
+import type { ProcessSpec } from '../setup.ts';
 
 /** Such as `pg_replication_slots`, `pg_drop_replication_slot` and `pg_logical_slot_peek_changes`. */
 const slotObject = /^pg_\w*_slot/;

@@ -1,22 +1,22 @@
-import type { Entry, ReadText } from '../../../common/yaml/collections.js';
-import type { Reader } from '../../../common/yaml/reader.js';
-import type { ExpandedScenario } from '../expand/scenario.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import type { ParsedStep } from '../grammar/step.js';
-import { constantPayload } from '../grammar/values.js';
-import { findByName } from '../link/symbol-table.js';
-import { type BranchSpec, type Scenario, type Step, withBranchCode } from '../scenario.js';
-import { branchInVariant } from '../variants.js';
-import { warnOfIneffectiveKeys } from './ineffective-keys.js';
-import { warnOfIdleCleaner, warnOfTransactionOrder } from './kafka-warnings.js';
-import { warnOfKeylessOutbox } from './keyless-outbox.js';
-import { warnOfPendingColumns } from './pending-columns.js';
-import { collectSends, initialSends, warnOfRepeatedIds, warnOfSharedIds } from './repeated-ids.js';
-import { warnOfSqlDifferences } from './sql-differences.js';
-import { addStepWarnings, type StepPair } from './step-warnings.js';
-import { warnOfTopicsWithoutIds } from './topics-without-ids.js';
-import { warnOfUnspreadRaces } from './unspread-races.js';
-import { findEventId, withPlaceholders } from './written-ids.js';
+import type { Entry, ReadText } from '../../../common/yaml/collections.ts';
+import type { Reader } from '../../../common/yaml/reader.ts';
+import type { ExpandedScenario } from '../expand/scenario.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import type { ParsedStep } from '../grammar/step.ts';
+import { constantPayload } from '../grammar/values.ts';
+import { findByName } from '../link/symbol-table.ts';
+import { type BranchSpec, type Scenario, type Step, withBranchCode } from '../scenario.ts';
+import { branchInVariant } from '../variants.ts';
+import { warnOfIneffectiveKeys } from './ineffective-keys.ts';
+import { warnOfIdleCleaner, warnOfTransactionOrder } from './kafka-warnings.ts';
+import { warnOfKeylessOutbox } from './keyless-outbox.ts';
+import { warnOfPendingColumns } from './pending-columns.ts';
+import { collectSends, initialSends, warnOfRepeatedIds, warnOfSharedIds } from './repeated-ids.ts';
+import { warnOfSqlDifferences } from './sql-differences.ts';
+import { addStepWarnings, type StepPair } from './step-warnings.ts';
+import { warnOfTopicsWithoutIds } from './topics-without-ids.ts';
+import { warnOfUnspreadRaces } from './unspread-races.ts';
+import { findEventId, withPlaceholders } from './written-ids.ts';
 
 /** Warns about things that are legal but probably mistakes. The scenario must have no errors. */
 export function addWarnings(

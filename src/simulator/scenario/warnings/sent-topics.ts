@@ -1,7 +1,7 @@
-import { programOf } from '../../programs/registry.js';
-import { findByName } from '../link/symbol-table.js';
-import type { Scenario, Step } from '../scenario.js';
-import type { ActorSpec, ProcessSpec } from '../setup.js';
+import { programOf } from '../../programs/registry.ts';
+import { findByName } from '../link/symbol-table.ts';
+import type { Scenario, Step } from '../scenario.ts';
+import type { ActorSpec, ProcessSpec } from '../setup.ts';
 
 /** The topics to which a participant may send records, in any variant and in any solution of a challenge. */
 export function listSentTopics(

@@ -1,14 +1,14 @@
 // Decides whether a scenario has what a Kafka setting needs. The tables in `servers/kafka/config` list the needs.
 
-import type { SettingNeed } from '../../../common/model/kafka-setting.js';
-import type { LocalText } from '../../../common/model/text.js';
-import { findIdempotenceConflict } from '../../../servers/kafka/config/client-config.js';
-import { isGroupMember, usesAutoCommit } from '../consumer-defaults.js';
-import { constantPayload } from '../grammar/values.js';
-import { findByName } from '../link/symbol-table.js';
-import type { Scenario, Step } from '../scenario.js';
-import { type ActorSpec, type ConfigValues, isCompacted, type ProcessSpec, type TopicSpec } from '../setup.js';
-import { listSentTopics } from './sent-topics.js';
+import type { SettingNeed } from '../../../common/model/kafka-setting.ts';
+import type { LocalText } from '../../../common/model/text.ts';
+import { findIdempotenceConflict } from '../../../servers/kafka/config/client-config.ts';
+import { isGroupMember, usesAutoCommit } from '../consumer-defaults.ts';
+import { constantPayload } from '../grammar/values.ts';
+import { findByName } from '../link/symbol-table.ts';
+import type { Scenario, Step } from '../scenario.ts';
+import { type ActorSpec, type ConfigValues, isCompacted, type ProcessSpec, type TopicSpec } from '../setup.ts';
+import { listSentTopics } from './sent-topics.ts';
 
 /** Where a setting stands, in one branch. */
 export interface SettingPlace {

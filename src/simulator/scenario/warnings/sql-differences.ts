@@ -1,17 +1,17 @@
 // Warns about SQL whose result may differ from that on the user's own server.
 
-import type { Span } from '../../../common/model/diagnostic.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { findExposureInDefinition, findExposureInSession } from '../../../servers/postgres/schemas/exposures.js';
-import { SchemaMap, SchemaRegistry } from '../../../servers/postgres/schemas/schema-map.js';
-import { listCommands } from '../../../servers/postgres/sql/commands.js';
-import { findRoleEffect } from '../../../servers/postgres/sql/ignored-roles.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import { locateInFiles } from '../link/schema-source.js';
-import type { Scenario } from '../scenario.js';
-import type { SchemaSource } from '../setup.js';
-import { findReplicaDifference } from './replica-differences.js';
-import { findReplicationView } from './replication-views.js';
+import type { Span } from '../../../common/model/diagnostic.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
+import { findExposureInDefinition, findExposureInSession } from '../../../servers/postgres/schemas/exposures.ts';
+import { SchemaMap, SchemaRegistry } from '../../../servers/postgres/schemas/schema-map.ts';
+import { listCommands } from '../../../servers/postgres/sql/commands.ts';
+import { findRoleEffect } from '../../../servers/postgres/sql/ignored-roles.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import { locateInFiles } from '../link/schema-source.ts';
+import type { Scenario } from '../scenario.ts';
+import type { SchemaSource } from '../setup.ts';
+import { findReplicaDifference } from './replica-differences.ts';
+import { findReplicationView } from './replication-views.ts';
 
 /** Quick filters, which spare most scenarios the lexer. */
 const mayUseRoles = /policy|current_user|session_user|current_role|search_path/i;

@@ -1,12 +1,12 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
-import type { DiagnosticArgs, Span } from '../../../common/model/diagnostic.js';
-import { FAULT_KINDS, isCrash } from '../../../common/model/fault.js';
-import { pairsOf, type Reader, sourceOf, spanOf, valueNode } from '../../../common/yaml/reader.js';
-import type { ParsedStep } from '../grammar/step.js';
-import { findByName } from '../link/symbol-table.js';
-import { maxSendsInUnit } from '../max-sends.js';
-import type { PlannedFault, Step } from '../scenario.js';
-import type { ProcessSpec } from '../setup.js';
+import type { DiagnosticArgs, Span } from '../../../common/model/diagnostic.ts';
+import { FAULT_KINDS, isCrash } from '../../../common/model/fault.ts';
+import { pairsOf, type Reader, sourceOf, spanOf, valueNode } from '../../../common/yaml/reader.ts';
+import type { ParsedStep } from '../grammar/step.ts';
+import { findByName } from '../link/symbol-table.ts';
+import { maxSendsInUnit } from '../max-sends.ts';
+import type { PlannedFault, Step } from '../scenario.ts';
+import type { ProcessSpec } from '../setup.ts';
 
 /** A step before and after linking. */
 export interface StepPair {

@@ -1,12 +1,12 @@
-import type { NewRecord } from '../../../common/model/record.js';
-import type { Reader } from '../../../common/yaml/reader.js';
-import { findMissingIds, type TopicContents } from '../../invariants/missing-ids.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import { constantPayload, isJson } from '../grammar/values.js';
-import { findByName } from '../link/symbol-table.js';
-import type { Scenario } from '../scenario.js';
-import type { StepPair } from './step-warnings.js';
-import { findEventId, withPlaceholders } from './written-ids.js';
+import type { NewRecord } from '../../../common/model/record.ts';
+import type { Reader } from '../../../common/yaml/reader.ts';
+import { findMissingIds, type TopicContents } from '../../invariants/missing-ids.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import { constantPayload, isJson } from '../grammar/values.ts';
+import { findByName } from '../link/symbol-table.ts';
+import type { Scenario } from '../scenario.ts';
+import type { StepPair } from './step-warnings.ts';
+import { findEventId, withPlaceholders } from './written-ids.ts';
 
 /** Warns about a topic in which no record has the event id that an invariant needs. */
 export function warnOfTopicsWithoutIds(

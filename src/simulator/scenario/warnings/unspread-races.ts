@@ -1,9 +1,9 @@
-import { declaredName, listDeclared } from '../../../common/model/instance-name.js';
-import { listConditions } from '../../../common/model/survives.js';
-import type { Reader } from '../../../common/yaml/reader.js';
-import { topicsOf } from '../../trace/world-event.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
-import type { Scenario } from '../scenario.js';
+import { declaredName, listDeclared } from '../../../common/model/instance-name.ts';
+import { listConditions } from '../../../common/model/survives.ts';
+import type { Reader } from '../../../common/yaml/reader.ts';
+import { topicsOf } from '../../trace/world-event.ts';
+import type { ParsedScenario } from '../grammar/scenario.ts';
+import type { Scenario } from '../scenario.ts';
 
 /** The consumers of a fix challenge that run in several instances, which only ever read one partition together. */
 export function listUnspreadConsumers({ challenge, survives = [], processes, topics, branches }: Scenario): string[] {

@@ -1,11 +1,11 @@
 // Derives records' event ids from the scenario text, without running it.
 
-import { extractEventId } from '../../../common/model/event-id.js';
-import type { NewRecord } from '../../../common/model/record.js';
-import { constantPayload, isJson, type Payload } from '../grammar/values.js';
-import type { RecordTemplate } from '../link/record.js';
-import { findByName } from '../link/symbol-table.js';
-import type { TopicSpec } from '../setup.js';
+import { extractEventId } from '../../../common/model/event-id.ts';
+import type { NewRecord } from '../../../common/model/record.ts';
+import { constantPayload, isJson, type Payload } from '../grammar/values.ts';
+import type { RecordTemplate } from '../link/record.ts';
+import { findByName } from '../link/symbol-table.ts';
+import type { TopicSpec } from '../setup.ts';
 
 type Content = Omit<NewRecord, 'partition'>;
 

@@ -1,8 +1,8 @@
-import type { Expectation } from '../../trace/event.js';
-import { describeRebalance } from '../../trace/wait-event.js';
-import type { ShownCounts } from '../limits.js';
-import type { TraceWords } from '../words/trace-en.js';
-import { lineDifference } from './line-difference.js';
+import type { Expectation } from '../../trace/event.ts';
+import { describeRebalance } from '../../trace/wait-event.ts';
+import type { ShownCounts } from '../limits.ts';
+import type { TraceWords } from '../words/trace-en.ts';
+import { lineDifference } from './line-difference.ts';
 
 /** Describes an unmet expectation: a sentence if each side has at most one line, otherwise a diff. */
 export function differenceLines(expectation: Expectation, wording: TraceWords, shownCounts: ShownCounts): string[] {

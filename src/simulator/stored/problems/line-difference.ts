@@ -1,6 +1,6 @@
-import { align, commonAffixLengths } from '../../../common/base/align.js';
-import type { ShownCounts } from '../limits.js';
-import type { TraceWords } from '../words/trace-en.js';
+import { align, commonAffixLengths } from '../../../common/base/align.ts';
+import type { ShownCounts } from '../limits.ts';
+import type { TraceWords } from '../words/trace-en.ts';
 
 /**
  * A line diff: `-` marks lines only in `expected`, and `+` lines only in `found`. Unchanged lines appear only as

@@ -1,14 +1,14 @@
-import { siteText } from '../../../common/model/operation-site.js';
-import { describeUncaught } from '../../../common/model/program-module.js';
-import { hasChecks, type Run } from '../../engine/run.js';
-import type { ProblemDocument } from '../../json-trace/document.js';
-import type { Expectation, StepBegan, TraceEvent } from '../../trace/event.js';
-import { isOptionalOperation } from '../../trace/external-handler.js';
-import type { ShownCounts } from '../limits.js';
-import type { ProblemWords } from '../words/en.js';
-import type { TraceWords } from '../words/trace-en.js';
-import { differenceLines, summarizeUnmet } from './difference.js';
-import { stopText } from './stop.js';
+import { siteText } from '../../../common/model/operation-site.ts';
+import { describeUncaught } from '../../../common/model/program-module.ts';
+import { hasChecks, type Run } from '../../engine/run.ts';
+import type { ProblemDocument } from '../../json-trace/document.ts';
+import type { Expectation, StepBegan, TraceEvent } from '../../trace/event.ts';
+import { isOptionalOperation } from '../../trace/external-handler.ts';
+import type { ShownCounts } from '../limits.ts';
+import type { ProblemWords } from '../words/en.ts';
+import type { TraceWords } from '../words/trace-en.ts';
+import { differenceLines, summarizeUnmet } from './difference.ts';
+import { stopText } from './stop.ts';
 
 export interface Problem extends ProblemDocument {
   /** Set for an unmet expectation of a step. A report prints it at the step and summarizes it at the end. */

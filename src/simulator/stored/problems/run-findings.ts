@@ -1,11 +1,11 @@
-import { INVARIANTS } from '../../../common/model/names.js';
-import { escapeMultiline } from '../../../common/text/visible.js';
-import type { CheckedInvariant, Run } from '../../engine/run.js';
-import type { ProblemDocument } from '../../json-trace/document.js';
-import { eventsOf } from '../../trace/steps.js';
-import type { ShownCounts } from '../limits.js';
-import type { ProblemWords } from '../words/en.js';
-import { problemsOf } from './problems.js';
+import { INVARIANTS } from '../../../common/model/names.ts';
+import { escapeMultiline } from '../../../common/text/visible.ts';
+import type { CheckedInvariant, Run } from '../../engine/run.ts';
+import type { ProblemDocument } from '../../json-trace/document.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import type { ShownCounts } from '../limits.ts';
+import type { ProblemWords } from '../words/en.ts';
+import { problemsOf } from './problems.ts';
 
 /** One reason why a run did not end as expected. */
 export interface RunFinding {

@@ -1,6 +1,6 @@
-import { formatDuration } from '../../../common/base/time.js';
-import type { RunStopped, StopReason } from '../../trace/end-event.js';
-import type { TraceWords } from '../words/trace-en.js';
+import { formatDuration } from '../../../common/base/time.ts';
+import type { RunStopped, StopReason } from '../../trace/end-event.ts';
+import type { TraceWords } from '../words/trace-en.ts';
 
 /** Says why a run was stopped and which flag raises the limit. */
 export function stopText(

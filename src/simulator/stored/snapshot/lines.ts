@@ -1,6 +1,6 @@
 /** Layout helpers for snapshots. They never wrap, so a changed word changes only one line. */
-import { padEnd, widthOf } from '../../../common/text/layout.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
+import { padEnd, widthOf } from '../../../common/text/layout.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
 
 /** Escapes a text, collapses repeated spaces and drops a leading one. */
 export function collapseSpaces(text: string): string {

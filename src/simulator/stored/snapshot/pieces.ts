@@ -1,23 +1,23 @@
 /** The layout of snapshots and of the text of `runScenario`. */
 
-import { recordName } from '../../../common/model/record.js';
-import { padEnd, widthOf } from '../../../common/text/layout.js';
-import { quoteForPosix } from '../../../common/text/visible.js';
-import { hasExpectationsFor, runningVariants } from '../../engine/participants/running-variants.js';
-import type { CheckedInvariant, Run } from '../../engine/run.js';
-import { overallVerdict } from '../../engine/run.js';
-import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
-import { deadLetteredRecords } from '../../trace/dead-lettered-records.js';
-import { StepCollector } from '../../trace/step-collector.js';
-import { eventsOf, type StepEvents } from '../../trace/steps.js';
-import { WorldState } from '../../trace/world-state.js';
-import { storedLimits } from '../limits.js';
-import { problemsOf, unmetInStepText } from '../problems/problems.js';
-import { notExercisedReason } from '../problems/run-findings.js';
-import { storedWords as wording } from '../words/en.js';
-import { storedSummary } from '../words/summaries.js';
-import { differenceLine, line } from './lines.js';
-import { stepLines } from './step.js';
+import { recordName } from '../../../common/model/record.ts';
+import { padEnd, widthOf } from '../../../common/text/layout.ts';
+import { quoteForPosix } from '../../../common/text/visible.ts';
+import { hasExpectationsFor, runningVariants } from '../../engine/participants/running-variants.ts';
+import type { CheckedInvariant, Run } from '../../engine/run.ts';
+import { overallVerdict } from '../../engine/run.ts';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.ts';
+import { deadLetteredRecords } from '../../trace/dead-lettered-records.ts';
+import { StepCollector } from '../../trace/step-collector.ts';
+import { eventsOf, type StepEvents } from '../../trace/steps.ts';
+import { WorldState } from '../../trace/world-state.ts';
+import { storedLimits } from '../limits.ts';
+import { problemsOf, unmetInStepText } from '../problems/problems.ts';
+import { notExercisedReason } from '../problems/run-findings.ts';
+import { storedWords as wording } from '../words/en.ts';
+import { storedSummary } from '../words/summaries.ts';
+import { differenceLine, line } from './lines.ts';
+import { stepLines } from './step.ts';
 
 export interface ExecutedScenario {
   readonly scenario: Scenario;

@@ -1,6 +1,6 @@
-import { yieldIfDue } from '../../../common/base/event-loop.js';
-import type { Run } from '../../engine/run.js';
-import { type ExecutedScenario, snapshotPieces } from './pieces.js';
+import { yieldIfDue } from '../../../common/base/event-loop.ts';
+import type { Run } from '../../engine/run.ts';
+import { type ExecutedScenario, snapshotPieces } from './pieces.ts';
 
 /** Renders a snapshot. It is always in English and does not depend on the terminal or the display options. */
 export function renderSnapshot(executed: ExecutedScenario, runs: readonly Run[]): string {

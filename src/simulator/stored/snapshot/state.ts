@@ -1,12 +1,12 @@
-import type { Row } from '../../../common/model/sql.js';
-import type { StepEnded, TraceEvent } from '../../trace/event.js';
-import { memberPartitions } from '../../trace/group-event.js';
-import type { PartitionState } from '../../trace/partition-state.js';
-import { changedPartitions, changesTable, removedRows, unchangedGroups } from '../../trace/step-facts.js';
-import { eventsOf } from '../../trace/steps.js';
-import type { TableRows } from '../../trace/table-rows.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { storedLimits } from '../limits.js';
+import type { Row } from '../../../common/model/sql.ts';
+import type { StepEnded, TraceEvent } from '../../trace/event.ts';
+import { memberPartitions } from '../../trace/group-event.ts';
+import type { PartitionState } from '../../trace/partition-state.ts';
+import { changedPartitions, changesTable, removedRows, unchangedGroups } from '../../trace/step-facts.ts';
+import { eventsOf } from '../../trace/steps.ts';
+import type { TableRows } from '../../trace/table-rows.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { storedLimits } from '../limits.ts';
 import {
   changedRow,
   groupRows,
@@ -17,11 +17,11 @@ import {
   replicaRows,
   type StoreRow,
   tableRows,
-} from '../state-rows.js';
-import { backgroundText } from '../words/background.js';
-import { storedWords as wording } from '../words/en.js';
-import { markerNames, replicaEnds } from '../words/kafka-events.js';
-import { cell, line, renderTable } from './lines.js';
+} from '../state-rows.ts';
+import { backgroundText } from '../words/background.ts';
+import { storedWords as wording } from '../words/en.ts';
+import { markerNames, replicaEnds } from '../words/kafka-events.ts';
+import { cell, line, renderTable } from './lines.ts';
 
 const shownCounts = storedLimits;
 

@@ -1,6 +1,6 @@
-import { isoInstant } from '../../../common/base/time.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { withoutIdleRecovery } from '../../trace/recovery-events.js';
+import { isoInstant } from '../../../common/base/time.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { withoutIdleRecovery } from '../../trace/recovery-events.ts';
 import {
   checkpointStatus,
   countOutcomes,
@@ -8,18 +8,18 @@ import {
   isEmptyPoll,
   transientGroupStates,
   unitsToShow,
-} from '../../trace/step-facts.js';
-import { eventsOf, type StepEvents } from '../../trace/steps.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { storedLimits } from '../limits.js';
-import { differenceLines } from '../problems/difference.js';
-import { stopText } from '../problems/stop.js';
-import { backgroundText } from '../words/background.js';
-import { storedWords as wording } from '../words/en.js';
-import { stepHeading } from '../words/headings.js';
-import { differenceLine, line } from './lines.js';
-import { operationLines, outcomeLines } from './operations.js';
-import { stateLines } from './state.js';
+} from '../../trace/step-facts.ts';
+import { eventsOf, type StepEvents } from '../../trace/steps.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { storedLimits } from '../limits.ts';
+import { differenceLines } from '../problems/difference.ts';
+import { stopText } from '../problems/stop.ts';
+import { backgroundText } from '../words/background.ts';
+import { storedWords as wording } from '../words/en.ts';
+import { stepHeading } from '../words/headings.ts';
+import { differenceLine, line } from './lines.ts';
+import { operationLines, outcomeLines } from './operations.ts';
+import { stateLines } from './state.ts';
 
 /** A step's question, heading, narration, events and state changes. */
 export function stepLines({ began, events }: StepEvents, world: WorldState): string[] {

@@ -1,8 +1,8 @@
-import { formatDuration } from '../../../common/base/time.js';
-import type { TraceEvent } from '../../trace/event.js';
-import { type GroupChanged, type GroupMember, memberName } from '../../trace/group-event.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { kafkaEventText, partialAssignmentText } from './kafka-events.js';
+import { formatDuration } from '../../../common/base/time.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { type GroupChanged, type GroupMember, memberName } from '../../trace/group-event.ts';
+import type { WorldState } from '../../trace/world-state.ts';
+import { kafkaEventText, partialAssignmentText } from './kafka-events.ts';
 
 const removals = {
   left: 'it has left',

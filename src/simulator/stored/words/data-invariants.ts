@@ -1,5 +1,5 @@
-import type { DataEvidenceCode } from '../../invariants/data/registry.js';
-import type { EvidenceSentences } from '../../invariants/registry.js';
+import type { DataEvidenceCode } from '../../invariants/data/registry.ts';
+import type { EvidenceSentences } from '../../invariants/registry.ts';
 
 // The sentences about data invariants in snapshots and JSON traces. Never reword one.
 

@@ -1,6 +1,6 @@
-import { notExercised } from './invariants.js';
-import { skipped } from './skipped-en.js';
-import { type TraceWords, traceEn } from './trace-en.js';
+import { notExercised } from './invariants.ts';
+import { skipped } from './skipped-en.ts';
+import { type TraceWords, traceEn } from './trace-en.ts';
 
 /** The texts of snapshots and results. They keep older terms: "announced" means expected, and "parked" dead-lettered. */
 export const storedWords = {

@@ -1,8 +1,8 @@
-import { recordName } from '../../../common/model/record.js';
-import { sessionName } from '../../../common/model/session-name.js';
-import type { StepBegan, StepSubject } from '../../trace/event.js';
-import { fetchedRecords } from '../../trace/fetched-records.js';
-import { eventsOf, type StepEvents } from '../../trace/steps.js';
+import { recordName } from '../../../common/model/record.ts';
+import { sessionName } from '../../../common/model/session-name.ts';
+import type { StepBegan, StepSubject } from '../../trace/event.ts';
+import { fetchedRecords } from '../../trace/fetched-records.ts';
+import { eventsOf, type StepEvents } from '../../trace/steps.ts';
 
 const headings: Readonly<Record<StepBegan['action'], (subject: StepSubject, step: StepEvents) => string>> = {
   'abort-transaction': () => 'abort the Kafka transaction',

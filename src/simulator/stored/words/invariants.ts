@@ -1,6 +1,6 @@
-import type { InvariantName } from '../../../common/model/names.js';
-import type { EvidenceSentences } from '../../invariants/registry.js';
-import { dataEvidenceEn, dataEvidenceRu } from './data-invariants.js';
+import type { InvariantName } from '../../../common/model/names.ts';
+import type { EvidenceSentences } from '../../invariants/registry.ts';
+import { dataEvidenceEn, dataEvidenceRu } from './data-invariants.ts';
 
 // The sentences about invariants in snapshots and JSON traces. A new invariant adds its own; never reword one.
 

@@ -1,8 +1,8 @@
-import type { TraceEvent } from '../../trace/event.js';
-import type { AssignmentChanged } from '../../trace/group-event.js';
-import { inSyncBrokers, type ReplicasChanged } from '../../trace/log-event.js';
-import type { TransactionChanged } from '../../trace/transaction-event.js';
-import { storedLimits } from '../limits.js';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { AssignmentChanged } from '../../trace/group-event.ts';
+import { inSyncBrokers, type ReplicasChanged } from '../../trace/log-event.ts';
+import type { TransactionChanged } from '../../trace/transaction-event.ts';
+import { storedLimits } from '../limits.ts';
 
 export const markerNames = { committed: 'commit marker', aborted: 'abort marker' } as const;
 

@@ -3,15 +3,15 @@ import {
   isKafkaOperation,
   isSqlOperation,
   type Operation,
-} from '../../../common/model/names.js';
-import type { StatementKind } from '../../../common/model/operations.js';
-import { recordName } from '../../../common/model/record.js';
-import { responseText } from '../../../common/model/response.js';
-import { parseRowCount } from '../../../common/model/sql.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { statementKindOf } from '../../programs/operations.js';
-import type { OperationDone, RecordRef } from '../../trace/event.js';
-import { storedLimits } from '../limits.js';
+} from '../../../common/model/names.ts';
+import type { StatementKind } from '../../../common/model/operations.ts';
+import { recordName } from '../../../common/model/record.ts';
+import { responseText } from '../../../common/model/response.ts';
+import { parseRowCount } from '../../../common/model/sql.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { statementKindOf } from '../../programs/operations.ts';
+import type { OperationDone, RecordRef } from '../../trace/event.ts';
+import { storedLimits } from '../limits.ts';
 
 type Reply = readonly [reply: string, note?: string];
 

@@ -1,4 +1,4 @@
-import type { StepSkipped } from '../../trace/skip-event.js';
+import type { StepSkipped } from '../../trace/skip-event.ts';
 
 /** Why a step was skipped or not checked. */
 export const skipped: Readonly<Record<StepSkipped['why'], (subject: string, holds?: StepSkipped['holds']) => string>> =

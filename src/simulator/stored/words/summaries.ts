@@ -1,4 +1,4 @@
-import type { ProgramVariant } from '../../programs/program.js';
+import type { ProgramVariant } from '../../programs/program.ts';
 
 /** The description of each variant in snapshots, by program. Other output uses the summaries in `src/simulator/programs`. */
 export const storedSummaries: Readonly<Record<string, Readonly<Record<string, string>>>> = {

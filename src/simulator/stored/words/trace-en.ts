@@ -1,10 +1,10 @@
-import type { FaultKind } from '../../../common/model/fault.js';
-import type { Operation } from '../../../common/model/names.js';
-import type { Language, LocalText } from '../../../common/model/text.js';
-import type { StopReason } from '../../trace/end-event.js';
-import type { ProgramFailed } from '../../trace/program-event.js';
-import type { StepSkipped } from '../../trace/skip-event.js';
-import { evidenceEn } from './invariants.js';
+import type { FaultKind } from '../../../common/model/fault.ts';
+import type { Operation } from '../../../common/model/names.ts';
+import type { Language, LocalText } from '../../../common/model/text.ts';
+import type { StopReason } from '../../trace/end-event.ts';
+import type { ProgramFailed } from '../../trace/program-event.ts';
+import type { StepSkipped } from '../../trace/skip-event.ts';
+import { evidenceEn } from './invariants.ts';
 
 const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
   'statement-time': (limit) => `a statement took longer than ${limit}`,

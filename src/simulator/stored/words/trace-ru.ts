@@ -1,5 +1,5 @@
-import { evidenceRu } from './invariants.js';
-import type { TraceWords } from './trace-en.js';
+import { evidenceRu } from './invariants.ts';
+import type { TraceWords } from './trace-en.ts';
 
 /** The sentences of traces in Russian. */
 export const traceRu: TraceWords = {

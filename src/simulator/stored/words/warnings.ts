@@ -1,7 +1,7 @@
 // The English texts in the `notes` of `runScenario()`. The command line prints the same ones.
 
-import type { DiagnosticArgs, DiagnosticCode, WarningArgs } from '../../../common/model/diagnostic.js';
-import type { FoundValue } from '../../../common/model/expected.js';
+import type { DiagnosticArgs, DiagnosticCode, WarningArgs } from '../../../common/model/diagnostic.ts';
+import type { FoundValue } from '../../../common/model/expected.ts';
 
 /** The words around the warnings. `further` replaces those over the display limit, and `explain` is the last line. */
 export const aroundWarnings = {

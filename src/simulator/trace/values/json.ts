@@ -1,5 +1,5 @@
-import { isJsonNumber, isJsonObject, parseJson } from '../../../common/model/json.js';
-import { canonicalNumber } from '../../../common/model/number.js';
+import { isJsonNumber, isJsonObject, parseJson } from '../../../common/model/json.ts';
+import { canonicalNumber } from '../../../common/model/number.ts';
 
 /** Prints a parsed JSON value with sorted keys, and without whitespace or redundant zeros. */
 export function printCanonicalJson(value: unknown): string {

@@ -1,9 +1,9 @@
 // The trace keeps SQL values as text, and invariants cannot query a server, so this folder implements SQL equality.
 
-import { canonicalMoney, canonicalNumber } from '../../../common/model/number.js';
-import type { SqlValue, TableInfo } from '../../../common/model/sql.js';
-import { canonicalDocument } from './json.js';
-import { canonicalTimestamp } from './timestamp.js';
+import { canonicalMoney, canonicalNumber } from '../../../common/model/number.ts';
+import type { SqlValue, TableInfo } from '../../../common/model/sql.ts';
+import { canonicalDocument } from './json.ts';
+import { canonicalTimestamp } from './timestamp.ts';
 
 const upToTrailingSpaces = /^.*[^ ]/s;
 

@@ -1,13 +1,13 @@
 // Facts about inputs that overlap.
 
-import { groupBy } from '../../../common/base/groups.js';
-import type { RowChange } from '../../../common/model/sql.js';
-import { attributeToInput } from '../../model/fault-timeline.js';
-import { sharePartition } from '../../model/inputs.js';
-import { isOverlapWorkload } from '../../model/schedule.js';
-import { writesAnyTable } from '../../model/side-effect.js';
-import { type CauseContext, type Fact, hasEffect } from '../cause-context.js';
-import { eventsDuringHold } from './faults.js';
+import { groupBy } from '../../../common/base/groups.ts';
+import type { RowChange } from '../../../common/model/sql.ts';
+import { attributeToInput } from '../../model/fault-timeline.ts';
+import { sharePartition } from '../../model/inputs.ts';
+import { isOverlapWorkload } from '../../model/schedule.ts';
+import { writesAnyTable } from '../../model/side-effect.ts';
+import { type CauseContext, type Fact, hasEffect } from '../cause-context.ts';
+import { eventsDuringHold } from './faults.ts';
 
 /** Returns a differing table in which one row was written more often than a single input writes it. */
 function findSharedRow({ origin, result, events }: CauseContext): string | undefined {

@@ -1,13 +1,13 @@
 // Facts about work that was done twice.
 
-import { callEntry } from '../../compare/entries.js';
-import { mayBeIdempotencyKey } from '../../compare/roles/libraries.js';
-import { firstFaultPoint, type SideEffect } from '../../model/schedule.js';
-import { isCommit, isInput, isSameSideEffect, sideEffectsIn, writesAnyTable } from '../../model/side-effect.js';
-import type { Call } from '../../model/state.js';
-import type { TimelineEvent } from '../../model/timeline.js';
-import { isRowWithoutInputData } from '../../origin/difference-inputs.js';
-import { type CauseContext, type Fact, hasEffect } from '../cause-context.js';
+import { callEntry } from '../../compare/entries.ts';
+import { mayBeIdempotencyKey } from '../../compare/roles/libraries.ts';
+import { firstFaultPoint, type SideEffect } from '../../model/schedule.ts';
+import { isCommit, isInput, isSameSideEffect, sideEffectsIn, writesAnyTable } from '../../model/side-effect.ts';
+import type { Call } from '../../model/state.ts';
+import type { TimelineEvent } from '../../model/timeline.ts';
+import { isRowWithoutInputData } from '../../origin/difference-inputs.ts';
+import { type CauseContext, type Fact, hasEffect } from '../cause-context.ts';
 
 const isDuplicated = ({ finding }: CauseContext): boolean =>
   finding?.diagnosis.name === 'duplicated' && !finding.replay;

@@ -1,9 +1,9 @@
-import { concurrencyFacts } from './concurrency.js';
-import { duplicateFacts } from './duplicates.js';
-import { faultFacts } from './faults.js';
-import { lossFacts } from './losses.js';
-import { relayFacts } from './relays.js';
-import { stallFacts } from './stalls.js';
+import { concurrencyFacts } from './concurrency.ts';
+import { duplicateFacts } from './duplicates.ts';
+import { faultFacts } from './faults.ts';
+import { lossFacts } from './losses.ts';
+import { relayFacts } from './relays.ts';
+import { stallFacts } from './stalls.ts';
 
 /** Everything that a timeline can show about a service. `verify` sees only the servers, so no fact is about its code. */
 export const facts = {

@@ -1,10 +1,10 @@
 // Facts about the fault, and about the operation that it hit.
 
-import { firstFaultPoint, isPoison, isRefusedSend } from '../../model/schedule.js';
-import { isCommit, isSameSideEffect, isSend } from '../../model/side-effect.js';
-import { referencedTables } from '../../model/statement.js';
-import { isTimeout, type TimelineEvent } from '../../model/timeline.js';
-import { type CauseContext, type Details, eventsUntil, type Fact, hasEffect, isError } from '../cause-context.js';
+import { firstFaultPoint, isPoison, isRefusedSend } from '../../model/schedule.ts';
+import { isCommit, isSameSideEffect, isSend } from '../../model/side-effect.ts';
+import { referencedTables } from '../../model/statement.ts';
+import { isTimeout, type TimelineEvent } from '../../model/timeline.ts';
+import { type CauseContext, type Details, eventsUntil, type Fact, hasEffect, isError } from '../cause-context.ts';
 
 /** Returns the errors that kept the side effect that went wrong from being applied. */
 export function listFailedAttempts({ after, effect, origin }: CauseContext): TimelineEvent[] {

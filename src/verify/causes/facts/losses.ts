@@ -1,15 +1,15 @@
 // Facts about work that is missing.
 
-import type { Difference } from '../../compare/difference.js';
-import { reportsFailure } from '../../compare/roles/dead-letters.js';
-import { isSuccess } from '../../harness/reply.js';
-import { firstFaultPoint, isOverlapWorkload, type SideEffect } from '../../model/schedule.js';
-import { isCommit, isSend, sideEffectsIn } from '../../model/side-effect.js';
-import { isTimeout, type TimelineEvent } from '../../model/timeline.js';
-import { filledOutboxes } from '../../origin/operations.js';
-import { isBusinessEffect } from '../../plan/fault-points.js';
-import { type CauseContext, eventsUntil, type Fact, hasEffect, isError, isRestart } from '../cause-context.js';
-import { eventsDuringHold, listFailedAttempts } from './faults.js';
+import type { Difference } from '../../compare/difference.ts';
+import { reportsFailure } from '../../compare/roles/dead-letters.ts';
+import { isSuccess } from '../../harness/reply.ts';
+import { firstFaultPoint, isOverlapWorkload, type SideEffect } from '../../model/schedule.ts';
+import { isCommit, isSend, sideEffectsIn } from '../../model/side-effect.ts';
+import { isTimeout, type TimelineEvent } from '../../model/timeline.ts';
+import { filledOutboxes } from '../../origin/operations.ts';
+import { isBusinessEffect } from '../../plan/fault-points.ts';
+import { type CauseContext, eventsUntil, type Fact, hasEffect, isError, isRestart } from '../cause-context.ts';
+import { eventsDuringHold, listFailedAttempts } from './faults.ts';
 
 /** An exit within this time after an offset commit belongs to the same shutdown. */
 const shutdownMilliseconds = 3000;

@@ -1,10 +1,10 @@
 // Facts about a relay or a worker, which takes its work from a table or a replication slot.
 
-import type { Difference } from '../../compare/difference.js';
-import type { SideEffect } from '../../model/schedule.js';
-import { externalTarget, isCommit, isSend, sideEffectsIn, writesAnyTable } from '../../model/side-effect.js';
-import { faultPointsOfInput, filledOutboxes } from '../../origin/operations.js';
-import { type CauseContext, eventsUntil, type Fact, hasEffect, isRestart } from '../cause-context.js';
+import type { Difference } from '../../compare/difference.ts';
+import type { SideEffect } from '../../model/schedule.ts';
+import { externalTarget, isCommit, isSend, sideEffectsIn, writesAnyTable } from '../../model/side-effect.ts';
+import { faultPointsOfInput, filledOutboxes } from '../../origin/operations.ts';
+import { type CauseContext, eventsUntil, type Fact, hasEffect, isRestart } from '../cause-context.ts';
 
 /**
  * Returns the outbox whose row holds the missing message. A service may send other messages directly, so the order of

@@ -1,13 +1,13 @@
 // Facts about a service that stops, and about where its consumers resume.
 
-import { outOfRangePattern } from '../../model/consumer-fault.js';
-import { hasResumed } from '../../model/resumption.js';
-import { isPoison } from '../../model/schedule.js';
-import { isFaultEvent } from '../../model/timeline.js';
-import { crashLoopExits } from '../../model/timing.js';
-import { findCarriedInputs } from '../../origin/difference-inputs.js';
-import { outcomeName } from '../../verdict/severity.js';
-import { type CauseContext, eventsUntil, type Fact, isRestart } from '../cause-context.js';
+import { outOfRangePattern } from '../../model/consumer-fault.ts';
+import { hasResumed } from '../../model/resumption.ts';
+import { isPoison } from '../../model/schedule.ts';
+import { isFaultEvent } from '../../model/timeline.ts';
+import { crashLoopExits } from '../../model/timing.ts';
+import { findCarriedInputs } from '../../origin/difference-inputs.ts';
+import { outcomeName } from '../../verdict/severity.ts';
+import { type CauseContext, eventsUntil, type Fact, isRestart } from '../cause-context.ts';
 
 const uniqueViolation = '23505';
 

@@ -1,6 +1,6 @@
 // Causes of duplicated work.
 
-import type { Cause } from '../cause.js';
+import type { Cause } from '../cause.ts';
 import {
   hasDeduplication,
   inboxWasIneffective,
@@ -8,7 +8,7 @@ import {
   ranConcurrently,
   recordedOtherResult,
   sentUnrecognizableCopy,
-} from './fact-groups.js';
+} from './fact-groups.ts';
 
 export const duplicatedWorkCauses = {
   // The consumer is not idempotent: it has no inbox, so it repeats a write when it processes an event again.

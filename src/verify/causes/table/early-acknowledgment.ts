@@ -1,7 +1,7 @@
 // Causes in which an offset commit or a response precedes the work.
 
-import type { Cause } from '../cause.js';
-import { failed, partlyApplied } from './fact-groups.js';
+import type { Cause } from '../cause.ts';
+import { failed, partlyApplied } from './fact-groups.ts';
 
 export const earlyAcknowledgmentCauses = {
   // The consumer commits the offset before it processes the record, so a failure in between loses the work.

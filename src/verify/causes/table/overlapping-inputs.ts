@@ -1,6 +1,6 @@
 // Causes that appear when inputs overlap.
 
-import type { Cause } from '../cause.js';
+import type { Cause } from '../cause.ts';
 
 export const overlappingInputCauses = {
   // Concurrent handlers read and then write the same row without a lock, so one overwrites the other's update.

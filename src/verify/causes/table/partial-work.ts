@@ -1,7 +1,7 @@
 // Causes of work that stops halfway.
 
-import type { Cause } from '../cause.js';
-import { neverFinished } from './fact-groups.js';
+import type { Cause } from '../cause.ts';
+import { neverFinished } from './fact-groups.ts';
 
 export const partialWorkCauses = {
   // The handler splits its writes over two transactions, and nothing finishes the second after a failure.

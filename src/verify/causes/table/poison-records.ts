@@ -1,7 +1,7 @@
 // Causes that involve poison records, rejected sends and dead letters.
 
-import type { Cause } from '../cause.js';
-import { notJustPoisonRecord } from './fact-groups.js';
+import type { Cause } from '../cause.ts';
+import { notJustPoisonRecord } from './fact-groups.ts';
 
 export const poisonRecordCauses = {
   // The consumer never gets past a poison record, which blocks the records behind it.

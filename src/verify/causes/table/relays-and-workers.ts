@@ -1,7 +1,7 @@
 // Causes in a relay or a worker.
 
-import type { Cause } from '../cause.js';
-import { failedOrDelayed, recordedOtherResult } from './fact-groups.js';
+import type { Cause } from '../cause.ts';
+import { failedOrDelayed, recordedOtherResult } from './fact-groups.ts';
 
 export const relayAndWorkerCauses = {
   // The relay marks an outbox row as sent before it sends the message, so a failure in between loses the message.

@@ -1,6 +1,6 @@
 // Causes of a service that stops making progress.
 
-import type { Cause } from '../cause.js';
+import type { Cause } from '../cause.ts';
 
 export const stalledServiceCauses = {
   // The handler treats the unique violation from a duplicate input as an error, and retries it forever.

@@ -1,7 +1,7 @@
 // Causes in which an error is not retried.
 
-import type { Cause } from '../cause.js';
-import { failed, failedOrDelayed, lostForAnotherReason } from './fact-groups.js';
+import type { Cause } from '../cause.ts';
+import { failed, failedOrDelayed, lostForAnotherReason } from './fact-groups.ts';
 
 /** All of these hold: the work failed, the consumer committed past the record, and the work is still missing. */
 const skippedAfterError = [failed, 'offsetAfterError', 'neverApplied'] as const;

@@ -1,6 +1,6 @@
 // Causes that affect the whole service, whichever operation the fault hits.
 
-import type { Cause } from '../cause.js';
+import type { Cause } from '../cause.ts';
 
 export const wholeServiceCauses = {
   // The service starts once, but after a restart it keeps exiting or never becomes ready.

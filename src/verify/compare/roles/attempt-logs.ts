@@ -1,14 +1,14 @@
 // Detects the tables in which a job queue logs its attempts. A correct retry adds rows to them.
 
-import type { Table } from '../../model/state.js';
-import type { Sink } from '../difference.js';
-import { type Entry, isWholeColumn, type Leaf } from '../entries.js';
-import { isTrivialValue } from '../known-values.js';
-import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
-import { isInputData } from './input-data.js';
-import type { MessageTables } from './message-tables.js';
-import { isInputLink, type MessageIndex } from './messages.js';
-import { isIdName } from './names.js';
+import type { Table } from '../../model/state.ts';
+import type { Sink } from '../difference.ts';
+import { type Entry, isWholeColumn, type Leaf } from '../entries.ts';
+import { isTrivialValue } from '../known-values.ts';
+import type { BaselineAnalysis, NewRow } from './baseline-analysis.ts';
+import { isInputData } from './input-data.ts';
+import type { MessageTables } from './message-tables.ts';
+import { isInputLink, type MessageIndex } from './messages.ts';
+import { isIdName } from './names.ts';
 
 interface LogEvidence {
   readonly observed: BaselineAnalysis;

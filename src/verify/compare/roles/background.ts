@@ -1,7 +1,7 @@
-import type { RowChange } from '../../../common/model/sql.js';
-import type { Table } from '../../model/state.js';
-import type { Entry } from '../entries.js';
-import type { BaselineAnalysis } from './baseline-analysis.js';
+import type { RowChange } from '../../../common/model/sql.ts';
+import type { Table } from '../../model/state.ts';
+import type { Entry } from '../entries.ts';
+import type { BaselineAnalysis } from './baseline-analysis.ts';
 
 type Commit = readonly RowChange[];
 

@@ -1,11 +1,11 @@
-import { addTo, groupBy } from '../../../common/base/groups.js';
-import type { RowChange } from '../../../common/model/sql.js';
-import { splitTable } from '../../model/database-names.js';
-import type { Shift, State, Table } from '../../model/state.js';
-import type { Sink } from '../difference.js';
-import { type Entry, fieldKey, type Leaf, type Row, rowEntry, sinkKey } from '../entries.js';
-import type { KnownValues } from '../known-values.js';
-import { diffRows, type Seed } from '../seed.js';
+import { addTo, groupBy } from '../../../common/base/groups.ts';
+import type { RowChange } from '../../../common/model/sql.ts';
+import { splitTable } from '../../model/database-names.ts';
+import type { Shift, State, Table } from '../../model/state.ts';
+import type { Sink } from '../difference.ts';
+import { type Entry, fieldKey, type Leaf, type Row, rowEntry, sinkKey } from '../entries.ts';
+import type { KnownValues } from '../known-values.ts';
+import { diffRows, type Seed } from '../seed.ts';
 
 type Commit = readonly RowChange[];
 

@@ -1,9 +1,9 @@
-import { groupBy } from '../../../common/base/groups.js';
-import { callEntry, type Entry } from '../entries.js';
-import { callSignature, holdsInput, holdsStoredValue } from './call-roles.js';
-import { mayBeIdempotencyKey } from './libraries.js';
-import type { RoleSource } from './role.js';
-import type { RoleEvidence } from './role-evidence.js';
+import { groupBy } from '../../../common/base/groups.ts';
+import { callEntry, type Entry } from '../entries.ts';
+import { callSignature, holdsInput, holdsStoredValue } from './call-roles.ts';
+import { mayBeIdempotencyKey } from './libraries.ts';
+import type { RoleSource } from './role.ts';
+import type { RoleEvidence } from './role-evidence.ts';
 
 const callShape = (entry: Entry): string =>
   JSON.stringify([callSignature(entry), [...new Set(entry.leaves.map(({ field }) => field))]]);

@@ -1,9 +1,9 @@
-import { findOperation, withOperation } from '../../model/call-operation.js';
-import type { Entry, Leaf } from '../entries.js';
-import { isIdempotencyKey, isTokenRequest } from './libraries.js';
-import { isKeyName, isLoginPath } from './names.js';
-import type { DuplicatesRole, InferredRole } from './role.js';
-import type { RoleEvidence } from './role-evidence.js';
+import { findOperation, withOperation } from '../../model/call-operation.ts';
+import type { Entry, Leaf } from '../entries.ts';
+import { isIdempotencyKey, isTokenRequest } from './libraries.ts';
+import { isKeyName, isLoginPath } from './names.ts';
+import type { DuplicatesRole, InferredRole } from './role.ts';
+import type { RoleEvidence } from './role-evidence.ts';
 
 /** A path segment with a digit, other than a version such as `v1` or `oauth2`. */
 const ID_SEGMENT = /\/(?!v\d+\b|oauth2\b)[^/]*\d[^/]*/g;

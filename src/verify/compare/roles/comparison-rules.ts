@@ -1,5 +1,5 @@
-import type { Difference, Sink } from '../difference.js';
-import type { Entry, Leaf, Pair } from '../entries.js';
+import type { Difference, Sink } from '../difference.ts';
+import type { Entry, Leaf, Pair } from '../entries.ts';
 
 const withoutIndexes = (path: string): string => path.replace(/\[(\d+|\*)?\]/g, '');
 

@@ -1,10 +1,10 @@
 // With several databases, one service's events are another's input. A row that stores a consumed event belongs to an
 // inbox, even if it looks just like the outbox row that the event came from.
 
-import type { LogRecord } from '../../../common/model/record.js';
-import { splitTable } from '../../model/database-names.js';
-import { type Entry, recordEntry } from '../entries.js';
-import type { BaselineAnalysis } from './baseline-analysis.js';
+import type { LogRecord } from '../../../common/model/record.ts';
+import { splitTable } from '../../model/database-names.ts';
+import { type Entry, recordEntry } from '../entries.ts';
+import type { BaselineAnalysis } from './baseline-analysis.ts';
 
 const entryKey = ({ sink, item }: Entry): string => JSON.stringify([sink.name, item]);
 

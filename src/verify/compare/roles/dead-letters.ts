@@ -1,10 +1,10 @@
-import type { Difference } from '../difference.js';
-import { type Entry, isWholeColumn, type Leaf, sinkKey } from '../entries.js';
-import { isTrivialValue } from '../known-values.js';
-import { payloadLeaves } from './messages.js';
-import { isFailureText } from './names.js';
-import type { FieldRole, IgnoredKind, SinkRole } from './role.js';
-import type { RoleEvidence } from './role-evidence.js';
+import type { Difference } from '../difference.ts';
+import { type Entry, isWholeColumn, type Leaf, sinkKey } from '../entries.ts';
+import { isTrivialValue } from '../known-values.ts';
+import { payloadLeaves } from './messages.ts';
+import { isFailureText } from './names.ts';
+import type { FieldRole, IgnoredKind, SinkRole } from './role.ts';
+import type { RoleEvidence } from './role-evidence.ts';
 
 /** The minimum attempt count that suggests that the service gave up. */
 const MANY_ATTEMPTS = 3;

@@ -1,11 +1,11 @@
 // Inspects the structured documents, such as JSON, in a row's columns.
 
-import { groupBy } from '../../../common/base/groups.js';
-import type { Entry, Leaf } from '../entries.js';
-import { isWholeColumn } from '../entries.js';
-import { isTrivialValue } from '../known-values.js';
-import type { NewRow } from './baseline-analysis.js';
-import { type MessageIndex, payloadLeaves } from './messages.js';
+import { groupBy } from '../../../common/base/groups.ts';
+import type { Entry, Leaf } from '../entries.ts';
+import { isWholeColumn } from '../entries.ts';
+import { isTrivialValue } from '../known-values.ts';
+import type { NewRow } from './baseline-analysis.ts';
+import { type MessageIndex, payloadLeaves } from './messages.ts';
 
 export const groupByColumn = ({ leaves }: Entry): Leaf[][] => [...groupBy(leaves, ({ column }) => column).values()];
 

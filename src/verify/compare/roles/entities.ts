@@ -1,8 +1,8 @@
 // Decides whether an event is about a row.
 
-import type { Entry, Leaf } from '../entries.js';
-import { isWholeColumn } from '../entries.js';
-import { isIdName } from './names.js';
+import type { Entry, Leaf } from '../entries.ts';
+import { isWholeColumn } from '../entries.ts';
+import { isIdName } from './names.ts';
 
 /**
  * Returns the row's identifier, such as `id=o1`, if the event contains it. That is the primary key, or else a unique id

@@ -1,9 +1,9 @@
-import { type Entry, type Leaf, sinkKey } from '../entries.js';
-import { anyValue, valueEntry } from './comparison-rules.js';
-import { isSpringRetry } from './libraries.js';
-import { isDuplicateText, isFailureText, isLogName } from './names.js';
-import type { IgnoredKind, Role } from './role.js';
-import type { RoleEvidence } from './role-evidence.js';
+import { type Entry, type Leaf, sinkKey } from '../entries.ts';
+import { anyValue, valueEntry } from './comparison-rules.ts';
+import { isSpringRetry } from './libraries.ts';
+import { isDuplicateText, isFailureText, isLogName } from './names.ts';
+import type { IgnoredKind, Role } from './role.ts';
+import type { RoleEvidence } from './role-evidence.ts';
 
 /** Infers the role of a row or record that is not business data. Returns null for business data. */
 export function inferEntryRole(entry: Entry, evidence: RoleEvidence): Role<IgnoredKind> | null {

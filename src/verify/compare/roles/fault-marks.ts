@@ -1,8 +1,8 @@
 // Heuristics that recognize fault marks: values that a service writes after a fault, such as an attempt count or an
 // error message.
 
-import { type Entry, fieldKey, type Leaf } from '../entries.js';
-import type { BaselineAnalysis } from './baseline-analysis.js';
+import { type Entry, fieldKey, type Leaf } from '../entries.ts';
+import type { BaselineAnalysis } from './baseline-analysis.ts';
 
 /** An upper bound on attempt counts. No schedule causes this many failures. */
 const MAX_COUNT = 30;

@@ -1,16 +1,16 @@
 // Infers the role of a field. Evidence-based rules take precedence, and the field name counts only if none of them
 // applies.
 
-import type { Entry, Leaf } from '../entries.js';
-import { fieldKey, isInArray, isWholeColumn } from '../entries.js';
-import { isTrivialValue } from '../known-values.js';
-import { isServerPosition, isToolField } from './libraries.js';
-import type { MessageTable } from './message-tables.js';
-import { isInputLink } from './messages.js';
-import { isBareIdName, isBookkeepingName, isEventIdName, isIdName, isSendTimeName, isVersionName } from './names.js';
-import type { FieldRole, InferredRole } from './role.js';
-import type { RoleEvidence } from './role-evidence.js';
-import { wordsIn } from './words.js';
+import type { Entry, Leaf } from '../entries.ts';
+import { fieldKey, isInArray, isWholeColumn } from '../entries.ts';
+import { isTrivialValue } from '../known-values.ts';
+import { isServerPosition, isToolField } from './libraries.ts';
+import type { MessageTable } from './message-tables.ts';
+import { isInputLink } from './messages.ts';
+import { isBareIdName, isBookkeepingName, isEventIdName, isIdName, isSendTimeName, isVersionName } from './names.ts';
+import type { FieldRole, InferredRole } from './role.ts';
+import type { RoleEvidence } from './role-evidence.ts';
+import { wordsIn } from './words.ts';
 
 type InferredFieldRole = InferredRole<FieldRole>;
 

@@ -1,14 +1,14 @@
-import { addTo, groupBy, isSameMultiset } from '../../../common/base/groups.js';
-import { isBinary } from '../binary.js';
-import { type Entry, fieldKey, type Leaf } from '../entries.js';
-import { anyTimePart, cellIds, idPart, literalPart, normalizeCell, type ValuePart, wildcardPart } from '../facts.js';
-import { DAY } from '../known-values.js';
-import { normalizeId, parseEpoch, type Token } from '../scan.js';
-import { matchTimes } from '../times.js';
-import type { BaselineAnalysis } from './baseline-analysis.js';
-import { isIdName } from './names.js';
-import { Sequences } from './sequences.js';
-import { allWords, type Word, wordsIn, wordText } from './words.js';
+import { addTo, groupBy, isSameMultiset } from '../../../common/base/groups.ts';
+import { isBinary } from '../binary.ts';
+import { type Entry, fieldKey, type Leaf } from '../entries.ts';
+import { anyTimePart, cellIds, idPart, literalPart, normalizeCell, type ValuePart, wildcardPart } from '../facts.ts';
+import { DAY } from '../known-values.ts';
+import { normalizeId, parseEpoch, type Token } from '../scan.ts';
+import { matchTimes } from '../times.ts';
+import type { BaselineAnalysis } from './baseline-analysis.ts';
+import { isIdName } from './names.ts';
+import { Sequences } from './sequences.ts';
+import { allWords, type Word, wordsIn, wordText } from './words.ts';
 
 type ParsedWord = Word & { readonly parts: readonly ValuePart[] };
 

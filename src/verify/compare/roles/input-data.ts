@@ -1,6 +1,6 @@
-import type { Leaf } from '../entries.js';
-import type { KnownValues } from '../known-values.js';
-import { isIdName } from './names.js';
+import type { Leaf } from '../entries.ts';
+import type { KnownValues } from '../known-values.ts';
+import { isIdName } from './names.ts';
 
 /** Like `isFromInput`, but a numeric id needs the field name too, because sequences pass every small number. */
 export function isInputData(knownValues: KnownValues, leaf: Leaf): boolean {

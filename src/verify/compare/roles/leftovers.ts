@@ -1,10 +1,10 @@
 // A scratch row, such as a workflow's checkpoint, is created and deleted while the service handles one input.
 
-import { groupBy } from '../../../common/base/groups.js';
-import type { State } from '../../model/state.js';
-import { findDeletedRows } from '../deleted-rows.js';
-import type { Difference, Question } from '../difference.js';
-import type { Roles } from './roles.js';
+import { groupBy } from '../../../common/base/groups.ts';
+import type { State } from '../../model/state.ts';
+import { findDeletedRows } from '../deleted-rows.ts';
+import type { Difference, Question } from '../difference.ts';
+import type { Roles } from './roles.ts';
 
 /**
  * Returns a question for each table if the work is done and only such rows remain, and otherwise nothing. Ask only

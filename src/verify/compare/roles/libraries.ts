@@ -1,9 +1,9 @@
 // Exact signatures of libraries and standards. They count as evidence, so they must never match anything else.
 
-import type { Table } from '../../model/state.js';
-import { isConnectorMetadata } from '../change-event.js';
-import { type Entry, type Leaf, splitName } from '../entries.js';
-import { isKeyName } from './names.js';
+import type { Table } from '../../model/state.ts';
+import { isConnectorMetadata } from '../change-event.ts';
+import { type Entry, type Leaf, splitName } from '../entries.ts';
+import { isKeyName } from './names.ts';
 
 /**
  * The columns that identify each tool's table. Table names are not used, because most tools let the user change them.

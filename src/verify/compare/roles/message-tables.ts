@@ -1,16 +1,16 @@
 // Detects inboxes, outboxes and queue tables from their contents and from how the service uses them.
 
-import type { Table } from '../../model/state.js';
-import type { Entry, Leaf } from '../entries.js';
-import { isWholeColumn } from '../entries.js';
-import { isTrivialValue } from '../known-values.js';
-import { isSameEncodedField } from '../schema-fields.js';
-import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
-import { allRowsWrapSentMessages, groupByColumn, isDocument } from './documents.js';
-import type { GeneratedValues } from './generated.js';
-import { isInputLink, type MessageIndex, payloadLeaves } from './messages.js';
-import { isDeadLetterName, isOutboxName } from './names.js';
-import type { RoleSource } from './role.js';
+import type { Table } from '../../model/state.ts';
+import type { Entry, Leaf } from '../entries.ts';
+import { isWholeColumn } from '../entries.ts';
+import { isTrivialValue } from '../known-values.ts';
+import { isSameEncodedField } from '../schema-fields.ts';
+import type { BaselineAnalysis, NewRow } from './baseline-analysis.ts';
+import { allRowsWrapSentMessages, groupByColumn, isDocument } from './documents.ts';
+import type { GeneratedValues } from './generated.ts';
+import { isInputLink, type MessageIndex, payloadLeaves } from './messages.ts';
+import { isDeadLetterName, isOutboxName } from './names.ts';
+import type { RoleSource } from './role.ts';
 
 export interface MessageTable {
   readonly kind: 'inbox' | 'outbox' | 'queue' | 'unsent-outbox';

@@ -1,12 +1,12 @@
-import { addTo, groupBy } from '../../../common/base/groups.js';
-import { type Entry, isData, isInArray, type Leaf, sinkKey } from '../entries.js';
-import { cellIds } from '../facts.js';
-import { type InputMessage, isTrivialValue } from '../known-values.js';
-import { isSameEncodedField } from '../schema-fields.js';
-import type { BaselineAnalysis } from './baseline-analysis.js';
-import { ConsumedRecords } from './consumed-records.js';
-import type { GeneratedValues } from './generated.js';
-import { isBareIdName, isEventIdName } from './names.js';
+import { addTo, groupBy } from '../../../common/base/groups.ts';
+import { type Entry, isData, isInArray, type Leaf, sinkKey } from '../entries.ts';
+import { cellIds } from '../facts.ts';
+import { type InputMessage, isTrivialValue } from '../known-values.ts';
+import { isSameEncodedField } from '../schema-fields.ts';
+import type { BaselineAnalysis } from './baseline-analysis.ts';
+import { ConsumedRecords } from './consumed-records.ts';
+import type { GeneratedValues } from './generated.ts';
+import { isBareIdName, isEventIdName } from './names.ts';
 
 /** The leaves of a record's value, or of a call's body and query. */
 export const payloadLeaves = ({ leaves }: Entry): Leaf[] =>

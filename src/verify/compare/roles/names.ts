@@ -2,7 +2,7 @@
 // failure into a question. A difference is never ignored because of a name alone, so a missing word does little damage:
 // do not add one for each new service.
 
-import { splitName } from '../entries.js';
+import { splitName } from '../entries.ts';
 
 const MAX_NAME_LENGTH = 300;
 const MAX_CACHED_NAMES = 10_000;

@@ -1,14 +1,14 @@
 // Tells the rows of a periodic job from those of real jobs in the same tables, using a run without any input.
 
-import type { Row } from '../../../common/model/sql.js';
-import { type Commit, findInputCommits } from '../../baseline/input-commits.js';
-import { type BaselineRun, extractCommits } from '../../model/checkpoint.js';
-import { hasLabels, PeriodicRows, type PeriodicRule, rowVersions } from '../../model/periodic-rows.js';
-import type { Table } from '../../model/state.js';
-import { type Leaf, rowEntry } from '../entries.js';
-import { isTrivialValue, type KnownValues } from '../known-values.js';
-import { changedColumns } from './background.js';
-import { isIdName } from './names.js';
+import type { Row } from '../../../common/model/sql.ts';
+import { type Commit, findInputCommits } from '../../baseline/input-commits.ts';
+import { type BaselineRun, extractCommits } from '../../model/checkpoint.ts';
+import { hasLabels, PeriodicRows, type PeriodicRule, rowVersions } from '../../model/periodic-rows.ts';
+import type { Table } from '../../model/state.ts';
+import { type Leaf, rowEntry } from '../entries.ts';
+import { isTrivialValue, type KnownValues } from '../known-values.ts';
+import { changedColumns } from './background.ts';
+import { isIdName } from './names.ts';
 
 type ObservedRun = Pick<BaselineRun, 'checkpoints' | 'commits' | 'end'>;
 

@@ -1,13 +1,13 @@
-import { addTo, groupBy } from '../../../common/base/groups.js';
-import type { State } from '../../model/state.js';
-import type { Sink } from '../difference.js';
-import { type Entry, isWholeColumn, type Leaf, sinkKey } from '../entries.js';
-import { diffRows } from '../seed.js';
-import type { BackgroundWrites } from './background.js';
-import type { BaselineAnalysis } from './baseline-analysis.js';
-import type { MessageTables } from './message-tables.js';
-import { type MessageIndex, payloadLeaves } from './messages.js';
-import { isDeadLetterName } from './names.js';
+import { addTo, groupBy } from '../../../common/base/groups.ts';
+import type { State } from '../../model/state.ts';
+import type { Sink } from '../difference.ts';
+import { type Entry, isWholeColumn, type Leaf, sinkKey } from '../entries.ts';
+import { diffRows } from '../seed.ts';
+import type { BackgroundWrites } from './background.ts';
+import type { BaselineAnalysis } from './baseline-analysis.ts';
+import type { MessageTables } from './message-tables.ts';
+import { type MessageIndex, payloadLeaves } from './messages.ts';
+import { isDeadLetterName } from './names.ts';
 
 interface Evidence {
   readonly observed: BaselineAnalysis;

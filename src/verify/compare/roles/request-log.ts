@@ -1,8 +1,8 @@
-import type { Table } from '../../model/state.js';
-import type { Entry, Leaf } from '../entries.js';
-import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
-import { isInputLink } from './messages.js';
-import type { RoleEvidence } from './role-evidence.js';
+import type { Table } from '../../model/state.ts';
+import type { Entry, Leaf } from '../entries.ts';
+import type { BaselineAnalysis, NewRow } from './baseline-analysis.ts';
+import { isInputLink } from './messages.ts';
+import type { RoleEvidence } from './role-evidence.ts';
 
 /**
  * Whether the table is a request log: it is append-only, and its rows contain the topic or path but no other input

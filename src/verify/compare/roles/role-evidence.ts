@@ -1,13 +1,13 @@
-import { addTo } from '../../../common/base/groups.js';
-import type { Sink } from '../difference.js';
-import { type Entry, type Leaf, sinkKey } from '../entries.js';
-import { AttemptLogs } from './attempt-logs.js';
-import { BackgroundWrites } from './background.js';
-import type { BaselineAnalysis } from './baseline-analysis.js';
-import { GeneratedValues } from './generated.js';
-import { MessageTables } from './message-tables.js';
-import { isInputLink, MessageIndex } from './messages.js';
-import { RejectedInputs } from './rejected-inputs.js';
+import { addTo } from '../../../common/base/groups.ts';
+import type { Sink } from '../difference.ts';
+import { type Entry, type Leaf, sinkKey } from '../entries.ts';
+import { AttemptLogs } from './attempt-logs.ts';
+import { BackgroundWrites } from './background.ts';
+import type { BaselineAnalysis } from './baseline-analysis.ts';
+import { GeneratedValues } from './generated.ts';
+import { MessageTables } from './message-tables.ts';
+import { isInputLink, MessageIndex } from './messages.ts';
+import { RejectedInputs } from './rejected-inputs.ts';
 
 /**
  * Everything that role inference knows about the baseline. A link is a value that relates entries to each other: a

@@ -1,18 +1,18 @@
-import type { Table } from '../../model/state.js';
-import type { Sink } from '../difference.js';
-import { type Entry, fieldKey, isWholeColumn, type Leaf, type Pair, sinkKey } from '../entries.js';
-import type { Fact, ValuePart } from '../facts.js';
-import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
-import { BaselineCalls } from './baseline-calls.js';
-import { callSignature, inferCallRole, isDelete, pathSignature } from './call-roles.js';
-import { anyValue, ComparisonRules, duplicatesEntry, isCallRule, orderPrefix, valueEntry } from './comparison-rules.js';
-import { holdsDeadLetter } from './dead-letters.js';
-import { inferEntryRole } from './entry-roles.js';
-import { isSentence, isUnseenStatus, valueWithoutFault } from './fault-marks.js';
-import { inferFieldRole } from './field-roles.js';
-import { isInputData } from './input-data.js';
-import { mayBeIdempotencyKey } from './libraries.js';
-import { isDeadLetterName, isEventIdName, isIdName, isPendingText } from './names.js';
+import type { Table } from '../../model/state.ts';
+import type { Sink } from '../difference.ts';
+import { type Entry, fieldKey, isWholeColumn, type Leaf, type Pair, sinkKey } from '../entries.ts';
+import type { Fact, ValuePart } from '../facts.ts';
+import type { BaselineAnalysis, NewRow } from './baseline-analysis.ts';
+import { BaselineCalls } from './baseline-calls.ts';
+import { callSignature, inferCallRole, isDelete, pathSignature } from './call-roles.ts';
+import { anyValue, ComparisonRules, duplicatesEntry, isCallRule, orderPrefix, valueEntry } from './comparison-rules.ts';
+import { holdsDeadLetter } from './dead-letters.ts';
+import { inferEntryRole } from './entry-roles.ts';
+import { isSentence, isUnseenStatus, valueWithoutFault } from './fault-marks.ts';
+import { inferFieldRole } from './field-roles.ts';
+import { isInputData } from './input-data.ts';
+import { mayBeIdempotencyKey } from './libraries.ts';
+import { isDeadLetterName, isEventIdName, isIdName, isPendingText } from './names.ts';
 import {
   type DuplicatesRole,
   type FieldRole,
@@ -20,10 +20,10 @@ import {
   isIgnoredRole,
   type Role,
   type SinkRole,
-} from './role.js';
-import { RoleEvidence } from './role-evidence.js';
-import { inferSinkRole } from './sink-roles.js';
-import { UnrelatedRows } from './unrelated-rows.js';
+} from './role.ts';
+import { RoleEvidence } from './role-evidence.ts';
+import { inferSinkRole } from './sink-roles.ts';
+import { UnrelatedRows } from './unrelated-rows.ts';
 
 function getOrCompute<Value>(cache: Map<string, Value>, key: string, compute: () => Value): Value {
   const value = cache.get(key) ?? compute();

@@ -2,13 +2,13 @@
 // shifted run, the offsets and each sequence start higher by a unique amount, which reveals where an integer comes
 // from.
 
-import { addTo, groupBy } from '../../../common/base/groups.js';
-import type { Column, Shift, Table } from '../../model/state.js';
-import type { Entry } from '../entries.js';
-import { idPart, literalPart, type ValuePart } from '../facts.js';
-import { parseEpoch } from '../scan.js';
-import { type BaselineAnalysis, distinctEntries } from './baseline-analysis.js';
-import { allWords, type Word } from './words.js';
+import { addTo, groupBy } from '../../../common/base/groups.ts';
+import type { Column, Shift, Table } from '../../model/state.ts';
+import type { Entry } from '../entries.ts';
+import { idPart, literalPart, type ValuePart } from '../facts.ts';
+import { parseEpoch } from '../scan.ts';
+import { type BaselineAnalysis, distinctEntries } from './baseline-analysis.ts';
+import { allWords, type Word } from './words.ts';
 
 /** The source of an integer. `last` is the highest sequence value before the input. */
 type Origin = { readonly kind: 'sequence'; readonly name: string; readonly last: bigint } | { readonly kind: 'offset' };

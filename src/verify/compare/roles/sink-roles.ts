@@ -1,11 +1,11 @@
-import type { Table } from '../../model/state.js';
-import type { Sink } from '../difference.js';
-import { type Entry, sinkKey } from '../entries.js';
-import { isToolTable } from './libraries.js';
-import { isDeadLetterName, isToolTableName } from './names.js';
-import { isRequestLog } from './request-log.js';
-import type { InferredRole, SinkRole } from './role.js';
-import type { RoleEvidence } from './role-evidence.js';
+import type { Table } from '../../model/state.ts';
+import type { Sink } from '../difference.ts';
+import { type Entry, sinkKey } from '../entries.ts';
+import { isToolTable } from './libraries.ts';
+import { isDeadLetterName, isToolTableName } from './names.ts';
+import { isRequestLog } from './request-log.ts';
+import type { InferredRole, SinkRole } from './role.ts';
+import type { RoleEvidence } from './role-evidence.ts';
 
 /** Infers the role of a table, topic or stub. `isCompared` means that the user listed it under `compare`. */
 export function inferSinkRole(

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
-import type { State, Table } from '../../model/state.js';
-import type { Sink } from '../difference.js';
-import { type Leaf, rowEntry } from '../entries.js';
-import type { ComparisonRules } from './comparison-rules.js';
-import { isIdName } from './names.js';
-import type { RoleFilter, SinkRole } from './role.js';
-import type { RoleEvidence } from './role-evidence.js';
+import type { State, Table } from '../../model/state.ts';
+import type { Sink } from '../difference.ts';
+import { type Leaf, rowEntry } from '../entries.ts';
+import type { ComparisonRules } from './comparison-rules.ts';
+import { isIdName } from './names.ts';
+import type { RoleFilter, SinkRole } from './role.ts';
+import type { RoleEvidence } from './role-evidence.ts';
 
 interface TableRoles {
   readonly evidence: RoleEvidence;

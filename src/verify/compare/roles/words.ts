@@ -1,6 +1,6 @@
-import { isBinary } from '../binary.js';
-import { type Entry, fieldKey, type Leaf } from '../entries.js';
-import { scanTokens, type Token } from '../scan.js';
+import { isBinary } from '../binary.ts';
+import { type Entry, fieldKey, type Leaf } from '../entries.ts';
+import { scanTokens, type Token } from '../scan.ts';
 
 /**
  * One word of a value. The checker learns what varies word by word, so that a random word does not hide an amount next

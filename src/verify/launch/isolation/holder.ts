@@ -7,10 +7,10 @@ import { once } from 'node:events';
 import { mkdirSync, realpathSync, type Stats, statSync, watch, writeFileSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { connectToLoopback } from '../loopback.js';
-import { type Attempts, nameServer, readAttempts, startNameServer } from './attempts.js';
-import { type HostSockets, isPostgresFile, listOwnSockets, listPostgresSockets } from './host-sockets.js';
-import type { ProgramPaths } from './programs.js';
+import { connectToLoopback } from '../loopback.ts';
+import { type Attempts, nameServer, readAttempts, startNameServer } from './attempts.ts';
+import { type HostSockets, isPostgresFile, listOwnSockets, listPostgresSockets } from './host-sockets.ts';
+import type { ProgramPaths } from './programs.ts';
 
 export interface NamespaceConfig extends HostSockets {
   readonly programs: ProgramPaths;

@@ -1,12 +1,12 @@
 // Renders the bugs in the HTML report.
 
-import { type Content, html, type Markup } from '../../../common/html/template.js';
-import type { BaselineSummary } from '../../model/result.js';
-import { effectiveSeverity, type FoundBug } from '../../verdict/bugs.js';
-import { type BugFact, buildBugEntry, listSchedules, settingHints } from '../bug-entry.js';
-import { outcomeSentence } from '../outcome.js';
-import type { PageView } from './page-view.js';
-import { dataMarkup, signMarkup, timelineLink } from './parts.js';
+import { type Content, html, type Markup } from '../../../common/html/template.ts';
+import type { BaselineSummary } from '../../model/result.ts';
+import { effectiveSeverity, type FoundBug } from '../../verdict/bugs.ts';
+import { type BugFact, buildBugEntry, listSchedules, settingHints } from '../bug-entry.ts';
+import { outcomeSentence } from '../outcome.ts';
+import type { PageView } from './page-view.ts';
+import { dataMarkup, signMarkup, timelineLink } from './parts.ts';
 
 const maxListedIds = 8;
 

@@ -1,17 +1,17 @@
 // The file that `verify --format html` writes.
 
-import { htmlDocument } from '../../../common/html/markup.js';
-import { html } from '../../../common/html/template.js';
-import { LANGUAGES, type Language } from '../../../common/model/text.js';
-import { dataElement, inlineCode } from '../../../simulator/report/html/page.js';
-import { groupIntoBugs } from '../../verdict/bugs.js';
-import { renderSchedulePage } from '../page.js';
-import type { ReportedVerification } from '../verdict.js';
-import type { ReportSubject } from '../view.js';
-import { PageView } from './page-view.js';
-import { reportMarkup } from './report.js';
-import { selectTimelines } from './timelines.js';
-import type { VerificationData } from './verification-data.js';
+import { htmlDocument } from '../../../common/html/markup.ts';
+import { html } from '../../../common/html/template.ts';
+import { LANGUAGES, type Language } from '../../../common/model/text.ts';
+import { dataElement, inlineCode } from '../../../simulator/report/html/page.ts';
+import { groupIntoBugs } from '../../verdict/bugs.ts';
+import { renderSchedulePage } from '../page.ts';
+import type { ReportedVerification } from '../verdict.ts';
+import type { ReportSubject } from '../view.ts';
+import { PageView } from './page-view.ts';
+import { reportMarkup } from './report.ts';
+import { selectTimelines } from './timelines.ts';
+import type { VerificationData } from './verification-data.ts';
 
 /** Renders the HTML report. A replay of a single schedule shows only the player. */
 export function renderVerificationHtml(

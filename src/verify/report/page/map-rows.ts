@@ -1,10 +1,10 @@
 // Assigns each schedule to one row of the fault map.
 
-import { groupBy } from '../../../common/base/groups.js';
-import type { BaselineSummary } from '../../model/result.js';
-import { type FaultPoint, faultedInput, firstFaultPoint, type Schedule } from '../../model/schedule.js';
-import { isSameSideEffect } from '../../model/side-effect.js';
-import { byBaselineOrder } from '../fault-point-order.js';
+import { groupBy } from '../../../common/base/groups.ts';
+import type { BaselineSummary } from '../../model/result.ts';
+import { type FaultPoint, faultedInput, firstFaultPoint, type Schedule } from '../../model/schedule.ts';
+import { isSameSideEffect } from '../../model/side-effect.ts';
+import { byBaselineOrder } from '../fault-point-order.ts';
 
 export interface MapRow {
   /** The faulted input, or null for schedules with no faults or random ones. */

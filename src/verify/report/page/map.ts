@@ -1,18 +1,18 @@
 // The fault map has a row for each baseline side effect and a column for each kind of fault.
 
-import { type Content, html, type Markup } from '../../../common/html/template.js';
-import type { BaselineSummary, ScheduleResult } from '../../model/result.js';
-import { type Schedule, scheduleKinds } from '../../model/schedule.js';
-import { effectiveSeverity, type FoundBug } from '../../verdict/bugs.js';
-import { outcomeName, type Severity } from '../../verdict/severity.js';
-import { boundText } from '../evidence.js';
-import { explainOutcome } from '../outcome.js';
-import { faultPointText, inputText, scheduleText } from '../phrases.js';
-import { howToAnswerText } from '../warnings.js';
-import { bugHeading, bugNumber } from './bug-cards.js';
-import { buildMapRows, type MapRow } from './map-rows.js';
-import type { PageView } from './page-view.js';
-import { signMarkup, timelineLink } from './parts.js';
+import { type Content, html, type Markup } from '../../../common/html/template.ts';
+import type { BaselineSummary, ScheduleResult } from '../../model/result.ts';
+import { type Schedule, scheduleKinds } from '../../model/schedule.ts';
+import { effectiveSeverity, type FoundBug } from '../../verdict/bugs.ts';
+import { outcomeName, type Severity } from '../../verdict/severity.ts';
+import { boundText } from '../evidence.ts';
+import { explainOutcome } from '../outcome.ts';
+import { faultPointText, inputText, scheduleText } from '../phrases.ts';
+import { howToAnswerText } from '../warnings.ts';
+import { bugHeading, bugNumber } from './bug-cards.ts';
+import { buildMapRows, type MapRow } from './map-rows.ts';
+import type { PageView } from './page-view.ts';
+import { signMarkup, timelineLink } from './parts.ts';
 
 interface Mark {
   readonly schedule: Schedule;

@@ -1,10 +1,10 @@
-import type { Language } from '../../../common/model/text.js';
-import { verifyPage as en, type VerifyPageWording } from '../../messages/page.en.js';
-import { verifyPage as ru } from '../../messages/page.ru.js';
-import type { FoundBug } from '../../verdict/bugs.js';
-import type { ReportedVerification } from '../verdict.js';
-import { ellipsize, type ReportSubject, ReportView } from '../view.js';
-import type { EmbeddedTimelines } from './timelines.js';
+import type { Language } from '../../../common/model/text.ts';
+import { verifyPage as en, type VerifyPageWording } from '../../messages/page.en.ts';
+import { verifyPage as ru } from '../../messages/page.ru.ts';
+import type { FoundBug } from '../../verdict/bugs.ts';
+import type { ReportedVerification } from '../verdict.ts';
+import { ellipsize, type ReportSubject, ReportView } from '../view.ts';
+import type { EmbeddedTimelines } from './timelines.ts';
 
 export const pageWordings: Readonly<Record<Language, VerifyPageWording>> = { en, ru };
 

@@ -1,9 +1,9 @@
 // Markup that several sections share.
 
-import { type Content, html, type Markup } from '../../../common/html/template.js';
-import type { Severity } from '../../verdict/severity.js';
-import { severityStyle } from '../outcome.js';
-import type { PageView } from './page-view.js';
+import { type Content, html, type Markup } from '../../../common/html/template.ts';
+import type { Severity } from '../../verdict/severity.ts';
+import { severityStyle } from '../outcome.ts';
+import type { PageView } from './page-view.ts';
 
 /** Renders the icon for an outcome, optionally with a bug number. The caller must add a text label. */
 export function signMarkup(severity: Severity, view: PageView, number?: number): Markup {

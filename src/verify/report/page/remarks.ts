@@ -1,16 +1,16 @@
 // The sections that say what the verdict covers. They use the texts of the terminal report.
 
-import { type Content, html, type Markup } from '../../../common/html/template.js';
-import { hasFired } from '../../verdict/severity.js';
-import { ignoredItemLines } from '../closing.js';
-import { coverageLines, exitLines } from '../coverage.js';
-import { findInputEffects, groupInputs } from '../input-summary.js';
-import { hintText } from '../opening.js';
-import { isolationNotes } from '../outside-calls.js';
-import { setupErrorDetails } from '../setup-error.js';
-import { formatBaselineWarning, lateWarnings, questionLines } from '../warnings.js';
-import type { PageView } from './page-view.js';
-import { linesMarkup, signMarkup } from './parts.js';
+import { type Content, html, type Markup } from '../../../common/html/template.ts';
+import { hasFired } from '../../verdict/severity.ts';
+import { ignoredItemLines } from '../closing.ts';
+import { coverageLines, exitLines } from '../coverage.ts';
+import { findInputEffects, groupInputs } from '../input-summary.ts';
+import { hintText } from '../opening.ts';
+import { isolationNotes } from '../outside-calls.ts';
+import { setupErrorDetails } from '../setup-error.ts';
+import { formatBaselineWarning, lateWarnings, questionLines } from '../warnings.ts';
+import type { PageView } from './page-view.ts';
+import { linesMarkup, signMarkup } from './parts.ts';
 
 export function setupErrorMarkup(view: PageView): Content[] {
   const { stoppedBy, outsideCalls } = view.results.verification;

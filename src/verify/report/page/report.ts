@@ -1,15 +1,15 @@
 // The verdict, and the order of the sections below it.
 
-import { html, type Markup } from '../../../common/html/template.js';
-import { LANGUAGES } from '../../../common/model/text.js';
-import { overallVerdict } from '../closing.js';
-import { severityStyle } from '../outcome.js';
-import { setupErrorSentence } from '../setup-error.js';
-import { deadLetterNotes } from '../unworkable-baseline.js';
-import { explainIncompleteRun, verificationStatus } from '../verdict.js';
-import { bugCards } from './bug-cards.js';
-import { mapMarkup } from './map.js';
-import { type PageView, pageWordings } from './page-view.js';
+import { html, type Markup } from '../../../common/html/template.ts';
+import { LANGUAGES } from '../../../common/model/text.ts';
+import { overallVerdict } from '../closing.ts';
+import { severityStyle } from '../outcome.ts';
+import { setupErrorSentence } from '../setup-error.ts';
+import { deadLetterNotes } from '../unworkable-baseline.ts';
+import { explainIncompleteRun, verificationStatus } from '../verdict.ts';
+import { bugCards } from './bug-cards.ts';
+import { mapMarkup } from './map.ts';
+import { type PageView, pageWordings } from './page-view.ts';
 import {
   coverageMarkup,
   ignoredItemsMarkup,
@@ -17,7 +17,7 @@ import {
   questionsMarkup,
   setupErrorMarkup,
   warningsMarkup,
-} from './remarks.js';
+} from './remarks.ts';
 
 export function reportMarkup(view: PageView): Markup {
   const { page, lang, title } = view;

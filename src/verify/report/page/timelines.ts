@@ -1,12 +1,12 @@
 // Chooses the schedules that the reader can step through.
 
-import { packJson } from '../../../common/html/packed-json.js';
-import type { Picture } from '../../../simulator/picture/picture.js';
-import type { FoundBug } from '../../verdict/bugs.js';
-import { scheduleSeverity } from '../../verdict/severity.js';
-import { schedulePicture } from '../page.js';
-import type { ReportedVerification } from '../verdict.js';
-import type { ReportSubject } from '../view.js';
+import { packJson } from '../../../common/html/packed-json.ts';
+import type { Picture } from '../../../simulator/picture/picture.ts';
+import type { FoundBug } from '../../verdict/bugs.ts';
+import { scheduleSeverity } from '../../verdict/severity.ts';
+import { schedulePicture } from '../page.ts';
+import type { ReportedVerification } from '../verdict.ts';
+import type { ReportSubject } from '../view.ts';
 
 /**
  * The size limit for embedded timelines, in characters of packed JSON. Each bug's representative timeline is always

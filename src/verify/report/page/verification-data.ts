@@ -1,5 +1,5 @@
-import type { Language } from '../../../common/model/text.js';
-import type { Picture } from '../../../simulator/picture/picture.js';
+import type { Language } from '../../../common/model/text.ts';
+import type { Picture } from '../../../simulator/picture/picture.ts';
 
 /** The data embedded in a `verify` report page, packed in the `#data` element. */
 export interface VerificationData {

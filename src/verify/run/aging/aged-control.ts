@@ -1,12 +1,12 @@
-import { groupBy } from '../../../common/base/groups.js';
-import type { AgedColumns } from '../../model/aging.js';
-import { firstInputs } from '../../model/inputs.js';
-import { ExpectedState } from '../expected-state.js';
-import type { InstancePool } from '../instance-pool.js';
-import type { RunPermit } from '../run-queue.js';
-import { sendInOrder } from '../without-fault.js';
-import { collectBaselineValues, findClockTimes, planMoves, withoutAging } from './stored-times.js';
-import { sweeperTimeouts } from './wait.js';
+import { groupBy } from '../../../common/base/groups.ts';
+import type { AgedColumns } from '../../model/aging.ts';
+import { firstInputs } from '../../model/inputs.ts';
+import { ExpectedState } from '../expected-state.ts';
+import type { InstancePool } from '../instance-pool.ts';
+import type { RunPermit } from '../run-queue.ts';
+import { sendInOrder } from '../without-fault.ts';
+import { collectBaselineValues, findClockTimes, planMoves, withoutAging } from './stored-times.ts';
+import { sweeperTimeouts } from './wait.ts';
 
 /** Ages the same columns after a fault-free run. Returns whether that changes its result. */
 export function runAgedControl(pool: InstancePool, permit: RunPermit, input: number, { columns, checks }: AgedColumns) {

@@ -1,11 +1,11 @@
-import { groupBy } from '../../../common/base/groups.js';
-import type { Difference } from '../../compare/difference.js';
-import { type AgingProblem, columnNames, type StoredTime, type TimeMove } from '../../model/aging.js';
-import type { State } from '../../model/state.js';
-import type { ExpectedState } from '../expected-state.js';
-import { findExpiryChecks, isCheckStillExpected } from './expiry-checks.js';
-import { collectBaselineValues, parseTimes, planMoves, withoutAging } from './stored-times.js';
-import { findWaitingTimes, type WaitingTime } from './waiting-times.js';
+import { groupBy } from '../../../common/base/groups.ts';
+import type { Difference } from '../../compare/difference.ts';
+import { type AgingProblem, columnNames, type StoredTime, type TimeMove } from '../../model/aging.ts';
+import type { State } from '../../model/state.ts';
+import type { ExpectedState } from '../expected-state.ts';
+import { findExpiryChecks, isCheckStillExpected } from './expiry-checks.ts';
+import { collectBaselineValues, parseTimes, planMoves, withoutAging } from './stored-times.ts';
+import { findWaitingTimes, type WaitingTime } from './waiting-times.ts';
 
 /** `movedAt` comes from the `Clock`. */
 type AgedTime = WaitingTime & TimeMove & { readonly movedAt: number };

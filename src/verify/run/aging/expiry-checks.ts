@@ -1,10 +1,10 @@
 // An expiry check is a statement that looks for old values of a column, such as `WHERE locked_until < now()`.
 
-import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.js';
-import type { Journal } from '../../harness/journal.js';
-import type { TimeColumn } from '../../model/aging.js';
-import { qualifyStatement, splitStatement } from '../../model/database-names.js';
-import { referencedTables } from '../../model/statement.js';
+import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.ts';
+import type { Journal } from '../../harness/journal.ts';
+import type { TimeColumn } from '../../model/aging.ts';
+import { qualifyStatement, splitStatement } from '../../model/database-names.ts';
+import { referencedTables } from '../../model/statement.ts';
 
 const conditionBoundaries = new Set(
   'select from where and or on having when then else set order group limit for returning'.split(' '),

@@ -1,11 +1,11 @@
-import { columnNames } from '../../model/aging.js';
-import { NotTested } from '../../model/evidence.js';
-import type { Finding } from '../../model/result.js';
-import type { State } from '../../model/state.js';
-import type { ExpectedState } from '../expected-state.js';
-import { buildFinding, isDuplicatedWork, type UnconfirmedFinding } from '../recovery.js';
-import type { Aging } from './aging.js';
-import { findExpiryChecks } from './expiry-checks.js';
+import { columnNames } from '../../model/aging.ts';
+import { NotTested } from '../../model/evidence.ts';
+import type { Finding } from '../../model/result.ts';
+import type { State } from '../../model/state.ts';
+import type { ExpectedState } from '../expected-state.ts';
+import { buildFinding, isDuplicatedWork, type UnconfirmedFinding } from '../recovery.ts';
+import type { Aging } from './aging.ts';
+import { findExpiryChecks } from './expiry-checks.ts';
 
 /**
  * Decides whether a difference can be blamed on the service, given what was aged. `stalled` is the difference before

@@ -1,11 +1,11 @@
 // Finds the clock-derived timestamps in a row, and computes their aged values.
 
-import type { Item } from '../../compare/difference.js';
-import type { Row } from '../../compare/entries.js';
-import { parseEpoch, scanTokens } from '../../compare/scan.js';
-import type { StoredTime, TimeMove } from '../../model/aging.js';
-import { type BaselineRun, extractCommits } from '../../model/checkpoint.js';
-import type { Column, State, Table } from '../../model/state.js';
+import type { Item } from '../../compare/difference.ts';
+import type { Row } from '../../compare/entries.ts';
+import { parseEpoch, scanTokens } from '../../compare/scan.ts';
+import type { StoredTime, TimeMove } from '../../model/aging.ts';
+import { type BaselineRun, extractCommits } from '../../model/checkpoint.ts';
+import type { Column, State, Table } from '../../model/state.ts';
 
 const hour = 3_600_000;
 

@@ -1,13 +1,13 @@
-import type { State } from '../../model/state.js';
-import type { ExpectedState, StateMatch } from '../expected-state.js';
+import type { State } from '../../model/state.ts';
+import type { ExpectedState, StateMatch } from '../expected-state.ts';
 import {
   detectDuplicatedWork,
   maxRecoveryTimeouts,
   type RecoveryWait,
   recoveryPollInterval,
   type UnconfirmedFinding,
-} from '../recovery.js';
-import type { Aging } from './aging.js';
+} from '../recovery.ts';
+import type { Aging } from './aging.ts';
 
 /**
  * How many recovery timeouts a sweeper gets. Its timer is invisible until it fires, and job queues set it to as much as

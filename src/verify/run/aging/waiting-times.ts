@@ -1,15 +1,15 @@
 // Finds the stored timestamps that unfinished work may be waiting on.
 
-import type { Difference } from '../../compare/difference.js';
-import { type Row, rowEntry } from '../../compare/entries.js';
-import type { Roles } from '../../compare/roles/roles.js';
-import type { Journal } from '../../harness/journal.js';
-import type { StoredTime } from '../../model/aging.js';
-import type { State, Table } from '../../model/state.js';
-import { statementVerb } from '../../model/statement.js';
-import type { TimelineEvent } from '../../model/timeline.js';
-import { findExpiryChecks } from './expiry-checks.js';
-import { findClockTimes, hasKey, parseTimes, rowKey } from './stored-times.js';
+import type { Difference } from '../../compare/difference.ts';
+import { type Row, rowEntry } from '../../compare/entries.ts';
+import type { Roles } from '../../compare/roles/roles.ts';
+import type { Journal } from '../../harness/journal.ts';
+import type { StoredTime } from '../../model/aging.ts';
+import type { State, Table } from '../../model/state.ts';
+import { statementVerb } from '../../model/statement.ts';
+import type { TimelineEvent } from '../../model/timeline.ts';
+import { findExpiryChecks } from './expiry-checks.ts';
+import { findClockTimes, hasKey, parseTimes, rowKey } from './stored-times.ts';
 
 /** A run that has stopped short of its expected state. */
 export interface StalledRun {

@@ -1,8 +1,8 @@
-import { assertDefined } from '../../../common/base/assert.js';
-import type { Difference } from '../../compare/difference.js';
-import { isReadMethod } from '../../compare/roles/call-roles.js';
-import type { Harness } from '../../harness/harness.js';
-import { firstInputs } from '../../model/inputs.js';
+import { assertDefined } from '../../../common/base/assert.ts';
+import type { Difference } from '../../compare/difference.ts';
+import { isReadMethod } from '../../compare/roles/call-roles.ts';
+import type { Harness } from '../../harness/harness.ts';
+import { firstInputs } from '../../model/inputs.ts';
 import {
   type BadInputWorkload,
   isPoison,
@@ -10,16 +10,16 @@ import {
   type PoisonFault,
   type RefusedSend,
   type Schedule,
-} from '../../model/schedule.js';
-import type { State } from '../../model/state.js';
-import { timing, watchTimes } from '../../model/timing.js';
-import { transactionFootprints } from '../../plan/footprint.js';
-import type { InputOrder } from '../control-run.js';
-import { ExpectedState, succeeded } from '../expected-state.js';
-import { buildFinding, recoveryPollInterval, type UnconfirmedFinding } from '../recovery.js';
-import { type DriverContext, ScheduleDriver, type ToleratedDifference } from '../schedule-driver.js';
-import { sendInOrder } from '../without-fault.js';
-import { type Damage, findDamage, hasSameTables, hasSameTablesAndEvents } from './other-inputs.js';
+} from '../../model/schedule.ts';
+import type { State } from '../../model/state.ts';
+import { timing, watchTimes } from '../../model/timing.ts';
+import { transactionFootprints } from '../../plan/footprint.ts';
+import type { InputOrder } from '../control-run.ts';
+import { ExpectedState, succeeded } from '../expected-state.ts';
+import { buildFinding, recoveryPollInterval, type UnconfirmedFinding } from '../recovery.ts';
+import { type DriverContext, ScheduleDriver, type ToleratedDifference } from '../schedule-driver.ts';
+import { sendInOrder } from '../without-fault.ts';
+import { type Damage, findDamage, hasSameTables, hasSameTablesAndEvents } from './other-inputs.ts';
 
 /** Returns the inputs of the control run, or null if it would be a part of the baseline. */
 export function orderWithoutRefused({ lastInput }: BadInputWorkload, refused: number): InputOrder | null {

@@ -1,13 +1,13 @@
 // Tells what became of the other inputs, in a state where one bad input may have left anything of its own.
 
-import { groupBy } from '../../../common/base/groups.js';
-import type { Difference } from '../../compare/difference.js';
-import { sinkKey } from '../../compare/entries.js';
-import type { StateChecker } from '../../compare/state-checker.js';
-import { carriesInput, firstInputs } from '../../model/inputs.js';
-import type { State } from '../../model/state.js';
-import type { Service } from '../../service-file/service.js';
-import { workQueues } from '../aging/waiting-times.js';
+import { groupBy } from '../../../common/base/groups.ts';
+import type { Difference } from '../../compare/difference.ts';
+import { sinkKey } from '../../compare/entries.ts';
+import type { StateChecker } from '../../compare/state-checker.ts';
+import { carriesInput, firstInputs } from '../../model/inputs.ts';
+import type { State } from '../../model/state.ts';
+import type { Service } from '../../service-file/service.ts';
+import { workQueues } from '../aging/waiting-times.ts';
 
 export interface Expectation {
   readonly checker: StateChecker;

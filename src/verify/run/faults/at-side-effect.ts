@@ -1,11 +1,11 @@
-import type { WireFault } from '../../../servers/wire/armed-faults.js';
-import { errorCategories } from '../../../servers/wire/postgres-proxy/real-errors.js';
-import { stubErrors } from '../../harness/stub-server.js';
-import { requestSideEffects } from '../../harness/watched-cluster.js';
-import { matchesCall, pathOf } from '../../model/call-paths.js';
-import type { SideEffect, SideEffectFault } from '../../model/schedule.js';
-import { rowTexts, sideEffectKey, toCommitEffect } from '../../model/side-effect.js';
-import { Injection, type InjectionContext } from './injection.js';
+import type { WireFault } from '../../../servers/wire/armed-faults.ts';
+import { errorCategories } from '../../../servers/wire/postgres-proxy/real-errors.ts';
+import { stubErrors } from '../../harness/stub-server.ts';
+import { requestSideEffects } from '../../harness/watched-cluster.ts';
+import { matchesCall, pathOf } from '../../model/call-paths.ts';
+import type { SideEffect, SideEffectFault } from '../../model/schedule.ts';
+import { rowTexts, sideEffectKey, toCommitEffect } from '../../model/side-effect.ts';
+import { Injection, type InjectionContext } from './injection.ts';
 
 /**
  * A non-retriable error, so that it reaches the application. The client library would handle a retriable one itself.

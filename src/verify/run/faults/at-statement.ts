@@ -1,10 +1,10 @@
-import { serverErrors } from '../../../servers/wire/postgres-proxy/real-errors.js';
-import type { StatementFault as Answer, Statement } from '../../../servers/wire/postgres-proxy/statements.js';
-import { Gate } from '../../harness/gate.js';
-import { isRequest } from '../../model/inputs.js';
-import type { SideEffect, StatementFault } from '../../model/schedule.js';
-import { lockingReadName, normalizeStatement } from '../../model/statement.js';
-import { Injection, type InjectionContext } from './injection.js';
+import { serverErrors } from '../../../servers/wire/postgres-proxy/real-errors.ts';
+import type { StatementFault as Answer, Statement } from '../../../servers/wire/postgres-proxy/statements.ts';
+import { Gate } from '../../harness/gate.ts';
+import { isRequest } from '../../model/inputs.ts';
+import type { SideEffect, StatementFault } from '../../model/schedule.ts';
+import { lockingReadName, normalizeStatement } from '../../model/statement.ts';
+import { Injection, type InjectionContext } from './injection.ts';
 
 /** How many writes a read-only session rejects before the server closes it, as at the end of a failover. */
 const readOnlyRejections = 3;

@@ -1,5 +1,5 @@
-import type { Fault } from '../../model/schedule.js';
-import type { Injection, InjectionContext } from './injection.js';
+import type { Fault } from '../../model/schedule.ts';
+import type { Injection, InjectionContext } from './injection.ts';
 
 /** The faults of one run. Each is armed when the previous one fires. */
 export class FaultSequence {

@@ -1,7 +1,7 @@
-import type { Baseline } from '../../baseline/baseline.js';
-import type { Harness } from '../../harness/harness.js';
-import type { Workload } from '../../model/schedule.js';
-import type { WaitLimits } from '../wait-limits.js';
+import type { Baseline } from '../../baseline/baseline.ts';
+import type { Harness } from '../../harness/harness.ts';
+import type { Workload } from '../../model/schedule.ts';
+import type { WaitLimits } from '../wait-limits.ts';
 
 /** The parts of a run that a fault injection needs. */
 export interface InjectionContext {

@@ -1,13 +1,13 @@
-import { serverErrors } from '../../../servers/wire/postgres-proxy/real-errors.js';
-import { stubErrors } from '../../harness/stub-server.js';
-import { matchesCall } from '../../model/call-paths.js';
-import { carriesInput } from '../../model/inputs.js';
-import type { PermanentErrorFault, RefusedSend, RefusedWrite } from '../../model/schedule.js';
-import { callTexts, isInput, isSameSideEffect, recordTexts, type SentTexts } from '../../model/side-effect.js';
-import { containsValue, normalizeStatement } from '../../model/statement.js';
-import type { UntimedEvent } from '../../model/timeline.js';
-import { outageAttempts } from '../../model/timing.js';
-import { Injection, type InjectionContext } from './injection.js';
+import { serverErrors } from '../../../servers/wire/postgres-proxy/real-errors.ts';
+import { stubErrors } from '../../harness/stub-server.ts';
+import { matchesCall } from '../../model/call-paths.ts';
+import { carriesInput } from '../../model/inputs.ts';
+import type { PermanentErrorFault, RefusedSend, RefusedWrite } from '../../model/schedule.ts';
+import { callTexts, isInput, isSameSideEffect, recordTexts, type SentTexts } from '../../model/side-effect.ts';
+import { containsValue, normalizeStatement } from '../../model/statement.ts';
+import type { UntimedEvent } from '../../model/timeline.ts';
+import { outageAttempts } from '../../model/timing.ts';
+import { Injection, type InjectionContext } from './injection.ts';
 
 /** The start of an INSERT up to its table name, with an optional `database: ` prefix. */
 const insertTargetPattern = /^(?:[\w-]+: )?insert into [^\s(]+/i;

@@ -1,9 +1,9 @@
-import type { SideEffect, SideEffectFault } from '../../model/schedule.js';
-import { toSideEffect } from '../../model/side-effect.js';
-import { timing } from '../../model/timing.js';
-import { isBackground } from '../../plan/fault-points.js';
-import { type SideEffectAction, SideEffectInjection } from './at-side-effect.js';
-import type { Injection, InjectionContext } from './injection.js';
+import type { SideEffect, SideEffectFault } from '../../model/schedule.ts';
+import { toSideEffect } from '../../model/side-effect.ts';
+import { timing } from '../../model/timing.ts';
+import { isBackground } from '../../plan/fault-points.ts';
+import { type SideEffectAction, SideEffectInjection } from './at-side-effect.ts';
+import type { Injection, InjectionContext } from './injection.ts';
 
 /** Holds back a side effect and runs `work`, which must either release it or kill the service. */
 export function holdSideEffect(

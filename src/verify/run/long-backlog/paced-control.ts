@@ -1,17 +1,17 @@
 // The control run of a long backlog sends the same copies, but lets the service keep up with them.
 
-import type { Baseline } from '../../baseline/baseline.js';
-import type { Harness } from '../../harness/harness.js';
-import type { RecordedSideEffect } from '../../harness/journal.js';
-import { NotTested, type NotTestedReason } from '../../model/evidence.js';
-import { firstInputs } from '../../model/inputs.js';
-import type { State } from '../../model/state.js';
-import { watchTimes } from '../../model/timing.js';
-import { repeatCount } from '../../service-file/counter.js';
-import type { Input } from '../../service-file/service.js';
-import { ExpectedState } from '../expected-state.js';
-import { sendInOrder } from '../without-fault.js';
-import { drainTimeout, listCopies, sendCopy } from './copies.js';
+import type { Baseline } from '../../baseline/baseline.ts';
+import type { Harness } from '../../harness/harness.ts';
+import type { RecordedSideEffect } from '../../harness/journal.ts';
+import { NotTested, type NotTestedReason } from '../../model/evidence.ts';
+import { firstInputs } from '../../model/inputs.ts';
+import type { State } from '../../model/state.ts';
+import { watchTimes } from '../../model/timing.ts';
+import { repeatCount } from '../../service-file/counter.ts';
+import type { Input } from '../../service-file/service.ts';
+import { ExpectedState } from '../expected-state.ts';
+import { sendInOrder } from '../without-fault.ts';
+import { drainTimeout, listCopies, sendCopy } from './copies.ts';
 
 /** The result of each input from the first repeated one to the last, or why there is nothing to compare with. */
 export type PacedControl = { readonly steps: readonly PacedStep[] } | { readonly problem: NotTestedReason };

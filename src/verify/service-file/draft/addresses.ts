@@ -2,11 +2,11 @@
 // removed, so that the service cannot reach a real server.
 
 import { isIPv4, isIPv6 } from 'node:net';
-import { escapeTemplate } from '../template.js';
-import { findOtherBrokerPorts } from './broker-ports.js';
-import type { Container } from './compose.js';
-import { isPrivate, type PrivateValues } from './private-values.js';
-import type { Role } from './roles.js';
+import { escapeTemplate } from '../template.ts';
+import { findOtherBrokerPorts } from './broker-ports.ts';
+import type { Container } from './compose.ts';
+import { isPrivate, type PrivateValues } from './private-values.ts';
+import type { Role } from './roles.ts';
 
 /** The `.invalid` domain never resolves. */
 export const removedAddress = 'removed.invalid';

@@ -1,7 +1,7 @@
 // Tells the ports on which a broker serves Kafka clients from its others, such as those for JMX and the controller.
 
-import type { Container } from './compose.js';
-import type { PrivateValues } from './private-values.js';
+import type { Container } from './compose.ts';
+import type { PrivateValues } from './private-values.ts';
 
 const advertisedOption = /--advertise-kafka-addr[ =]+(\S+)/g;
 

@@ -1,14 +1,14 @@
 // Converts a container's start command and environment for a process on the host.
 
 import { join, posix, relative, sep } from 'node:path';
-import { quoteForPosix } from '../../../common/text/visible.js';
-import { AddressMapper, findPossibleHosts, type Network, readTopicNames, removedAddress, toName } from './addresses.js';
-import type { Container } from './compose.js';
-import { binaryFolder, systemFolders, toHostPath } from './dockerfile.js';
-import { type DraftHost, readText, withoutMarks } from './host.js';
-import { findPrivateRoot, isPrivate, replaceTokens } from './private-values.js';
-import { findTopics } from './roles.js';
-import { draftTexts } from './texts.js';
+import { quoteForPosix } from '../../../common/text/visible.ts';
+import { AddressMapper, findPossibleHosts, type Network, readTopicNames, removedAddress, toName } from './addresses.ts';
+import type { Container } from './compose.ts';
+import { binaryFolder, systemFolders, toHostPath } from './dockerfile.ts';
+import { type DraftHost, readText, withoutMarks } from './host.ts';
+import { findPrivateRoot, isPrivate, replaceTokens } from './private-values.ts';
+import { findTopics } from './roles.ts';
+import { draftTexts } from './texts.ts';
 
 export interface DraftCommand {
   run: string;

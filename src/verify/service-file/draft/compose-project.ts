@@ -1,7 +1,7 @@
 // Combines the files of a Compose project, as `docker compose config` does. All host paths in the result are absolute.
 
 import { basename, dirname, join, posix } from 'node:path';
-import { interpolate, type Variables } from '../env-file.js';
+import { interpolate, type Variables } from '../env-file.ts';
 import {
   type ComposeDocument,
   isMapping,
@@ -15,11 +15,11 @@ import {
   toLongSyntax,
   toMapping,
   toText,
-} from './compose-yaml.js';
-import { type DraftHost, readText } from './host.js';
-import { isPrivate } from './private-values.js';
-import { draftTexts } from './texts.js';
-import type { VariableSources } from './variables.js';
+} from './compose-yaml.ts';
+import { type DraftHost, readText } from './host.ts';
+import { isPrivate } from './private-values.ts';
+import { draftTexts } from './texts.ts';
+import type { VariableSources } from './variables.ts';
 
 type Lookup = (name: string) => string | undefined;
 

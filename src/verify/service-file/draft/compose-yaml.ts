@@ -1,9 +1,9 @@
 // Parses and merges the YAML of compose files. Every scalar in the result is a string or null.
 
 import { isNode, Pair, parseDocument, type Scalar, visit, YAMLMap } from 'yaml';
-import type { LocalText } from '../../../common/model/text.js';
-import { type DraftHost, readText } from './host.js';
-import { draftTexts } from './texts.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import { type DraftHost, readText } from './host.ts';
+import { draftTexts } from './texts.ts';
 
 /** The compose file cannot be used at all. */
 export class ComposeError extends Error {

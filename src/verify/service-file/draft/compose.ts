@@ -1,15 +1,15 @@
 // Describes the containers that a Compose project starts.
 
 import { basename, dirname, posix } from 'node:path';
-import type { Variables } from '../env-file.js';
-import { splitComposeCommand } from './compose-command.js';
-import { ComposeProject } from './compose-project.js';
-import { ComposeError, isMapping, type Mapping, toList, toMapping, toText } from './compose-yaml.js';
-import { type Image, type Mount, readDockerfile } from './dockerfile.js';
-import { type DraftHost, readText } from './host.js';
-import { isPrivate, type PrivateValues } from './private-values.js';
-import { draftTexts } from './texts.js';
-import type { VariableSources } from './variables.js';
+import type { Variables } from '../env-file.ts';
+import { splitComposeCommand } from './compose-command.ts';
+import { ComposeProject } from './compose-project.ts';
+import { ComposeError, isMapping, type Mapping, toList, toMapping, toText } from './compose-yaml.ts';
+import { type Image, type Mount, readDockerfile } from './dockerfile.ts';
+import { type DraftHost, readText } from './host.ts';
+import { isPrivate, type PrivateValues } from './private-values.ts';
+import { draftTexts } from './texts.ts';
+import type { VariableSources } from './variables.ts';
 
 /** The revealed fields may hold private values as text, so they must not be written. The others hold tokens. */
 export interface Container {

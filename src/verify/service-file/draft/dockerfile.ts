@@ -1,12 +1,12 @@
 // Reads from a Dockerfile how its image starts, and where the image's files come from.
 
 import { dirname, join, posix, resolve } from 'node:path';
-import { parseJson } from '../../../common/model/json.js';
-import { splitShellWords } from '../../../common/text/shell-words.js';
-import type { ReadFile } from '../../../common/yaml/read-file.js';
-import { interpolate, type Variables } from '../env-file.js';
-import type { DraftHost } from './host.js';
-import { replaceTokens } from './private-values.js';
+import { parseJson } from '../../../common/model/json.ts';
+import { splitShellWords } from '../../../common/text/shell-words.ts';
+import type { ReadFile } from '../../../common/yaml/read-file.ts';
+import { interpolate, type Variables } from '../env-file.ts';
+import type { DraftHost } from './host.ts';
+import { replaceTokens } from './private-values.ts';
 
 /** A path in the container (`target`), and the file or folder on the host that it corresponds to. */
 export interface Mount {

@@ -1,20 +1,20 @@
 // Drafts a service file from a compose file. It only reads files, and lists what it cannot know under `todo`.
 
 import { stringify } from 'yaml';
-import type { Language } from '../../../common/model/text.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { addDatabase, createNetwork, defaultDatabase, type Network, toName } from './addresses.js';
-import { findOtherBrokerPorts } from './broker-ports.js';
-import { type DraftCommand, draftCommand, unknownCommand } from './command.js';
-import { type Container, readProject } from './compose.js';
-import { mapTexts } from './compose-yaml.js';
-import { listBuildCommands } from './dockerfile.js';
-import { createDraftHost, type DraftFiles, type DraftHost, readText, withoutMarks } from './host.js';
-import { readWithOwnImages } from './own-images.js';
-import { isPrivate } from './private-values.js';
-import { findInitScripts, findMigrations, findRoles, findTopics, type Role } from './roles.js';
-import { draftTexts } from './texts.js';
-import { VariableSources } from './variables.js';
+import type { Language } from '../../../common/model/text.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
+import { addDatabase, createNetwork, defaultDatabase, type Network, toName } from './addresses.ts';
+import { findOtherBrokerPorts } from './broker-ports.ts';
+import { type DraftCommand, draftCommand, unknownCommand } from './command.ts';
+import { type Container, readProject } from './compose.ts';
+import { mapTexts } from './compose-yaml.ts';
+import { listBuildCommands } from './dockerfile.ts';
+import { createDraftHost, type DraftFiles, type DraftHost, readText, withoutMarks } from './host.ts';
+import { readWithOwnImages } from './own-images.ts';
+import { isPrivate } from './private-values.ts';
+import { findInitScripts, findMigrations, findRoles, findTopics, type Role } from './roles.ts';
+import { draftTexts } from './texts.ts';
+import { VariableSources } from './variables.ts';
 
 export interface Draft {
   readonly text: string;

@@ -1,6 +1,6 @@
-import type { LocalText } from '../../../common/model/text.js';
-import type { ReadFile } from '../../../common/yaml/read-file.js';
-import { findPrivateRoot, PrivateValues } from './private-values.js';
+import type { LocalText } from '../../../common/model/text.ts';
+import type { ReadFile } from '../../../common/yaml/read-file.ts';
+import { findPrivateRoot, PrivateValues } from './private-values.ts';
 
 export interface DraftFiles {
   /** Takes absolute paths. */

@@ -1,13 +1,13 @@
 // Finds the project's own images among those that the compose file runs but does not build.
 
 import { join, posix } from 'node:path';
-import { createNetwork, readTopicNames } from './addresses.js';
-import { draftCommand, listConfigFiles } from './command.js';
-import { type Container, type Project, readContainers } from './compose.js';
-import { type DraftHost, readText, withoutMarks } from './host.js';
-import { isPrivate } from './private-values.js';
-import { findRole, findRoles, type Role } from './roles.js';
-import { draftTexts } from './texts.js';
+import { createNetwork, readTopicNames } from './addresses.ts';
+import { draftCommand, listConfigFiles } from './command.ts';
+import { type Container, type Project, readContainers } from './compose.ts';
+import { type DraftHost, readText, withoutMarks } from './host.ts';
+import { isPrivate } from './private-values.ts';
+import { findRole, findRoles, type Role } from './roles.ts';
+import { draftTexts } from './texts.ts';
 
 const addressTemplates = [
   ['postgres', /\$\{(?:postgres\.(?:host|address)|databases\.[\w-]+\.(?:url|jdbc))\}/],

@@ -1,12 +1,12 @@
 // Recognizes what each container is, and what it sets up on the servers.
 
 import { join, posix } from 'node:path';
-import { splitShellWords } from '../../../common/text/shell-words.js';
-import { interpolate } from '../env-file.js';
-import type { Container } from './compose.js';
-import { toHostPath } from './dockerfile.js';
-import { type DraftHost, readText } from './host.js';
-import { draftTexts } from './texts.js';
+import { splitShellWords } from '../../../common/text/shell-words.ts';
+import { interpolate } from '../env-file.ts';
+import type { Container } from './compose.ts';
+import { toHostPath } from './dockerfile.ts';
+import { type DraftHost, readText } from './host.ts';
+import { draftTexts } from './texts.ts';
 
 /** A `job` prepares a server and exits. A `tool` only observes or supports one. */
 export type Role = 'postgres' | 'kafka' | 'redis' | 'registry' | 'process' | 'job' | 'tool' | 'unsupported';

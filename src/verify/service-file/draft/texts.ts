@@ -1,4 +1,4 @@
-import type { LocalText } from '../../../common/model/text.js';
+import type { LocalText } from '../../../common/model/text.ts';
 
 /** The errors, the header and the `todo` items of a draft. */
 export const draftTexts = {

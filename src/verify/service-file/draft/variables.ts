@@ -1,11 +1,11 @@
 // Reads the shell and the env files for a draft. Their values leave this module only as tokens.
 
 import { basename, dirname } from 'node:path';
-import { type EnvFileScope, parseEnvFile, type Variables } from '../env-file.js';
-import { escapeTemplate } from '../template.js';
-import { type DraftHost, readText } from './host.js';
-import { replaceTokens } from './private-values.js';
-import { draftTexts } from './texts.js';
+import { type EnvFileScope, parseEnvFile, type Variables } from '../env-file.ts';
+import { escapeTemplate } from '../template.ts';
+import { type DraftHost, readText } from './host.ts';
+import { replaceTokens } from './private-values.ts';
+import { draftTexts } from './texts.ts';
 
 interface ReadEnvFile {
   /** Its key in `env-files`. */

@@ -2,11 +2,11 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
-import { findDataRisks } from '../../../../src/verify/launch/data-risks.js';
-import { inFolder } from '../../../support/cli.js';
-import { toForwardSlashes } from '../../../support/paths.js';
-import { processOf, serviceWith } from '../../../support/verify/launch.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { findDataRisks } from '../../../../src/verify/launch/data-risks.ts';
+import { inFolder } from '../../../support/cli.ts';
+import { toForwardSlashes } from '../../../support/paths.ts';
+import { processOf, serviceWith } from '../../../support/verify/launch.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const unused = { postgres: 25_990, kafka: 25_991 };
 

@@ -6,12 +6,12 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { openLauncher } from '../../../../src/verify/launch/launcher.js';
-import { inFolder, plain, program } from '../../../support/cli.js';
-import { skipWithoutNamespaces } from '../../../support/namespaces.js';
-import { addresses, eventually, ports, processOf, serviceWith } from '../../../support/verify/launch.js';
-import { writeFiles } from '../../../support/write-files.js';
-import { timeout } from '../own-server.js';
+import { openLauncher } from '../../../../src/verify/launch/launcher.ts';
+import { inFolder, plain, program } from '../../../support/cli.ts';
+import { skipWithoutNamespaces } from '../../../support/namespaces.ts';
+import { addresses, eventually, ports, processOf, serviceWith } from '../../../support/verify/launch.ts';
+import { writeFiles } from '../../../support/write-files.ts';
+import { timeout } from '../own-server.ts';
 
 const node = `"${process.execPath}"`;
 

@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { limits } from '../../../../src/common/base/limits.js';
-import { readScenario, relativeFileReader } from '../../../../src/simulator/load/scenario-files.js';
-import { cli } from '../../../support/cli.js';
-import { withPosixRows } from '../../../support/tagged-rows.js';
+import { limits } from '../../../../src/common/base/limits.ts';
+import { readScenario, relativeFileReader } from '../../../../src/simulator/load/scenario-files.ts';
+import { cli } from '../../../support/cli.ts';
+import { withPosixRows } from '../../../support/tagged-rows.ts';
 
 const sql = 'CREATE TABLE a(b text)';
 let folder: string;

@@ -2,12 +2,12 @@ import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findUp } from '../../../../src/common/platform/node/files.js';
-import { relativeFileReader } from '../../../../src/simulator/load/scenario-files.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { sharedServer } from '../../../support/embedded-server.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { SimulatedTerminal } from '../../../support/terminal.js';
+import { findUp } from '../../../../src/common/platform/node/files.ts';
+import { relativeFileReader } from '../../../../src/simulator/load/scenario-files.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { sharedServer } from '../../../support/embedded-server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { SimulatedTerminal } from '../../../support/terminal.ts';
 
 function inProject(files: Record<string, string>, use: (cwd: string) => Promise<void>): Promise<void> {
   return inFolder((cwd) => {

@@ -10,10 +10,10 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { bundledText } from '../../../support/bundled.js';
-import { type CliResult, cli, inFolder, shell } from '../../../support/cli.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { withPosixRows } from '../../../support/tagged-rows.js';
+import { bundledText } from '../../../support/bundled.ts';
+import { type CliResult, cli, inFolder, shell } from '../../../support/cli.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { withPosixRows } from '../../../support/tagged-rows.ts';
 
 type Files = Readonly<Record<string, string | Buffer>>;
 

@@ -2,7 +2,7 @@ import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { cli, inFolder } from '../../../support/cli.js';
+import { cli, inFolder } from '../../../support/cli.ts';
 
 const scenario = `id: dumped
 title: T

@@ -1,11 +1,11 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { generateScenarioYaml } from '../../../../src/simulator/scenario/generate/scenario-yaml.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { cli, inFolder } from '../../../support/cli.js';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { generateScenarioYaml } from '../../../../src/simulator/scenario/generate/scenario-yaml.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
 
 const common = `databases: {shop: {schema: ./db}}
 topics: {orders: {partitions: 1}, retry: {partitions: 1}}

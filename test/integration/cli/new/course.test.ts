@@ -3,11 +3,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { courseTemplate, workflowTemplate } from '../../../../src/cli/new/templates/course.js';
-import { programTemplate } from '../../../../src/cli/new/templates/program.js';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { courseTemplate, workflowTemplate } from '../../../../src/cli/new/templates/course.ts';
+import { programTemplate } from '../../../../src/cli/new/templates/program.ts';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 test.each(LANGUAGES)('the template of a course in %s is valid', (language) =>
   inFolder(async (cwd) => {

@@ -1,12 +1,12 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { examples } from '../../../../src/cli/new/examples.js';
-import { splitAtHandler } from '../../../../src/cli/new/templates/homework.js';
-import { exampleComments } from '../../../../src/cli/new/templates/homework-texts.js';
-import { EXAMPLES, type ExampleName } from '../../../../src/cli/new/templates/template.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { printedCommands, solveHomework } from '../../../support/examples/project.js';
+import { examples } from '../../../../src/cli/new/examples.ts';
+import { splitAtHandler } from '../../../../src/cli/new/templates/homework.ts';
+import { exampleComments } from '../../../../src/cli/new/templates/homework-texts.ts';
+import { EXAMPLES, type ExampleName } from '../../../../src/cli/new/templates/template.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { printedCommands, solveHomework } from '../../../support/examples/project.ts';
 
 const sourceOf = (name: ExampleName, file: string) => readFileSync(join('examples', name, file), 'utf8');
 const comment = /(?:^|\s)(?:\/\/|#|\/\*\*|<!--) .*|^\s*""".+/gm;

@@ -1,10 +1,10 @@
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { EXAMPLES } from '../../../../src/cli/new/templates/template.js';
-import { builtInSchemas } from '../../../../src/simulator/programs/schemas.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { codeBlocks, readText } from '../../../support/pages.js';
+import { EXAMPLES } from '../../../../src/cli/new/templates/template.ts';
+import { builtInSchemas } from '../../../../src/simulator/programs/schemas.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { codeBlocks, readText } from '../../../support/pages.ts';
 
 const commandsIn = (out: string) => out.match(/(?<=^ {2}).+/gm);
 

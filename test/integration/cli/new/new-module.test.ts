@@ -1,9 +1,9 @@
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { moduleTemplate } from '../../../../src/cli/new/templates/module.js';
-import { version } from '../../../../src/cli/version.js';
-import { cli, inFolder } from '../../../support/cli.js';
+import { moduleTemplate } from '../../../../src/cli/new/templates/module.ts';
+import { version } from '../../../../src/cli/version.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
 
 test('new --template module writes a project that installs inbox-sim from its own tarball', { tags: 'posix' }, () =>
   inFolder(async (cwd) => {

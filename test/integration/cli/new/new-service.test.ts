@@ -1,9 +1,9 @@
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { serviceFiles } from '../../../../src/cli/new/examples.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { readText } from '../../../support/pages.js';
+import { serviceFiles } from '../../../../src/cli/new/examples.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { readText } from '../../../support/pages.ts';
 
 test('new --template service copies the Go service and prints the commands that build and verify it', {
   tags: 'posix',

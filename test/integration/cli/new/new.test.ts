@@ -3,11 +3,11 @@ import { join, resolve } from 'node:path';
 import { Ajv } from 'ajv';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { OnTerminal } from '../../../support/pty.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { SimulatedTerminal } from '../../../support/terminal.js';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { OnTerminal } from '../../../support/pty.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { SimulatedTerminal } from '../../../support/terminal.ts';
 
 const make = (folder: string, ...args: string[]) => cli(['new', ...args], { cwd: folder });
 const schemaText = readFileSync(new URL('../../../../dist/scenario.schema.json', import.meta.url), 'utf8');

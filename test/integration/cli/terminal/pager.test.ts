@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import { describe, expect, test } from 'vitest';
-import { cli } from '../../../support/cli.js';
-import { SimulatedTerminal } from '../../../support/terminal.js';
+import { cli } from '../../../support/cli.ts';
+import { SimulatedTerminal } from '../../../support/terminal.ts';
 
 const keys = 'Enter next · b back · a all · q quit';
 const paused = /q quit$/;

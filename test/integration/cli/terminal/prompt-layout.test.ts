@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { wrapPromptText, wrapSuffix } from '../../../../src/cli/terminal/prompt-layout.js';
-import { inFolder } from '../../../support/cli.js';
-import { SimulatedTerminal } from '../../../support/terminal.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { wrapPromptText, wrapSuffix } from '../../../../src/cli/terminal/prompt-layout.ts';
+import { inFolder } from '../../../support/cli.ts';
+import { SimulatedTerminal } from '../../../support/terminal.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 test('an echo stays after its question only if it fits', () => {
   expect(wrapSuffix('Which?', 'eleven long', 20)).toBe('eleven long');

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { printAboveMenu } from '../../../../src/cli/terminal/run-prompt.js';
-import { challengeWordings } from '../../../../src/course/messages/challenge-wordings.js';
-import { inFolder } from '../../../support/cli.js';
-import { Student } from '../../../support/student.js';
+import { printAboveMenu } from '../../../../src/cli/terminal/run-prompt.ts';
+import { challengeWordings } from '../../../../src/course/messages/challenge-wordings.ts';
+import { inFolder } from '../../../support/cli.ts';
+import { Student } from '../../../support/student.ts';
 
 test('text above a menu keeps its cursor, and loses no key', () =>
   inFolder(async (folder) => {

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ProcessTree } from '../../../../src/common/processes/process-tree.js';
-import { ProcessGroup } from '../../../../src/simulator/commands/external-handler/process-group.js';
-import { usePlatform } from './use-platform.js';
+import { ProcessTree } from '../../../../src/common/processes/process-tree.ts';
+import { ProcessGroup } from '../../../../src/simulator/commands/external-handler/process-group.ts';
+import { usePlatform } from './use-platform.ts';
 
 async function startProgram(): Promise<ProcessGroup> {
   const command = `"${process.execPath}" -e "console.log(1); process.stdin.resume()"`;

@@ -1,11 +1,11 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { toCmdSyntax } from '../../../../src/common/text/windows-shell.js';
-import { suggestCommand } from '../../../../src/simulator/api/suggest-command.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { writeFiles } from '../../../support/write-files.js';
-import { usePlatform } from './use-platform.js';
+import { toCmdSyntax } from '../../../../src/common/text/windows-shell.ts';
+import { suggestCommand } from '../../../../src/simulator/api/suggest-command.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { writeFiles } from '../../../support/write-files.ts';
+import { usePlatform } from './use-platform.ts';
 
 test.each([
   [{ course: 'курс\\a.yaml' }, '--course курс\\a.yaml'],

@@ -2,10 +2,10 @@ import fs, { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { isReadOnly } from '../../../../src/cli/files/protection.js';
-import { fileOutput } from '../../../../src/cli/output.js';
-import { inFolder } from '../../../support/cli.js';
-import { usePlatform } from './use-platform.js';
+import { isReadOnly } from '../../../../src/cli/files/protection.ts';
+import { fileOutput } from '../../../../src/cli/output.ts';
+import { inFolder } from '../../../support/cli.ts';
+import { usePlatform } from './use-platform.ts';
 
 function rejectReadOnly(path: fs.PathLike): void {
   if ((statSync(path).mode & 0o200) === 0) throw Object.assign(new Error('not permitted'), { code: 'EPERM' });

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { expandTargets } from '../../../../src/simulator/commands/scenario-paths.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { writeFiles } from '../../../support/write-files.js';
-import { usePlatform } from './use-platform.js';
+import { expandTargets } from '../../../../src/simulator/commands/scenario-paths.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { writeFiles } from '../../../support/write-files.ts';
+import { usePlatform } from './use-platform.ts';
 
 test.each([
   ['s\\*.yaml', ['s/a.yaml', 's/B.YAML']],

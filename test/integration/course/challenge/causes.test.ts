@@ -2,10 +2,10 @@
 
 import { afterAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { openServer } from '../../../support/server.js';
-import { renderFeedback } from './feedback-text.js';
+import { gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { openServer } from '../../../support/server.ts';
+import { renderFeedback } from './feedback-text.ts';
 
 const server = openServer();
 afterAll(() => server.close());

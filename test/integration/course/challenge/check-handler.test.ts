@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { checkHandler } from '../../../../src/course/challenge/check-handler.js';
-import { toLessonResult } from '../../../../src/course/report/grade/lesson-result.js';
-import { applyReplayToken } from '../../../../src/explore/replay.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { whyUnsolvable } from '../../../../src/simulator/scenario/handler-challenge.js';
-import { cli } from '../../../support/cli.js';
-import { type FakeHandler, fakeProgram, type Query } from '../../../support/fake-program.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { checkHandler } from '../../../../src/course/challenge/check-handler.ts';
+import { toLessonResult } from '../../../../src/course/report/grade/lesson-result.ts';
+import { applyReplayToken } from '../../../../src/explore/replay.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { whyUnsolvable } from '../../../../src/simulator/scenario/handler-challenge.ts';
+import { cli } from '../../../support/cli.ts';
+import { type FakeHandler, fakeProgram, type Query } from '../../../support/fake-program.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

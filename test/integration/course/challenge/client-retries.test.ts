@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { cli, inFolder } from '../../../support/cli.js';
+import { cli, inFolder } from '../../../support/cli.ts';
 
 const select = 'SELECT event_id FROM outbox WHERE NOT sent';
 const mark = 'UPDATE outbox SET sent = true WHERE event_id = :event_id';

@@ -1,15 +1,15 @@
 // Time, outages, backlogs and partitions decide the grade of designs that differ from the reference solution.
 
 import { afterAll, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { solutionTexts } from '../../../../src/course/challenge/soundness.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { gradePart } from './grade-part.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { solutionTexts } from '../../../../src/course/challenge/soundness.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { gradePart } from './grade-part.ts';
 
 const server = openServer();
 afterAll(() => server.close());

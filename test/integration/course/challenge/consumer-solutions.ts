@@ -1,6 +1,6 @@
 // Test solutions for the challenges that end the chapters about consumers.
 
-import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
+import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
 
 const billing = (...lines: string[]): PartTexts => ({ 'code:billing': lines.join('\n') });
 const markOrder = 'INSERT INTO inbox VALUES (:order_id) ON CONFLICT DO NOTHING';

@@ -1,5 +1,5 @@
-import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import type { GradingResult } from '../../../../src/course/challenge/grade-code.js';
+import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import type { GradingResult } from '../../../../src/course/challenge/grade-code.ts';
 
 /** Renders the feedback below the numbered code, so that a reviewer can check one against the other. */
 export function renderFeedback(end: GradingResult, texts: PartTexts): string {

@@ -1,16 +1,16 @@
 // The solutions in this file are model-written.
 
 import { afterAll, describe, expect, test } from 'vitest';
-import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { findConcurrencyLesson } from '../../../../src/simulator/catalog/course.js';
-import { bundledCourse } from '../../../../src/simulator/catalog/current-course.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { renderFeedback } from './feedback-text.js';
-import { billing, charge, checkThenInsert, mark, usual } from './solutions.js';
+import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { findConcurrencyLesson } from '../../../../src/simulator/catalog/course.ts';
+import { bundledCourse } from '../../../../src/simulator/catalog/current-course.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { renderFeedback } from './feedback-text.ts';
+import { billing, charge, checkThenInsert, mark, usual } from './solutions.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,6 +1,6 @@
 // Solutions of the final challenge, which has five editors.
 
-import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
+import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
 
 const lines = (...all: string[]) => all.join('\n');
 const orders = 'CREATE TABLE orders (event_id text PRIMARY KEY, customer text, amount integer, sent_at timestamptz);';

@@ -1,15 +1,15 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { withoutSolutions } from '../../../../src/course/challenge/public-source.js';
-import { checkSubtests } from '../../../../src/course/challenge/skipped-subtests.js';
-import { solutionTexts, validateChallenge } from '../../../../src/course/challenge/soundness.js';
-import { hasFailed } from '../../../../src/explore/conditions/single-run.js';
-import { type LoadedScenario, loadFile } from '../../../../src/simulator/load/load.js';
-import { bundledScenario, bundledText } from '../../../support/bundled.js';
-import { play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { withoutSolutions } from '../../../../src/course/challenge/public-source.ts';
+import { checkSubtests } from '../../../../src/course/challenge/skipped-subtests.ts';
+import { solutionTexts, validateChallenge } from '../../../../src/course/challenge/soundness.ts';
+import { hasFailed } from '../../../../src/explore/conditions/single-run.ts';
+import { type LoadedScenario, loadFile } from '../../../../src/simulator/load/load.ts';
+import { bundledScenario, bundledText } from '../../../support/bundled.ts';
+import { play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,17 +1,17 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { runBranch } from '../../../../src/simulator/engine/run.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { inFolder } from '../../../support/cli.js';
-import { root } from '../../../support/pages.js';
-import { openServer } from '../../../support/server.js';
-import { writeFiles } from '../../../support/write-files.js';
-import { renderFeedback } from './feedback-text.js';
-import { billing, charge, checkThenInsert, mark, solutions, usual, withInbox } from './solutions.js';
+import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { runBranch } from '../../../../src/simulator/engine/run.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { inFolder } from '../../../support/cli.ts';
+import { root } from '../../../support/pages.ts';
+import { openServer } from '../../../support/server.ts';
+import { writeFiles } from '../../../support/write-files.ts';
+import { renderFeedback } from './feedback-text.ts';
+import { billing, charge, checkThenInsert, mark, solutions, usual, withInbox } from './solutions.ts';
 
 const server = openServer();
 afterAll(() => server.close());

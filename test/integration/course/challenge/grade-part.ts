@@ -1,13 +1,13 @@
 import { parse } from 'yaml';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { listConditions } from '../../../../src/common/model/survives.js';
-import { withKeys } from '../../../../src/common/yaml/rewrite.js';
-import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { type GradingResult, gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { solutionTexts } from '../../../../src/course/challenge/soundness.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { listConditions } from '../../../../src/common/model/survives.ts';
+import { withKeys } from '../../../../src/common/yaml/rewrite.ts';
+import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { type GradingResult, gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { solutionTexts } from '../../../../src/course/challenge/soundness.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
 
 /**
  * Grades with only the named branches of a bundled challenge, because the other searches take most of the time. `texts`

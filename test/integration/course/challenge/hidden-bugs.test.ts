@@ -1,13 +1,13 @@
 // Bugs that the final tables do not show, or that a plain description of the run would not explain.
 
 import { afterAll, expect, test } from 'vitest';
-import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { billing, checkThenInsert, usual, withInbox } from './solutions.js';
+import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { billing, checkThenInsert, usual, withInbox } from './solutions.ts';
 
 const server = openServer();
 afterAll(() => server.close());

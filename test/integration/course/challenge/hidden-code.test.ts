@@ -1,14 +1,14 @@
 import { readdirSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { solutionTexts } from '../../../../src/course/challenge/soundness.js';
-import { findDefinedTables } from '../../../../src/servers/postgres/sql/defined-tables.js';
-import { type LoadedScenario, loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { root } from '../../../support/pages.js';
-import { openServer } from '../../../support/server.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { solutionTexts } from '../../../../src/course/challenge/soundness.ts';
+import { findDefinedTables } from '../../../../src/servers/postgres/sql/defined-tables.ts';
+import { type LoadedScenario, loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { root } from '../../../support/pages.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,12 +1,12 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { gradeAndDiagnose } from '../../../../src/course/challenge/diagnose-verdict.js';
-import { gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { withoutSolutions } from '../../../../src/course/challenge/public-source.js';
-import { checkSubtests } from '../../../../src/course/challenge/skipped-subtests.js';
-import { validateChallenge } from '../../../../src/course/challenge/soundness.js';
-import { type LoadedScenario, loadFile } from '../../../../src/simulator/load/load.js';
-import { openServer } from '../../../support/server.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { gradeAndDiagnose } from '../../../../src/course/challenge/diagnose-verdict.ts';
+import { gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { withoutSolutions } from '../../../../src/course/challenge/public-source.ts';
+import { checkSubtests } from '../../../../src/course/challenge/skipped-subtests.ts';
+import { validateChallenge } from '../../../../src/course/challenge/soundness.ts';
+import { type LoadedScenario, loadFile } from '../../../../src/simulator/load/load.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,10 +1,10 @@
 import { afterAll, expect, test } from 'vitest';
-import { gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { root } from '../../../support/pages.js';
-import { openServer } from '../../../support/server.js';
-import { billing } from './solutions.js';
+import { gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { root } from '../../../support/pages.ts';
+import { openServer } from '../../../support/server.ts';
+import { billing } from './solutions.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -2,17 +2,17 @@
 
 import { afterAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { withKeys } from '../../../../src/common/yaml/rewrite.js';
-import { applyPartTexts, type PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { GradingRecord } from '../../../../src/course/challenge/grading-record.js';
-import { withoutSolutions } from '../../../../src/course/challenge/public-source.js';
-import { Searcher } from '../../../../src/course/challenge/searcher.js';
-import { checkSubtests } from '../../../../src/course/challenge/skipped-subtests.js';
-import { secondIsCopy } from '../../../../src/explore/conditions/pairs.js';
-import { type LoadedScenario, loadFile, parseFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { openServer } from '../../../support/server.js';
+import { withKeys } from '../../../../src/common/yaml/rewrite.ts';
+import { applyPartTexts, type PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { GradingRecord } from '../../../../src/course/challenge/grading-record.ts';
+import { withoutSolutions } from '../../../../src/course/challenge/public-source.ts';
+import { Searcher } from '../../../../src/course/challenge/searcher.ts';
+import { checkSubtests } from '../../../../src/course/challenge/skipped-subtests.ts';
+import { secondIsCopy } from '../../../../src/explore/conditions/pairs.ts';
+import { type LoadedScenario, loadFile, parseFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

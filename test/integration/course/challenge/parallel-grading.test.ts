@@ -1,11 +1,11 @@
 import { afterAll, expect, test, vi } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { solutionTexts } from '../../../../src/course/challenge/soundness.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { root } from '../../../support/pages.js';
-import { openServer } from '../../../support/server.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { solutionTexts } from '../../../../src/course/challenge/soundness.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { root } from '../../../support/pages.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,8 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
-import { gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { openServer } from '../../../support/server.js';
+import { gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

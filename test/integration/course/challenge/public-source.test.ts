@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withoutTestSolutions } from '../../../../src/course/challenge/public-source.js';
+import { withoutTestSolutions } from '../../../../src/course/challenge/public-source.ts';
 
 test.each([
   ['challenge:\n  goal: 0900\n  must-win: {a: b}\n  must-lose:\n    c: |\n      d\n', 'challenge:\n  goal: 0900\n'],

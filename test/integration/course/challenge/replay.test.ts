@@ -1,18 +1,18 @@
 // A replay tests a consumer against every redelivery that at-least-once delivery allows within 25 hours.
 
 import { afterAll, describe, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { applyPartTexts, type PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { type GradingResult, gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { solutionTexts } from '../../../../src/course/challenge/soundness.js';
-import { chooseBacklogLength } from '../../../../src/explore/conditions/runs/replay.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { fetchedRecords } from '../../../../src/simulator/trace/fetched-records.js';
-import { play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { gradePart } from './grade-part.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { applyPartTexts, type PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { type GradingResult, gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { solutionTexts } from '../../../../src/course/challenge/soundness.ts';
+import { chooseBacklogLength } from '../../../../src/explore/conditions/runs/replay.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { fetchedRecords } from '../../../../src/simulator/trace/fetched-records.ts';
+import { play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { gradePart } from './grade-part.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Row } from '../../../../src/common/model/sql.js';
-import { changesValues } from '../../../../src/explore/cause/row-cause.js';
-import type { Write } from '../../../../src/explore/cause/writes.js';
+import type { Row } from '../../../../src/common/model/sql.ts';
+import { changesValues } from '../../../../src/explore/cause/row-cause.ts';
+import type { Write } from '../../../../src/explore/cause/writes.ts';
 
 test.each<[Row | null, Row | null, boolean]>([
   [[null], ['NULL'], true],

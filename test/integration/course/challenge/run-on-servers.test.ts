@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { platform } from '#platform';
-import { runOnServers, type Task } from '../../../../src/course/challenge/run-on-servers.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
+import { runOnServers, type Task } from '../../../../src/course/challenge/run-on-servers.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
 
 beforeEach(() => {
   vi.useFakeTimers();

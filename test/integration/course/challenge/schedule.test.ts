@@ -1,12 +1,12 @@
 import { afterAll, expect, test } from 'vitest';
-import { gradeSchedule } from '../../../../src/course/challenge/schedule.js';
-import { validateChallenge } from '../../../../src/course/challenge/soundness.js';
-import { describeNextTurn, scheduleWordings } from '../../../../src/course/messages/schedule-wordings.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import type { ScheduleChallenge } from '../../../../src/simulator/scenario/challenge.js';
-import { bothCommit, bothUpdate, oneAfterTheOther, turns } from '../../../support/schedule.js';
-import { openServer } from '../../../support/server.js';
+import { gradeSchedule } from '../../../../src/course/challenge/schedule.ts';
+import { validateChallenge } from '../../../../src/course/challenge/soundness.ts';
+import { describeNextTurn, scheduleWordings } from '../../../../src/course/messages/schedule-wordings.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import type { ScheduleChallenge } from '../../../../src/simulator/scenario/challenge.ts';
+import { bothCommit, bothUpdate, oneAfterTheOther, turns } from '../../../support/schedule.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

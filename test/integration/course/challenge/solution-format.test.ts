@@ -4,16 +4,16 @@ import {
   findMoveTargets,
   moveToEdit,
   runWithoutMoves,
-} from '../../../../src/course/challenge/moves.js';
+} from '../../../../src/course/challenge/moves.ts';
 import {
   describeSolutionError,
   locateCodeError,
   parseSolutionFile,
-} from '../../../../src/course/challenge/solution-file.js';
-import { formatBreakSolution, formatFixSolution } from '../../../../src/course/challenge/solution-format.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { openServer } from '../../../support/server.js';
+} from '../../../../src/course/challenge/solution-file.ts';
+import { formatBreakSolution, formatFixSolution } from '../../../../src/course/challenge/solution-format.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

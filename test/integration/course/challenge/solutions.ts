@@ -1,10 +1,10 @@
 // For each bundled fix challenge: solutions that must win, and plausible ones that must lose.
 
-import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { consumerSolutions } from './consumer-solutions.js';
-import { finalSolutions } from './final-solutions.js';
-import { sleepingRelaySolutions } from './relay-solutions.js';
-import { reservationSolutions } from './reservation-solutions.js';
+import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { consumerSolutions } from './consumer-solutions.ts';
+import { finalSolutions } from './final-solutions.ts';
+import { sleepingRelaySolutions } from './relay-solutions.ts';
+import { reservationSolutions } from './reservation-solutions.ts';
 
 const payments = 'CREATE TABLE payments (event_id text, customer text, amount integer);';
 const keyedPayments = payments.replace('event_id text', 'event_id text PRIMARY KEY');

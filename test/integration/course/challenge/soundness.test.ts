@@ -1,15 +1,15 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import type { FaultKind } from '../../../../src/common/model/fault.js';
-import { type BreakChallenge, runWithoutMoves, scoreMoves } from '../../../../src/course/challenge/moves.js';
-import { withEdit } from '../../../../src/explore/stepping/edited-run.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { root } from '../../../support/pages.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
+import type { FaultKind } from '../../../../src/common/model/fault.ts';
+import { type BreakChallenge, runWithoutMoves, scoreMoves } from '../../../../src/course/challenge/moves.ts';
+import { withEdit } from '../../../../src/explore/stepping/edited-run.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { root } from '../../../support/pages.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 const pathOf = (id: string) => join(root, `scenarios/challenges/${id}.yaml`);
 const move = '- { step: 4, operation: commit-offset, fault: crash-before }';

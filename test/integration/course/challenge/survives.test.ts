@@ -2,17 +2,17 @@
 
 import { afterAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { withKeys } from '../../../../src/common/yaml/rewrite.js';
-import { applyPartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { type GradingResult, gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import { withoutSolutions } from '../../../../src/course/challenge/public-source.js';
-import { checkSubtests } from '../../../../src/course/challenge/skipped-subtests.js';
-import { SubtestPlan } from '../../../../src/course/challenge/subtest-plan.js';
-import { describeFoldedGoal, describeGoal } from '../../../../src/course/report/challenge/conditions.js';
-import { type LoadedScenario, loadFile, parseFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import type { FixChallenge } from '../../../../src/simulator/scenario/challenge.js';
-import { openServer } from '../../../support/server.js';
+import { withKeys } from '../../../../src/common/yaml/rewrite.ts';
+import { applyPartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { type GradingResult, gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import { withoutSolutions } from '../../../../src/course/challenge/public-source.ts';
+import { checkSubtests } from '../../../../src/course/challenge/skipped-subtests.ts';
+import { SubtestPlan } from '../../../../src/course/challenge/subtest-plan.ts';
+import { describeFoldedGoal, describeGoal } from '../../../../src/course/report/challenge/conditions.ts';
+import { type LoadedScenario, loadFile, parseFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import type { FixChallenge } from '../../../../src/simulator/scenario/challenge.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

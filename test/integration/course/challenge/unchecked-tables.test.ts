@@ -1,13 +1,13 @@
 import { afterAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { applyPartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { runWithoutMoves } from '../../../../src/course/challenge/moves.js';
-import { solutionTexts } from '../../../../src/course/challenge/soundness.js';
-import { findUncheckedTables } from '../../../../src/course/challenge/unchecked-tables.js';
-import { type LoadedScenario, loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { bundledChallengeIds } from '../../../support/bundled.js';
-import { openServer } from '../../../support/server.js';
+import { applyPartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { runWithoutMoves } from '../../../../src/course/challenge/moves.ts';
+import { solutionTexts } from '../../../../src/course/challenge/soundness.ts';
+import { findUncheckedTables } from '../../../../src/course/challenge/unchecked-tables.ts';
+import { type LoadedScenario, loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { bundledChallengeIds } from '../../../support/bundled.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,17 +1,17 @@
 // A grade depends on counted work, and a grade without a verdict names the limit and the line.
 
 import { afterAll, expect, onTestFinished, test } from 'vitest';
-import { limits } from '../../../../src/common/base/limits.js';
-import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { type GradingResult, gradeCode } from '../../../../src/course/challenge/grade-code.js';
-import type { EngineLimits } from '../../../../src/servers/postgres/watchdog.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { withLimits } from '../../../support/limits.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { gradePart } from './grade-part.js';
-import { billing, mark, usual, withInbox } from './solutions.js';
+import { limits } from '../../../../src/common/base/limits.ts';
+import type { PartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { type GradingResult, gradeCode } from '../../../../src/course/challenge/grade-code.ts';
+import type { EngineLimits } from '../../../../src/servers/postgres/watchdog.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { withLimits } from '../../../support/limits.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { gradePart } from './grade-part.ts';
+import { billing, mark, usual, withInbox } from './solutions.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,9 +1,9 @@
 import { afterAll, expect, it } from 'vitest';
-import { findBugPatterns } from '../../../../src/simulator/bug-patterns/bug-patterns.js';
-import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
-import { bundledText } from '../../../support/bundled.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { findBugPatterns } from '../../../../src/simulator/bug-patterns/bug-patterns.ts';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.ts';
+import { bundledText } from '../../../support/bundled.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

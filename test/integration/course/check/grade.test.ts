@@ -1,16 +1,16 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { type GradeOptions, gradeLesson } from '../../../../src/course/check/grade.js';
-import { toLessonResult } from '../../../../src/course/report/grade/lesson-result.js';
-import { createFault } from '../../../../src/explore/free-run/move.js';
-import { gradedLessons, testCases } from '../../../../src/simulator/catalog/check-lessons.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
-import { bundledScenarios, courseIds } from '../../../support/bundled.js';
-import { type FakeHandler, fakeProgram } from '../../../support/fake-program.js';
-import { correct, wrong } from '../../../support/graded-handlers.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { type GradeOptions, gradeLesson } from '../../../../src/course/check/grade.ts';
+import { toLessonResult } from '../../../../src/course/report/grade/lesson-result.ts';
+import { createFault } from '../../../../src/explore/free-run/move.ts';
+import { gradedLessons, testCases } from '../../../../src/simulator/catalog/check-lessons.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.ts';
+import { bundledScenarios, courseIds } from '../../../support/bundled.ts';
+import { type FakeHandler, fakeProgram } from '../../../support/fake-program.ts';
+import { correct, wrong } from '../../../support/graded-handlers.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { lessonChoice } from '../../../../src/course/commands/menu-choices.js';
-import { loadCourse } from '../../../../src/course/course-file/load.js';
-import { scoreCourse } from '../../../../src/course/gradebook/class-results.js';
-import { renderResultsCsv } from '../../../../src/course/gradebook/csv.js';
-import { renderOwnResults } from '../../../../src/course/gradebook/tables.js';
-import { renderChapter, renderOverview } from '../../../../src/course/report/lesson-list.js';
-import type { ListOptions } from '../../../../src/course/report/list-layout.js';
-import { catalog } from '../../../../src/simulator/catalog/catalog.js';
-import { type Course, courseChallenges, courseEntries } from '../../../../src/simulator/catalog/course.js';
-import { nextInCourse } from '../../../../src/simulator/catalog/course-suggestions.js';
+import { lessonChoice } from '../../../../src/course/commands/menu-choices.ts';
+import { loadCourse } from '../../../../src/course/course-file/load.ts';
+import { scoreCourse } from '../../../../src/course/gradebook/class-results.ts';
+import { renderResultsCsv } from '../../../../src/course/gradebook/csv.ts';
+import { renderOwnResults } from '../../../../src/course/gradebook/tables.ts';
+import { renderChapter, renderOverview } from '../../../../src/course/report/lesson-list.ts';
+import type { ListOptions } from '../../../../src/course/report/list-layout.ts';
+import { catalog } from '../../../../src/simulator/catalog/catalog.ts';
+import { type Course, courseChallenges, courseEntries } from '../../../../src/simulator/catalog/course.ts';
+import { nextInCourse } from '../../../../src/simulator/catalog/course-suggestions.ts';
 
 const text = `title: Evening
 path:

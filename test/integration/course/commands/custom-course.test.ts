@@ -2,11 +2,11 @@ import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { unpackJson } from '../../../../src/common/html/packed-json.js';
-import type { PageData } from '../../../../src/simulator/json-trace/page-data.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { ownCourseFiles, ownLesson } from '../../../support/course.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { unpackJson } from '../../../../src/common/html/packed-json.ts';
+import type { PageData } from '../../../../src/simulator/json-trace/page-data.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { ownCourseFiles, ownLesson } from '../../../support/course.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 type Run = (line: string) => ReturnType<typeof cli>;
 

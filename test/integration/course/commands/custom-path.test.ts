@@ -1,13 +1,13 @@
 import { gunzipSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
-import { openProgressFile } from '../../../../src/cli/progress.js';
-import { recordWin } from '../../../../src/course/commands/lesson-record.js';
-import { playgroundAssets } from '../../../../src/course/commands/pages/playground-assets.js';
-import { toScenarioFile } from '../../../../src/course/playground/source.js';
-import { bundledText } from '../../../support/bundled.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { ownCourseFiles } from '../../../support/course.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { openProgressFile } from '../../../../src/cli/progress.ts';
+import { recordWin } from '../../../../src/course/commands/lesson-record.ts';
+import { playgroundAssets } from '../../../../src/course/commands/pages/playground-assets.ts';
+import { toScenarioFile } from '../../../../src/course/playground/source.ts';
+import { bundledText } from '../../../support/bundled.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { ownCourseFiles } from '../../../support/course.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const files = {
   ...ownCourseFiles,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { inFolder } from '../../../support/cli.js';
-import { SimulatedTerminal } from '../../../support/terminal.js';
+import { inFolder } from '../../../support/cli.ts';
+import { SimulatedTerminal } from '../../../support/terminal.ts';
 
 /** The commands that the output suggests. */
 async function listSuggestions(args: readonly string[], folder: string): Promise<string[]> {

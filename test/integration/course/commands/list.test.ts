@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { LANGUAGES, toOneLine } from '../../../../src/common/model/text.js';
-import { renderCatalog, renderOverview } from '../../../../src/course/report/lesson-list.js';
-import { renderCourseIndex } from '../../../../src/course/site/course-index.js';
-import { chapterChallenges, courseEntries, courseLessons } from '../../../../src/simulator/catalog/course.js';
-import { bundledCourse } from '../../../../src/simulator/catalog/current-course.js';
-import { courseIds } from '../../../support/bundled.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { ownCourseFiles } from '../../../support/course.js';
-import { SimulatedTerminal } from '../../../support/terminal.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { LANGUAGES, toOneLine } from '../../../../src/common/model/text.ts';
+import { renderCatalog, renderOverview } from '../../../../src/course/report/lesson-list.ts';
+import { renderCourseIndex } from '../../../../src/course/site/course-index.ts';
+import { chapterChallenges, courseEntries, courseLessons } from '../../../../src/simulator/catalog/course.ts';
+import { bundledCourse } from '../../../../src/simulator/catalog/current-course.ts';
+import { courseIds } from '../../../support/bundled.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { ownCourseFiles } from '../../../support/course.ts';
+import { SimulatedTerminal } from '../../../support/terminal.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const course = bundledCourse();
 const toCommand = (args: string) => `npx inbox-sim ${args}`;

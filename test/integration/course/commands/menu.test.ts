@@ -1,16 +1,16 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { openProgressFile } from '../../../../src/cli/progress.js';
-import { searchLessons } from '../../../../src/explain/lesson-search.js';
-import { courseLessonTexts } from '../../../../src/explain/lesson-texts.js';
-import { courseLessons } from '../../../../src/simulator/catalog/course.js';
-import { bundledCourse } from '../../../../src/simulator/catalog/current-course.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { ownCourseFiles, ownLesson } from '../../../support/course.js';
-import { OnTerminal } from '../../../support/pty.js';
-import { SimulatedTerminal, type Terminal } from '../../../support/terminal.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { openProgressFile } from '../../../../src/cli/progress.ts';
+import { searchLessons } from '../../../../src/explain/lesson-search.ts';
+import { courseLessonTexts } from '../../../../src/explain/lesson-texts.ts';
+import { courseLessons } from '../../../../src/simulator/catalog/course.ts';
+import { bundledCourse } from '../../../../src/simulator/catalog/current-course.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { ownCourseFiles, ownLesson } from '../../../support/course.ts';
+import { OnTerminal } from '../../../support/pty.ts';
+import { SimulatedTerminal, type Terminal } from '../../../support/terminal.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const entries = {
   next: 0,

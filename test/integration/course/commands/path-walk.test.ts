@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { inFolder } from '../../../support/cli.js';
-import { Emulator } from '../../../support/emulator.js';
-import { walkPath } from '../../../support/path-walk.js';
-import { SimulatedTerminal } from '../../../support/terminal.js';
+import { inFolder } from '../../../support/cli.ts';
+import { Emulator } from '../../../support/emulator.ts';
+import { walkPath } from '../../../support/path-walk.ts';
+import { SimulatedTerminal } from '../../../support/terminal.ts';
 
 test(
   'Enter leads through the first five items of the path, and nothing scrolls away unread',

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { showStepProgress } from '../../../../src/simulator/commands/run/run-progress.js';
-import { bin, ended, inFolder } from '../../../support/cli.js';
+import { showStepProgress } from '../../../../src/simulator/commands/run/run-progress.ts';
+import { bin, ended, inFolder } from '../../../support/cli.ts';
 
 const { stderr } = Object.getOwnPropertyDescriptors(process);
 

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { cli, inFolder } from '../../../support/cli.js';
-import { gradedCourseFiles } from '../../../support/graded-course.js';
-import { toForwardSlashes } from '../../../support/paths.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { gradedCourseFiles } from '../../../support/graded-course.ts';
+import { toForwardSlashes } from '../../../support/paths.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const challenge = gradedCourseFiles('secret')['break.yaml'];
 const answer = 'moves: [{ step: 2, operation: commit-offset, fault: crash-before }]';

@@ -1,12 +1,12 @@
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { renderResultsFile } from '../../../../src/course/results-file.js';
-import { courseQuestions } from '../../../../src/simulator/catalog/questions.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { ownCourseFiles, ownLesson } from '../../../support/course.js';
-import { toForwardSlashes } from '../../../support/paths.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { renderResultsFile } from '../../../../src/course/results-file.ts';
+import { courseQuestions } from '../../../../src/simulator/catalog/questions.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { ownCourseFiles, ownLesson } from '../../../support/course.ts';
+import { toForwardSlashes } from '../../../support/paths.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const both = (text: string) => ({ en: text, ru: text });
 const question = { text: both('How many rows?'), answers: ['None', 'One'].map(both), right: 2, because: null };

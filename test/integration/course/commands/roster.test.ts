@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { renderResultsFile } from '../../../../src/course/results-file.js';
-import { classReportText as report } from '../../../support/class-report.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { renderResultsFile } from '../../../../src/course/results-file.ts';
+import { classReportText as report } from '../../../support/class-report.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const resultsOf = (name: string) => renderResultsFile({ course: 'inbox-sim', name, done: [] });
 const moodle = (name: string, id: number) => `hw/${name}_${id}_assignsubmission_file/fix.yaml`;

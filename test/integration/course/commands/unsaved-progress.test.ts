@@ -1,11 +1,11 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { writeState } from '../../../../src/cli/files/state-folder.js';
-import { challengeWordings } from '../../../../src/course/messages/challenge-wordings.js';
-import { bin, cli, inFolder } from '../../../support/cli.js';
-import { Student, textPrompt } from '../../../support/student.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { writeState } from '../../../../src/cli/files/state-folder.ts';
+import { challengeWordings } from '../../../../src/course/messages/challenge-wordings.ts';
+import { bin, cli, inFolder } from '../../../support/cli.ts';
+import { Student, textPrompt } from '../../../support/student.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const { files } = challengeWordings.en;
 

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import type { PlaygroundContext } from '../../../../src/course/playground/context.js';
-import { exportScenario } from '../../../../src/course/playground/export-scenario.js';
-import { play } from '../../../../src/course/playground/play.js';
-import { query } from '../../../../src/course/playground/query.js';
-import type { Edit, RunSpec } from '../../../../src/course/playground/run-spec.js';
-import { readEdits } from '../../../../src/explore/stepping/edit.js';
-import { bundledText } from '../../../support/bundled.js';
-import { openServer } from '../../../support/server.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import type { PlaygroundContext } from '../../../../src/course/playground/context.ts';
+import { exportScenario } from '../../../../src/course/playground/export-scenario.ts';
+import { play } from '../../../../src/course/playground/play.ts';
+import { query } from '../../../../src/course/playground/query.ts';
+import type { Edit, RunSpec } from '../../../../src/course/playground/run-spec.ts';
+import { readEdits } from '../../../../src/explore/stepping/edit.ts';
+import { bundledText } from '../../../support/bundled.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { gradeTexts, playMoves } from '../../../../src/course/playground/challenge.js';
-import { openEngine } from '../../../../src/servers/engine.js';
-import { usual } from '../challenge/solutions.js';
+import { gradeTexts, playMoves } from '../../../../src/course/playground/challenge.ts';
+import { openEngine } from '../../../../src/servers/engine.ts';
+import { usual } from '../challenge/solutions.ts';
 
 const context = {
   lang: 'en',

@@ -1,10 +1,10 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { normalizeSource } from '../../../../src/common/yaml/normalize-source.js';
-import { diagnose } from '../../../../src/course/playground/diagnose.js';
-import { diagnoseRun } from '../../../../src/course/playground/diagnose-run.js';
-import { play } from '../../../../src/course/playground/play.js';
-import type { TextProblem } from '../../../../src/course/playground/text-problem.js';
-import { openServer } from '../../../support/server.js';
+import { normalizeSource } from '../../../../src/common/yaml/normalize-source.ts';
+import { diagnose } from '../../../../src/course/playground/diagnose.ts';
+import { diagnoseRun } from '../../../../src/course/playground/diagnose-run.ts';
+import { play } from '../../../../src/course/playground/play.ts';
+import type { TextProblem } from '../../../../src/course/playground/text-problem.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { UsageError } from '../../../../src/common/model/errors.js';
-import { toScenarioFile } from '../../../../src/course/playground/source.js';
-import { relativeFileReader } from '../../../../src/simulator/load/scenario-files.js';
+import { UsageError } from '../../../../src/common/model/errors.ts';
+import { toScenarioFile } from '../../../../src/course/playground/source.ts';
+import { relativeFileReader } from '../../../../src/simulator/load/scenario-files.ts';
 
 it('does not accept a path as the id of a lesson', () => {
   expect(toScenarioFile({ lesson: 'duplicate-900' }).name).toBe('scenarios/duplicate-900.yaml');

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { defaultFaults } from '../../../../src/common/model/fault.js';
-import { type SearchProgress, search } from '../../../../src/course/playground/search.js';
-import { defaultBudget } from '../../../../src/explore/explore-defaults.js';
-import { openEngine } from '../../../../src/servers/engine.js';
-import { cli } from '../../../support/cli.js';
-import { historyWorld } from '../../../support/explore.js';
+import { defaultFaults } from '../../../../src/common/model/fault.ts';
+import { type SearchProgress, search } from '../../../../src/course/playground/search.ts';
+import { defaultBudget } from '../../../../src/explore/explore-defaults.ts';
+import { openEngine } from '../../../../src/servers/engine.ts';
+import { cli } from '../../../support/cli.ts';
+import { historyWorld } from '../../../support/explore.ts';
 
 function searched(change: Partial<Parameters<typeof search>[0]>, stopsAt = (_: SearchProgress) => false) {
   const stop = new AbortController();

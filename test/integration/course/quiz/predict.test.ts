@@ -1,13 +1,13 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { generateQuestions, type Question } from '../../../../src/course/quiz/question.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { QUESTION_KINDS } from '../../../../src/simulator/messages/question-kinds.js';
-import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
-import { bundledScenarios } from '../../../support/bundled.js';
-import { runCached } from '../../../support/cached-run.js';
-import { loadValidScenario, smallWorld } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { generateQuestions, type Question } from '../../../../src/course/quiz/question.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import { QUESTION_KINDS } from '../../../../src/simulator/messages/question-kinds.ts';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.ts';
+import { bundledScenarios } from '../../../support/bundled.ts';
+import { runCached } from '../../../support/cached-run.ts';
+import { loadValidScenario, smallWorld } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 let server: DatabaseServer;
 beforeAll(() => {

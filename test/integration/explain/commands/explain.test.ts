@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { explainWordings } from '../../../../src/explain/terms.js';
-import { conditionNames } from '../../../../src/simulator/report/narration/sql.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { scenarioAround } from '../../../support/example.js';
+import { explainWordings } from '../../../../src/explain/terms.ts';
+import { conditionNames } from '../../../../src/simulator/report/narration/sql.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { scenarioAround } from '../../../support/example.ts';
 
 describe('explain', () => {
   test('a code, with examples', async () => {

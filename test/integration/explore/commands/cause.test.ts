@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { consumer, exploreJson, exploreText, idempotentInsert } from '../../../support/explore-file.js';
+import { consumer, exploreJson, exploreText, idempotentInsert } from '../../../support/explore-file.ts';
 
 const commitsFirst = consumer(`commit offset\n${idempotentInsert}`);
 

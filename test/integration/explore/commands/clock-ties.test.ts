@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { exploreScenario, runScenario } from '../../../../src/index.js';
+import { exploreScenario, runScenario } from '../../../../src/index.ts';
 
 const yaml = `id: watermark
 databases:

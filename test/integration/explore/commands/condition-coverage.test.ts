@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { exploreScenario, type Handler } from '../../../../src/index.js';
-import { exploreJson } from '../../../support/explore-file.js';
+import { exploreScenario, type Handler } from '../../../../src/index.ts';
+import { exploreJson } from '../../../support/explore-file.ts';
 
 const countAttempt = 'INSERT INTO attempts VALUES (:event_id)';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { exploreJson, exploreText } from '../../../support/explore-file.js';
-import { charges } from '../../../support/modules/scenarios.js';
+import { exploreJson, exploreText } from '../../../support/explore-file.ts';
+import { charges } from '../../../support/modules/scenarios.ts';
 
 const subscribers = `id: one-owner
 databases: { app: { schema: CREATE TABLE unused (x int) } }

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { exploreScenario } from '../../../../src/index.js';
-import { cli } from '../../../support/cli.js';
-import { serviceFile } from '../../../support/entries/services.js';
-import { consumer, exploreJsonWith, exploreTextWith, idempotentInsert } from '../../../support/explore-file.js';
+import { exploreScenario } from '../../../../src/index.ts';
+import { cli } from '../../../support/cli.ts';
+import { serviceFile } from '../../../support/entries/services.ts';
+import { consumer, exploreJsonWith, exploreTextWith, idempotentInsert } from '../../../support/explore-file.ts';
 
 const lostUpdate = readFileSync('test/support/conditions/textbook/lost-update.wrong.yaml', 'utf8');
 const twoEvents = readFileSync('test/manual/bench/designs/inbox.yaml', 'utf8');

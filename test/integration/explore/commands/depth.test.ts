@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { searchSchedules } from '../../../../src/explore/api/search-schedules.js';
-import { type Budget, defaultBudget } from '../../../../src/explore/explore-defaults.js';
-import { evaluateExploration } from '../../../../src/explore/report/verdict.js';
-import { type ExploreOptions, exploreScenario, type Handler } from '../../../../src/index.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { toBase } from '../../../support/conditions/check.js';
+import { searchSchedules } from '../../../../src/explore/api/search-schedules.ts';
+import { type Budget, defaultBudget } from '../../../../src/explore/explore-defaults.ts';
+import { evaluateExploration } from '../../../../src/explore/report/verdict.ts';
+import { type ExploreOptions, exploreScenario, type Handler } from '../../../../src/index.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { toBase } from '../../../support/conditions/check.ts';
 import {
   consumer,
   exploreJson,
@@ -14,9 +14,9 @@ import {
   idempotentInsert,
   jobQueue,
   withListedConditions,
-} from '../../../support/explore-file.js';
-import { openServer } from '../../../support/server.js';
-import { SimulatedTerminal } from '../../../support/terminal.js';
+} from '../../../support/explore-file.ts';
+import { openServer } from '../../../support/server.ts';
+import { SimulatedTerminal } from '../../../support/terminal.ts';
 
 const correct = (rest = '') => consumer(`${idempotentInsert}\ncommit offset`, { rest });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exploreJson, exploreText } from '../../../support/explore-file.js';
+import { exploreJson, exploreText } from '../../../support/explore-file.ts';
 
 /** A repeat is stored twice. No input gives the worker a job, so a backlog cannot be tested. */
 const yaml = `id: exclusion

@@ -2,11 +2,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { quoteForPosix } from '../../../../src/common/text/visible.js';
-import { actorRace, handlerRace, insertUnlessStored } from '../../../support/autocommit.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { sharedServer } from '../../../support/embedded-server.js';
-import { historyWorld } from '../../../support/explore.js';
+import { quoteForPosix } from '../../../../src/common/text/visible.ts';
+import { actorRace, handlerRace, insertUnlessStored } from '../../../support/autocommit.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { sharedServer } from '../../../support/embedded-server.ts';
+import { historyWorld } from '../../../support/explore.ts';
 
 const script = fileURLToPath(new URL('../../../support/programs/history.mjs', import.meta.url));
 const correct = [process.execPath, script].map(quoteForPosix).join(' ');

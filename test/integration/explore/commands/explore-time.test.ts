@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { cli, inFolder } from '../../../support/cli.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { clean, inbox, retention, zombie } from '../../../support/timed-scenarios.js';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { clean, inbox, retention, zombie } from '../../../support/timed-scenarios.ts';
 
 function inFile(source: string, ...commands: readonly (readonly string[])[]) {
   return inFolder(async (cwd) => {

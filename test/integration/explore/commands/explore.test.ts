@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { cli, inFolder } from '../../../support/cli.js';
-import { OnTerminal } from '../../../support/pty.js';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { OnTerminal } from '../../../support/pty.ts';
 
 /** One order, and the program that charges the customer for it. */
 const charge = `id: charge

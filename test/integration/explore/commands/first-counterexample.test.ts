@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { cli, inFolder } from '../../../support/cli.js';
-import { SimulatedTerminal } from '../../../support/terminal.js';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { SimulatedTerminal } from '../../../support/terminal.ts';
 
 const args = ['explore', 'split-transaction-bug', '--quick', '--format', 'json'];
 

@@ -3,8 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { cli, inFolder } from '../../../support/cli.js';
-import { withSlowRows } from '../../../support/slow.js';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 const draft = (name: string) => readFileSync(new URL(`first-drafts/${name}.yaml`, import.meta.url), 'utf8');
 const noFaults = ['--faults', 'none'];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exploreScenario } from '../../../../src/index.js';
+import { exploreScenario } from '../../../../src/index.ts';
 
 /** One watermark is enough only for one partition. */
 const scenario = (topic: string, producer = '', steps = '') => `id: watermark

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { consumer, exploreJson, exploreText, idempotentInsert, jobQueue } from '../../../support/explore-file.js';
-import { withSlowRows } from '../../../support/slow.js';
+import { consumer, exploreJson, exploreText, idempotentInsert, jobQueue } from '../../../support/explore-file.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 const dueNow = "('j1', now())";
 const delayed = "('j1', now() + interval '1 hour')";

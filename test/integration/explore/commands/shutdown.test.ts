@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { consumer, exploreJson, exploreText, idempotentInsert } from '../../../support/explore-file.js';
+import { consumer, exploreJson, exploreText, idempotentInsert } from '../../../support/explore-file.ts';
 
 const autoCommit = consumer(idempotentInsert, { settings: '{ enable.auto.commit: true }' });
 const otherFaults = 'crash-before,crash-after,lost-request,lost-reply,error';

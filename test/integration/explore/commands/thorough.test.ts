@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { exploreScenario, type Handler, runScenario } from '../../../../src/index.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { consumer, exploreJson, exploreText, idempotentInsert } from '../../../support/explore-file.js';
+import { exploreScenario, type Handler, runScenario } from '../../../../src/index.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { consumer, exploreJson, exploreText, idempotentInsert } from '../../../support/explore-file.ts';
 
 const lostUpdate = readFileSync('test/support/conditions/textbook/lost-update.wrong.yaml', 'utf8');
 const racing = `${lostUpdate}survives: [duplicates, races]\n`;

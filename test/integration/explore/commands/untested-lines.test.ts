@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { exploreScenario } from '../../../../src/index.js';
-import { consumer, exploreJson, exploreText, idempotentInsert, jobQueue } from '../../../support/explore-file.js';
+import { exploreScenario } from '../../../../src/index.ts';
+import { consumer, exploreJson, exploreText, idempotentInsert, jobQueue } from '../../../support/explore-file.ts';
 
 const job = "('j1', now())";
 const finish = "UPDATE jobs SET state = 'done' WHERE state = 'new'";

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { exploreScenario, runScenario } from '../../../../src/index.js';
-import { consumer, exploreJsonWith, exploreTextWith, idempotentInsert } from '../../../support/explore-file.js';
-import { withSlowRows } from '../../../support/slow.js';
+import { exploreScenario, runScenario } from '../../../../src/index.ts';
+import { consumer, exploreJsonWith, exploreTextWith, idempotentInsert } from '../../../support/explore-file.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 const read = (name: string) => readFileSync(new URL(`verdicts/${name}.yaml`, import.meta.url), 'utf8');
 const oneLine = (text: string) => text.replace(/\s+/g, ' ');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { exploreScenario } from '../../../../src/index.js';
-import { consumer, exploreJson, exploreText, idempotentInsert } from '../../../support/explore-file.js';
+import { exploreScenario } from '../../../../src/index.ts';
+import { consumer, exploreJson, exploreText, idempotentInsert } from '../../../support/explore-file.ts';
 
 const correct = `${idempotentInsert}\ncommit offset`;
 const deletion = '[{ delete-records: { topic: triggers, partition: 0, before: 1 } }, { run: starter }]';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { identify, inventCopy } from '../../../../src/explore/conditions/identity.js';
-import { readWorkload, toStep } from '../../../../src/explore/conditions/inputs.js';
-import { bundledText } from '../../../support/bundled.js';
-import { toBase } from '../../../support/conditions/check.js';
+import { identify, inventCopy } from '../../../../src/explore/conditions/identity.ts';
+import { readWorkload, toStep } from '../../../../src/explore/conditions/inputs.ts';
+import { bundledText } from '../../../support/bundled.ts';
+import { toBase } from '../../../support/conditions/check.ts';
 
 function listCopies({ topic = '', group = 'reset: earliest', invariant = 'drained', step = 'run: sink' }) {
   const workload = readWorkload(

@@ -1,13 +1,13 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { CONDITIONS, type Condition } from '../../../../src/common/model/survives.js';
-import { fieldsOf, readWorkload } from '../../../../src/explore/conditions/inputs.js';
-import { listPairs } from '../../../../src/explore/conditions/pairs.js';
-import { planConditions } from '../../../../src/explore/conditions/plan.js';
-import { encodeReplayToken } from '../../../../src/explore/replay.js';
-import { runScenario } from '../../../../src/index.js';
-import { check, toBase } from '../../../support/conditions/check.js';
-import { openServer } from '../../../support/server.js';
-import { check as checkRuns, consumerScenario, lines, produce, workerScenario } from './runs/check.js';
+import { CONDITIONS, type Condition } from '../../../../src/common/model/survives.ts';
+import { fieldsOf, readWorkload } from '../../../../src/explore/conditions/inputs.ts';
+import { listPairs } from '../../../../src/explore/conditions/pairs.ts';
+import { planConditions } from '../../../../src/explore/conditions/plan.ts';
+import { encodeReplayToken } from '../../../../src/explore/replay.ts';
+import { runScenario } from '../../../../src/index.ts';
+import { check, toBase } from '../../../support/conditions/check.ts';
+import { openServer } from '../../../support/server.ts';
+import { check as checkRuns, consumerScenario, lines, produce, workerScenario } from './runs/check.ts';
 
 const server = openServer();
 afterAll(() => server.close());

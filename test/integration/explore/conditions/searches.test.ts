@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import type { SurvivesItem } from '../../../../src/common/model/survives.js';
-import { check, readTextbook } from '../../../support/conditions/check.js';
-import { openServer } from '../../../support/server.js';
+import type { SurvivesItem } from '../../../../src/common/model/survives.ts';
+import { check, readTextbook } from '../../../support/conditions/check.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,9 +1,9 @@
 // Each file has two ordinary inputs and no hint of its bug. The files are model-written and model-labelled.
 
 import { expect, test } from 'vitest';
-import { exploreScenario, runScenario } from '../../../../src/index.js';
-import { readTextbook } from '../../../support/conditions/check.js';
-import { withSlowRows } from '../../../support/slow.js';
+import { exploreScenario, runScenario } from '../../../../src/index.ts';
+import { readTextbook } from '../../../support/conditions/check.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 const failingConditions = {
   'check-then-insert.wrong': ['races'],

@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { withItem } from '../../../../src/common/yaml/rewrite.js';
-import { applyReplayToken, encodeReplayToken } from '../../../../src/explore/replay.js';
-import type { FaultBound } from '../../../../src/explore/search/bound.js';
-import { createSeededChooser } from '../../../../src/explore/search/seeded-chooser.js';
-import type { DatabaseServer, SessionResult } from '../../../../src/servers/postgres/database.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { bundledText } from '../../../support/bundled.js';
-import { explored } from '../../../support/explore.js';
-import { lyingOnce } from '../../../support/lying-server.js';
-import { loadValidScenario, smallWorld } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { withItem } from '../../../../src/common/yaml/rewrite.ts';
+import { applyReplayToken, encodeReplayToken } from '../../../../src/explore/replay.ts';
+import type { FaultBound } from '../../../../src/explore/search/bound.ts';
+import { createSeededChooser } from '../../../../src/explore/search/seeded-chooser.ts';
+import type { DatabaseServer, SessionResult } from '../../../../src/servers/postgres/database.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { bundledText } from '../../../support/bundled.ts';
+import { explored } from '../../../support/explore.ts';
+import { lyingOnce } from '../../../support/lying-server.ts';
+import { loadValidScenario, smallWorld } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 let server: DatabaseServer;
 beforeAll(() => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { KafkaLosses } from '../../../../src/explore/free-run/kafka-losses.js';
-import { collectLogEnds, hasNothingToFetch } from '../../../../src/explore/free-run/positions.js';
-import { WorldState } from '../../../../src/simulator/trace/world-state.js';
-import { TraceBuilder, topic } from '../../../support/trace-builder.js';
+import { KafkaLosses } from '../../../../src/explore/free-run/kafka-losses.ts';
+import { collectLogEnds, hasNothingToFetch } from '../../../../src/explore/free-run/positions.ts';
+import { WorldState } from '../../../../src/simulator/trace/world-state.ts';
+import { TraceBuilder, topic } from '../../../support/trace-builder.ts';
 
 /** Records at 3 and 9. The log ends at 12. */
 const logWithGaps = () => new TraceBuilder().record('e3', { offset: 3 }).record('e9', { offset: 9 }, 12);

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import type { Schedule } from '../../../support/random-schedules/schedule.js';
-import { schema } from '../../../support/random-schedules/schema.js';
-import { openServer } from '../../../support/server.js';
-import { definitionOf, repliesTo } from './replies.js';
+import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import type { Schedule } from '../../../support/random-schedules/schedule.ts';
+import { schema } from '../../../support/random-schedules/schema.ts';
+import { openServer } from '../../../support/server.ts';
+import { definitionOf, repliesTo } from './replies.ts';
 
 const definition = definitionOf(schema);
 

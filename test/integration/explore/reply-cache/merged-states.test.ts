@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
-import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.js';
-import { openServer } from '../../../support/server.js';
+import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { interleave, plainWorkloads, turns, workloads } from '../../../support/random-schedules/schedule.js';
-import { plainSchema, schema } from '../../../support/random-schedules/schema.js';
-import { openServer } from '../../../support/server.js';
-import { definitionOf, failure, repliesIn, repliesTo } from './replies.js';
+import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import { interleave, plainWorkloads, turns, workloads } from '../../../support/random-schedules/schedule.ts';
+import { plainSchema, schema } from '../../../support/random-schedules/schema.ts';
+import { openServer } from '../../../support/server.ts';
+import { definitionOf, failure, repliesIn, repliesTo } from './replies.ts';
 
 /** The number of workloads and their seed. docs/development/testing.md shows how to draw more. */
 const count = Number(process.env.INBOX_SIM_SCHEDULES ?? 6);

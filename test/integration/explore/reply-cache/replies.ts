@@ -1,7 +1,7 @@
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import type { Database, DatabaseServer, Session, SessionResult } from '../../../../src/servers/postgres/database.js';
-import type { Schedule } from '../../../support/random-schedules/schedule.js';
-import { begin } from '../../../support/random-schedules/schema.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import type { Database, DatabaseServer, Session, SessionResult } from '../../../../src/servers/postgres/database.ts';
+import type { Schedule } from '../../../support/random-schedules/schedule.ts';
+import { begin } from '../../../support/random-schedules/schema.ts';
 
 /** In place of a statement, this injects an error. */
 export const failure = 'fail';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compareByRoute } from '../../../../src/explore/reply-cache/route.js';
+import { compareByRoute } from '../../../../src/explore/reply-cache/route.ts';
 
 type QueryInState = Parameters<typeof compareByRoute>[0];
 

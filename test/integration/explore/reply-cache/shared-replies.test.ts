@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test, vi } from 'vitest';
-import { BackingServer } from '../../../../src/explore/reply-cache/backing-server.js';
-import { SharedReplies } from '../../../../src/explore/reply-cache/shared-replies.js';
-import { resolveBound } from '../../../../src/explore/search-scenario.js';
-import { explored, type Wanted } from '../../../support/explore.js';
-import { openServer } from '../../../support/server.js';
+import { BackingServer } from '../../../../src/explore/reply-cache/backing-server.ts';
+import { SharedReplies } from '../../../../src/explore/reply-cache/shared-replies.ts';
+import { resolveBound } from '../../../../src/explore/search-scenario.ts';
+import { explored, type Wanted } from '../../../support/explore.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { definesCode, effectsOf, transactionCommandOf } from '../../../../src/explore/reply-cache/statement-effects.js';
+import { definesCode, effectsOf, transactionCommandOf } from '../../../../src/explore/reply-cache/statement-effects.ts';
 
 describe('a statement may leave session state', () => {
   it.each([

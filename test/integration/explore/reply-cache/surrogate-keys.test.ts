@@ -1,9 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
-import { findUnusedSurrogateKeys } from '../../../../src/explore/reply-cache/surrogate-keys.js';
-import { handlerRace } from '../../../support/autocommit.js';
-import { explored } from '../../../support/explore.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { findUnusedSurrogateKeys } from '../../../../src/explore/reply-cache/surrogate-keys.ts';
+import { handlerRace } from '../../../support/autocommit.ts';
+import { explored } from '../../../support/explore.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,14 +1,14 @@
 import stringWidth from 'string-width';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { defaultFaults } from '../../../../src/common/model/fault.js';
-import { type ExplorationWithToken, renderExplorationJson } from '../../../../src/explore/report/json.js';
-import { renderExplorationMarkdown } from '../../../../src/explore/report/markdown.js';
-import { renderExploration } from '../../../../src/explore/report/text.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { bundledText } from '../../../support/bundled.js';
-import { compactJson } from '../../../support/compact-json.js';
-import { explored, type Wanted } from '../../../support/explore.js';
-import { openServer } from '../../../support/server.js';
+import { defaultFaults } from '../../../../src/common/model/fault.ts';
+import { type ExplorationWithToken, renderExplorationJson } from '../../../../src/explore/report/json.ts';
+import { renderExplorationMarkdown } from '../../../../src/explore/report/markdown.ts';
+import { renderExploration } from '../../../../src/explore/report/text.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import { bundledText } from '../../../support/bundled.ts';
+import { compactJson } from '../../../support/compact-json.ts';
+import { explored, type Wanted } from '../../../support/explore.ts';
+import { openServer } from '../../../support/server.ts';
 
 const oneFault = { faults: defaultFaults, maxFaults: 1, crashes: 1 };
 const noFaults = { faults: [], maxFaults: 0, crashes: 0 };

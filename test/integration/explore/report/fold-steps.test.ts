@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { exploreWordings } from '../../../../src/explore/messages/explore-wordings.js';
-import { foldSteps } from '../../../../src/explore/report/fold-steps.js';
+import { exploreWordings } from '../../../../src/explore/messages/explore-wordings.ts';
+import { foldSteps } from '../../../../src/explore/report/fold-steps.ts';
 
 test.each([
   ['e1 e2 e3 run', ['1 e1', '2 e2', '3 e3', '4 run']],

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { exploreScenario } from '../../../../src/index.js';
-import { cli, inFolder } from '../../../support/cli.js';
+import { exploreScenario } from '../../../../src/index.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
 
 const scenario = (schema: string, code: string) => `id: refused
 databases: { d: { schema: "CREATE TABLE t (n int); ${schema}" } }

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { FAULT_KINDS } from '../../../../src/common/model/fault.js';
-import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.js';
-import type { FaultBound } from '../../../../src/explore/search/bound.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { consumer, outbox, steps } from '../../../support/actor-services.js';
-import { explored, naively, noFaults } from '../../../support/exhaustive.js';
+import { FAULT_KINDS } from '../../../../src/common/model/fault.ts';
+import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.ts';
+import type { FaultBound } from '../../../../src/explore/search/bound.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import { consumer, outbox, steps } from '../../../support/actor-services.ts';
+import { explored, naively, noFaults } from '../../../support/exhaustive.ts';
 import {
   copiedOnce,
   copySteps,
@@ -12,11 +12,11 @@ import {
   kafkaWorld,
   produce,
   rightCopier,
-} from '../../../support/kafka-services.js';
-import { smallWorld } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
-import * as timed from '../../../support/timed-scenarios.js';
+} from '../../../support/kafka-services.ts';
+import { smallWorld } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import * as timed from '../../../support/timed-scenarios.ts';
 
 let server: DatabaseServer;
 beforeAll(() => {

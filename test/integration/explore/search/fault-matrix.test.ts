@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { clockName, type Move } from '../../../../src/explore/free-run/move.js';
-import { buildFaultMatrix, type State } from '../../../../src/explore/search/state-graph.js';
+import { clockName, type Move } from '../../../../src/explore/free-run/move.ts';
+import { buildFaultMatrix, type State } from '../../../../src/explore/search/state-graph.ts';
 
 const send: Move = { actor: 'a', action: 'sql', fault: null };
 const crash: Move = { ...send, fault: 'crash-after' };

@@ -1,8 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
-import { FAULT_KINDS, SEARCH_FAULTS } from '../../../../src/common/model/fault.js';
-import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.js';
-import { explored, naively, noFaults } from '../../../support/exhaustive.js';
-import { openServer } from '../../../support/server.js';
+import { FAULT_KINDS, SEARCH_FAULTS } from '../../../../src/common/model/fault.ts';
+import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.ts';
+import { explored, naively, noFaults } from '../../../support/exhaustive.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.js';
-import { explored, naively, noFaults } from '../../../support/exhaustive.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
+import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.ts';
+import { explored, naively, noFaults } from '../../../support/exhaustive.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 const server = openServer({ limits: { scenarioMilliseconds: 3_600_000 } });
 afterAll(() => server.close());

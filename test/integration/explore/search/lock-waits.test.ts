@@ -1,8 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
-import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.js';
-import type { FaultBound } from '../../../../src/explore/search/bound.js';
-import { explored, naively, noFaults } from '../../../support/exhaustive.js';
-import { openServer } from '../../../support/server.js';
+import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.ts';
+import type { FaultBound } from '../../../../src/explore/search/bound.ts';
+import { explored, naively, noFaults } from '../../../support/exhaustive.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer({ limits: { scenarioMilliseconds: 600_000 } });
 afterAll(() => server.close());

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { FaultKind } from '../../../../src/common/model/fault.js';
-import { shortestPaths } from '../../../../src/explore/counterexample/shortest-paths.js';
-import type { Move } from '../../../../src/explore/free-run/move.js';
-import { buildFaultMatrix, countSchedules, type State } from '../../../../src/explore/search/state-graph.js';
+import type { FaultKind } from '../../../../src/common/model/fault.ts';
+import { shortestPaths } from '../../../../src/explore/counterexample/shortest-paths.ts';
+import type { Move } from '../../../../src/explore/free-run/move.ts';
+import { buildFaultMatrix, countSchedules, type State } from '../../../../src/explore/search/state-graph.ts';
 
 type Next = readonly [actor: string, to: State, fault?: FaultKind];
 

@@ -1,18 +1,18 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { FAULT_KINDS } from '../../../../src/common/model/fault.js';
-import { type Move, moveText } from '../../../../src/explore/free-run/move.js';
-import { prepareSetup, startRun } from '../../../../src/explore/free-run/setup.js';
-import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.js';
-import { finishAndCheck } from '../../../../src/explore/search/end-check.js';
-import { Explorer } from '../../../../src/explore/search/explorer.js';
-import type { GlobalState } from '../../../../src/explore/search/global-state.js';
-import type { SearchState } from '../../../../src/explore/search/search-state.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { bundledText } from '../../../support/bundled.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { FAULT_KINDS } from '../../../../src/common/model/fault.ts';
+import { type Move, moveText } from '../../../../src/explore/free-run/move.ts';
+import { prepareSetup, startRun } from '../../../../src/explore/free-run/setup.ts';
+import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.ts';
+import { finishAndCheck } from '../../../../src/explore/search/end-check.ts';
+import { Explorer } from '../../../../src/explore/search/explorer.ts';
+import type { GlobalState } from '../../../../src/explore/search/global-state.ts';
+import type { SearchState } from '../../../../src/explore/search/search-state.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import { bundledText } from '../../../support/bundled.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 let server: DatabaseServer;
 beforeAll(() => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { clockName, type Move } from '../../../../src/explore/free-run/move.js';
-import { findUsualMove, measureDepth } from '../../../../src/explore/search/usual-order.js';
+import { clockName, type Move } from '../../../../src/explore/free-run/move.ts';
+import { findUsualMove, measureDepth } from '../../../../src/explore/search/usual-order.ts';
 
 const move = (actor: string, action: Move['action'], rest: Partial<Move> = {}): Move => ({
   actor,

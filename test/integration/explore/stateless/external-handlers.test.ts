@@ -1,20 +1,20 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { FaultKind } from '../../../../src/common/model/fault.js';
-import type { FreeRun } from '../../../../src/explore/free-run/free-run.js';
-import { renderExplorationMarkdown } from '../../../../src/explore/report/markdown.js';
-import { renderExploration } from '../../../../src/explore/report/text.js';
-import { evaluateExploration } from '../../../../src/explore/report/verdict.js';
-import { createSeededChooser } from '../../../../src/explore/search/seeded-chooser.js';
-import { exploreStateless, type StatelessOptions } from '../../../../src/explore/stateless/explore-stateless.js';
-import { setupWithPrograms } from '../../../../src/explore/stateless/program-setup.js';
-import { StatelessSearch } from '../../../../src/explore/stateless/stateless-search.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { eventsOf } from '../../../../src/simulator/trace/steps.js';
-import { historyWorld } from '../../../support/explore.js';
-import { type FakeHandler, fakeProgram, inboxHandler, saveHistory, tryInbox } from '../../../support/fake-program.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
+import type { FaultKind } from '../../../../src/common/model/fault.ts';
+import type { FreeRun } from '../../../../src/explore/free-run/free-run.ts';
+import { renderExplorationMarkdown } from '../../../../src/explore/report/markdown.ts';
+import { renderExploration } from '../../../../src/explore/report/text.ts';
+import { evaluateExploration } from '../../../../src/explore/report/verdict.ts';
+import { createSeededChooser } from '../../../../src/explore/search/seeded-chooser.ts';
+import { exploreStateless, type StatelessOptions } from '../../../../src/explore/stateless/explore-stateless.ts';
+import { setupWithPrograms } from '../../../../src/explore/stateless/program-setup.ts';
+import { StatelessSearch } from '../../../../src/explore/stateless/stateless-search.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import { eventsOf } from '../../../../src/simulator/trace/steps.ts';
+import { historyWorld } from '../../../support/explore.ts';
+import { type FakeHandler, fakeProgram, inboxHandler, saveHistory, tryInbox } from '../../../support/fake-program.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 let server: DatabaseServer;
 beforeAll(() => {

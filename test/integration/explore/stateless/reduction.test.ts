@@ -1,17 +1,17 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { FAULT_KINDS, type FaultKind } from '../../../../src/common/model/fault.js';
-import { prepareSetup } from '../../../../src/explore/free-run/setup.js';
-import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.js';
-import { Explorer } from '../../../../src/explore/search/explorer.js';
-import type { GlobalState } from '../../../../src/explore/search/global-state.js';
-import type { SearchState } from '../../../../src/explore/search/search-state.js';
-import { buildFaultMatrix, countSchedules, postOrder, type State } from '../../../../src/explore/search/state-graph.js';
-import { StatelessSearch } from '../../../../src/explore/stateless/stateless-search.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { historyWorld } from '../../../support/explore.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
+import { FAULT_KINDS, type FaultKind } from '../../../../src/common/model/fault.ts';
+import { prepareSetup } from '../../../../src/explore/free-run/setup.ts';
+import { CachingServer } from '../../../../src/explore/reply-cache/caching-server.ts';
+import { Explorer } from '../../../../src/explore/search/explorer.ts';
+import type { GlobalState } from '../../../../src/explore/search/global-state.ts';
+import type { SearchState } from '../../../../src/explore/search/search-state.ts';
+import { buildFaultMatrix, countSchedules, postOrder, type State } from '../../../../src/explore/search/state-graph.ts';
+import { StatelessSearch } from '../../../../src/explore/stateless/stateless-search.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import { historyWorld } from '../../../support/explore.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 let server: DatabaseServer;
 beforeAll(() => {

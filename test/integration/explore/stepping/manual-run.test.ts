@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { CachingServerPool } from '../../../../src/explore/reply-cache/caching-server-pool.js';
-import { insertBefore, originalSchedule, runManually } from '../../../../src/explore/stepping/manual-run.js';
-import { findStops } from '../../../../src/explore/stepping/stops.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { type Run, runBranch } from '../../../../src/simulator/engine/run.js';
-import type { ScheduledStep } from '../../../../src/simulator/scenario/generate/schedule.js';
-import { bundledIds, bundledScenario, bundledText } from '../../../support/bundled.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { CachingServerPool } from '../../../../src/explore/reply-cache/caching-server-pool.ts';
+import { insertBefore, originalSchedule, runManually } from '../../../../src/explore/stepping/manual-run.ts';
+import { findStops } from '../../../../src/explore/stepping/stops.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import { type Run, runBranch } from '../../../../src/simulator/engine/run.ts';
+import type { ScheduledStep } from '../../../../src/simulator/scenario/generate/schedule.ts';
+import { bundledIds, bundledScenario, bundledText } from '../../../support/bundled.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 let plain: DatabaseServer;
 let remembered: CachingServerPool;

@@ -1,14 +1,14 @@
 import { afterAll, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { createFault } from '../../../../src/explore/free-run/move.js';
-import { originalSchedule, runManually, withFault } from '../../../../src/explore/stepping/manual-run.js';
-import { isStepOfDeadParticipant, withRestart } from '../../../../src/explore/stepping/restart.js';
-import { findStops } from '../../../../src/explore/stepping/stops.js';
-import { findCodePosition } from '../../../../src/simulator/engine/listings/trace-code.js';
-import type { ScheduledStep } from '../../../../src/simulator/scenario/generate/schedule.js';
-import { eventsOf } from '../../../../src/simulator/trace/steps.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { createFault } from '../../../../src/explore/free-run/move.ts';
+import { originalSchedule, runManually, withFault } from '../../../../src/explore/stepping/manual-run.ts';
+import { isStepOfDeadParticipant, withRestart } from '../../../../src/explore/stepping/restart.ts';
+import { findStops } from '../../../../src/explore/stepping/stops.ts';
+import { findCodePosition } from '../../../../src/simulator/engine/listings/trace-code.ts';
+import type { ScheduledStep } from '../../../../src/simulator/scenario/generate/schedule.ts';
+import { eventsOf } from '../../../../src/simulator/trace/steps.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,12 +1,12 @@
 import { afterAll, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { FAULT_KINDS } from '../../../../src/common/model/fault.js';
-import { TRANSACTION_OPERATIONS } from '../../../../src/common/model/names.js';
-import { uneditedRun, withEdit } from '../../../../src/explore/stepping/edited-run.js';
-import { scenarioToSave } from '../../../../src/explore/stepping/manual-run.js';
-import { eventsOf } from '../../../../src/simulator/trace/steps.js';
-import { loadValidScenario, play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { FAULT_KINDS } from '../../../../src/common/model/fault.ts';
+import { TRANSACTION_OPERATIONS } from '../../../../src/common/model/names.ts';
+import { uneditedRun, withEdit } from '../../../../src/explore/stepping/edited-run.ts';
+import { scenarioToSave } from '../../../../src/explore/stepping/manual-run.ts';
+import { eventsOf } from '../../../../src/simulator/trace/steps.ts';
+import { loadValidScenario, play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

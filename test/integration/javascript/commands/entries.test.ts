@@ -2,10 +2,10 @@ import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { exploreScenario, runScenario } from '../../../../src/index.js';
-import { type CliResult, cli, inFolder } from '../../../support/cli.js';
-import { root } from '../../../support/pages.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { exploreScenario, runScenario } from '../../../../src/index.ts';
+import { type CliResult, cli, inFolder } from '../../../support/cli.ts';
+import { root } from '../../../support/pages.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const reports = `
 id: reports

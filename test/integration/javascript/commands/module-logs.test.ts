@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { inFolder, program } from '../../../support/cli.js';
-import { charges } from '../../../support/modules/scenarios.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { inFolder, program } from '../../../support/cli.ts';
+import { charges } from '../../../support/modules/scenarios.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const writers = [
   'console.log(text.trim())',

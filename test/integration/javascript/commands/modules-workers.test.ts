@@ -1,10 +1,10 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
-import { exploreScenario } from '../../../../src/index.js';
-import { bin, type CliResult, cli, ended, inFolder, plain } from '../../../support/cli.js';
-import { withWorkersAhead } from '../../../support/modules/workers.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { exploreScenario } from '../../../../src/index.ts';
+import { bin, type CliResult, cli, ended, inFolder, plain } from '../../../support/cli.ts';
+import { withWorkersAhead } from '../../../support/modules/workers.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const createScenario = (survives: string) => `
 id: payments

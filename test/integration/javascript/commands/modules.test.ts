@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
-import { bin, type CliResult, cli, ended, inFolder, program } from '../../../support/cli.js';
-import { charges } from '../../../support/modules/scenarios.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { bin, type CliResult, cli, ended, inFolder, program } from '../../../support/cli.ts';
+import { charges } from '../../../support/modules/scenarios.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const createInbox = (sql: string) => `export const billing = ({ pool }) => async ({ value, commitOffset }) => {
   await pool.query('${sql}', [value.event_id, value.customer, value.amount]);

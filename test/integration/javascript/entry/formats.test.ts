@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { transformSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
-import { EntryLoadError } from '../../../../src/javascript/entry/load-error.js';
-import { type Files, startTwice, withService } from '../../../support/modules/started-service.js';
+import { EntryLoadError } from '../../../../src/javascript/entry/load-error.ts';
+import { type Files, startTwice, withService } from '../../../support/modules/started-service.ts';
 
 const counter = 'let count = 0; exports.next = () => ++count;';
 

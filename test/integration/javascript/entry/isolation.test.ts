@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { startTwice, withService } from '../../../support/modules/started-service.js';
+import { startTwice, withService } from '../../../support/modules/started-service.ts';
 
 const places = [
   `require('cache').value`,

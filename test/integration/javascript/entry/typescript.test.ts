@@ -1,10 +1,10 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { inFolder, program } from '../../../support/cli.js';
-import { type Files, startTwice } from '../../../support/modules/started-service.js';
-import { root } from '../../../support/pages.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { inFolder, program } from '../../../support/cli.ts';
+import { type Files, startTwice } from '../../../support/modules/started-service.ts';
+import { root } from '../../../support/pages.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const withOptions = (compilerOptions: object): Files => ({ 'tsconfig.json': JSON.stringify({ compilerOptions }) });
 const twice = (...reports: unknown[]) => [reports, reports];

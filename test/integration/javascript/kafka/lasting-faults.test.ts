@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { runScenario } from '../../../../src/index.js';
-import { notes, runService } from '../network/service.js';
-import { batch, consumer, outbox, relay, withSteps } from './services.js';
+import { runScenario } from '../../../../src/index.ts';
+import { notes, runService } from '../network/service.ts';
+import { batch, consumer, outbox, relay, withSteps } from './services.ts';
 
 /** The step's operations, and the event ids in the topic at the end. */
 async function summarize(yaml: string, entries: Readonly<Record<string, string>>) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { type Handler, runScenario } from '../../../../src/index.js';
-import { batch, consumer } from './services.js';
+import { type Handler, runScenario } from '../../../../src/index.ts';
+import { batch, consumer } from './services.ts';
 
 const process = '{ program: handler, database: shop, group: billing, subscribe: true }';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { exploreScenario, runScenario } from '../../../../src/index.js';
-import { shop } from './services.js';
+import { exploreScenario, runScenario } from '../../../../src/index.ts';
+import { shop } from './services.ts';
 
 type Entries = Readonly<Record<string, string>>;
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { runScenario } from '../../../../src/index.js';
-import { batch, consumer, outbox, relay, withSteps } from './services.js';
+import { runScenario } from '../../../../src/index.ts';
+import { batch, consumer, outbox, relay, withSteps } from './services.ts';
 
 type Entries = ReturnType<typeof consumer>;
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { runScenario } from '../../../../src/index.js';
+import { runScenario } from '../../../../src/index.ts';
 
 const folder = new URL('../../../manual/kafka/rebalance/', import.meta.url);
 const causes = { join: 'interrupt: [billing]', eviction: 'without: [billing], interrupt: [billing]' };

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { onTestFinished, vi } from 'vitest';
-import type { ExploreOptions } from '../../../../src/index.js';
-import { charges, search as searchPrograms } from '../../../support/modules/scenarios.js';
+import type { ExploreOptions } from '../../../../src/index.ts';
+import { charges, search as searchPrograms } from '../../../support/modules/scenarios.ts';
 
 type Entries = Readonly<Record<string, string>>;
 type Variables = Readonly<Record<string, string>>;

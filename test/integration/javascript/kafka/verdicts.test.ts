@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { exploreScenario } from '../../../../src/index.js';
-import { charges, held, violated } from '../../../support/modules/scenarios.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { batch, consumer, outbox, relay, search } from './services.js';
+import { exploreScenario } from '../../../../src/index.ts';
+import { charges, held, violated } from '../../../support/modules/scenarios.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { batch, consumer, outbox, relay, search } from './services.ts';
 
 const wrongBalance = violated(1, 'counter-matches-events');
 const stuck = violated(1, 'drained');

@@ -1,12 +1,12 @@
 // A program must get the same verdicts as inline code and as a module. See docs/development/testing.md.
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/common/base/random.js';
-import { type Mutation, mutateCode } from '../../../../src/course/challenge/mutants/mutations.js';
-import { type ExploreOptions, exploreScenario, ScenarioError } from '../../../../src/index.js';
-import { CodeProblem, parseCode } from '../../../../src/simulator/programs/inline/code.js';
-import { type Design, designs } from '../../../support/modules/designs.js';
-import { asModule } from './as-module.js';
+import { seededRandom } from '../../../../src/common/base/random.ts';
+import { type Mutation, mutateCode } from '../../../../src/course/challenge/mutants/mutations.ts';
+import { type ExploreOptions, exploreScenario, ScenarioError } from '../../../../src/index.ts';
+import { CodeProblem, parseCode } from '../../../../src/simulator/programs/inline/code.ts';
+import { type Design, designs } from '../../../support/modules/designs.ts';
+import { asModule } from './as-module.ts';
 
 const casesPerDesign = Number(process.env.INBOX_SIM_CASES ?? 2);
 const random = seededRandom(Number(process.env.INBOX_SIM_SEED ?? 1));

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import net from 'node:net';
 import { expect, test } from 'vitest';
-import { runScenario } from '../../../../src/index.js';
-import { notes, runService, withService } from './service.js';
+import { runScenario } from '../../../../src/index.ts';
+import { notes, runService, withService } from './service.ts';
 
 test.each([
   { connectionString: 'postgres://admin:secret@db.invalid:6432/production?sslmode=verify-full' },

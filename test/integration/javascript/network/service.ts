@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { runScenario } from '../../../../src/index.js';
-import { inFolder } from '../../../support/cli.js';
+import { runScenario } from '../../../../src/index.ts';
+import { inFolder } from '../../../support/cli.ts';
 
 export const notes = `
 id: notes

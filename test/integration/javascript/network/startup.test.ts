@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
-import { exploreScenario, runScenario } from '../../../../src/index.js';
-import { notes, runService, withService } from './service.js';
+import { exploreScenario, runScenario } from '../../../../src/index.ts';
+import { notes, runService, withService } from './service.ts';
 
 const imports = "const fs = require('fs'); const { promisify } = require('util'); const file = __dirname + '/data';";
 

@@ -1,9 +1,9 @@
 import type { PoolClient } from 'pg';
 import { describe, expect, test } from 'vitest';
-import { exploreScenario, type Poller, runScenario } from '../../../../src/index.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { notes, runService, withService } from '../network/service.js';
-import { jobs, judge, payments, surviving, withWorker } from './services.js';
+import { exploreScenario, type Poller, runScenario } from '../../../../src/index.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { notes, runService, withService } from '../network/service.ts';
+import { jobs, judge, payments, surviving, withWorker } from './services.ts';
 
 const leakAt = (line: number) => `worker (main.cjs:${line}) leaked a client`;
 

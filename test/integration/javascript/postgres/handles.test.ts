@@ -1,9 +1,9 @@
 // A dead loop is a bug only if Node keeps running. Otherwise the service is restarted.
 
 import { expect, test } from 'vitest';
-import { deadLoops, writeDeadLoop } from '../../../support/modules/dead-loops.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { jobs, judge } from './services.js';
+import { deadLoops, writeDeadLoop } from '../../../support/modules/dead-loops.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { jobs, judge } from './services.ts';
 
 withSlowRows(test, { except: ['a pool with a minimum', 'a pool that allows an exit', 'a sweeping pool'] }).each(
   Object.entries(deadLoops),

@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import pg from 'pg';
 import { describe, expect, test } from 'vitest';
-import { exploreScenario, type Handler } from '../../../../src/index.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { writeFiles } from '../../../support/write-files.js';
-import { notes, runService } from '../network/service.js';
-import { jobs, judge, payments, surviving, withWorker } from './services.js';
+import { exploreScenario, type Handler } from '../../../../src/index.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { writeFiles } from '../../../support/write-files.ts';
+import { notes, runService } from '../network/service.ts';
+import { jobs, judge, payments, surviving, withWorker } from './services.ts';
 
 /** Without faults, only a restart can find these bugs. */
 const restartOnly = { faults: [] };

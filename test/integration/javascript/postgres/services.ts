@@ -1,7 +1,7 @@
-import { type ExploreOptions, exploreScenario, runScenario } from '../../../../src/index.js';
-import { withListedConditions } from '../../../support/explore-file.js';
-import { sweepingPool } from '../../../support/modules/sweeping-pool.js';
-import { withService } from '../network/service.js';
+import { type ExploreOptions, exploreScenario, runScenario } from '../../../../src/index.ts';
+import { withListedConditions } from '../../../support/explore-file.ts';
+import { sweepingPool } from '../../../support/modules/sweeping-pool.ts';
+import { withService } from '../network/service.ts';
 
 /** A job is done once it is marked. The table announces each new one. */
 export const jobs = `

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { exploreScenario, runScenario } from '../../../../src/index.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { jobs, judge, payments, surviving, withWorker } from './services.js';
+import { exploreScenario, runScenario } from '../../../../src/index.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { jobs, judge, payments, surviving, withWorker } from './services.ts';
 
 const stores = 'const pool = openPool(); const eachMessage = ({ message }) => pay(pool, message);';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { exploreScenario } from '../../../../src/index.js';
-import { withSlowRows } from '../../../support/slow.js';
-import { judge, payments, withWorker } from './services.js';
+import { exploreScenario } from '../../../../src/index.ts';
+import { withSlowRows } from '../../../support/slow.ts';
+import { judge, payments, withWorker } from './services.ts';
 
 const transaction = (release: string) => `
   const pool = openPool({ query_timeout: 2000 });

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { ended } from '../../../support/cli.js';
+import { ended } from '../../../support/cli.ts';
 
 async function expectNothingLeft(args: readonly string[], packages: readonly string[]): Promise<void> {
   const script = fileURLToPath(new URL('footprint.mjs', import.meta.url));

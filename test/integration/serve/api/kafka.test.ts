@@ -1,9 +1,9 @@
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { expect, onTestFinished, test } from 'vitest';
-import { splitBatches } from '../../../../src/servers/wire/kafka/codec/batches.js';
-import { type KafkaOptions, type KafkaServer, startKafka } from '../../../../src/servers.js';
-import { rawClient, startPendingFetch } from '../../../support/kafka/scripted-cluster.js';
-import { clientOf } from '../../../support/kafka/served.js';
+import { splitBatches } from '../../../../src/servers/wire/kafka/codec/batches.ts';
+import { type KafkaOptions, type KafkaServer, startKafka } from '../../../../src/servers.ts';
+import { rawClient, startPendingFetch } from '../../../support/kafka/scripted-cluster.ts';
+import { clientOf } from '../../../support/kafka/served.ts';
 
 async function start(options: KafkaOptions = { topics: { orders: {} } }) {
   const kafka = await startKafka({ waitTimeout: 60_000, ...options });

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';
-import { type PostgresServer, startPostgres } from '../../../../src/servers.js';
-import { sharedServer } from '../../../support/embedded-server.js';
+import { type PostgresServer, startPostgres } from '../../../../src/servers.ts';
+import { sharedServer } from '../../../support/embedded-server.ts';
 
 /** Returns the values, or the SQLSTATE, or `lost`. */
 async function query({ url }: PostgresServer, text: string): Promise<unknown> {

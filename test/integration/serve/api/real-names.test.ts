@@ -1,7 +1,7 @@
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { type PostgresServer, startPostgres } from '../../../../src/servers.js';
-import { startServer } from '../../../support/embedded-server.js';
+import { type PostgresServer, startPostgres } from '../../../../src/servers.ts';
+import { startServer } from '../../../support/embedded-server.ts';
 
 /** `user@database`, where a missing part is that of the URL, and SQL. */
 type Step = readonly [login: string, sql: string];

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { serve } from '../../../../src/serve/messages/serve.en.js';
-import { ruleText, type ServeRule } from '../../../../src/serve/report/rule-text.js';
-import { parseRule } from '../../../../src/serve/rule-parser.js';
-import type { FaultRule } from '../../../../src/servers/wire/kafka/faults/fault-rule.js';
+import { serve } from '../../../../src/serve/messages/serve.en.ts';
+import { ruleText, type ServeRule } from '../../../../src/serve/report/rule-text.ts';
+import { parseRule } from '../../../../src/serve/rule-parser.ts';
+import type { FaultRule } from '../../../../src/servers/wire/kafka/faults/fault-rule.ts';
 
 const parse = (text: string) => parseRule(text, serve.wrongRule);
 

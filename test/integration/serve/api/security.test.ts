@@ -3,8 +3,8 @@ import { dirname } from 'node:path';
 import { Kafka, type KafkaConfig, logLevel } from 'kafkajs';
 import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';
-import { type KafkaServer, startKafka, startPostgres } from '../../../../src/servers.js';
-import { sharedServer } from '../../../support/embedded-server.js';
+import { type KafkaServer, startKafka, startPostgres } from '../../../../src/servers.ts';
+import { sharedServer } from '../../../support/embedded-server.ts';
 
 async function listTopics({ brokers }: KafkaServer, config: Partial<KafkaConfig>): Promise<string[]> {
   const admin = new Kafka({ brokers, logLevel: logLevel.NOTHING, retry: { retries: 0 }, ...config }).admin();

@@ -3,10 +3,10 @@ import { createInterface } from 'node:readline';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';
-import { bin } from '../../../support/cli.js';
-import { sharedServer } from '../../../support/embedded-server.js';
-import { startPendingFetch } from '../../../support/kafka/scripted-cluster.js';
-import { clientOf } from '../../../support/kafka/served.js';
+import { bin } from '../../../support/cli.ts';
+import { sharedServer } from '../../../support/embedded-server.ts';
+import { startPendingFetch } from '../../../support/kafka/scripted-cluster.ts';
+import { clientOf } from '../../../support/kafka/served.ts';
 
 async function serveJson(...args: string[]) {
   const child = spawn(process.execPath, [bin, 'serve', '--format', 'json', '--topic', 'orders', ...args], { env: {} });

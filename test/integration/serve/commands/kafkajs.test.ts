@@ -8,11 +8,11 @@ import {
   compress,
   loseReplies,
   shareAndResume,
-} from '../../../support/kafka/clients/checks.js';
-import { kafkajsCommand } from '../../../support/kafka/clients/client.js';
-import { libraries } from '../../../support/kafka/clients/libraries.js';
-import { Stage } from '../../../support/kafka/clients/stage.js';
-import { commitOnce, surviveElections } from '../../../support/kafka/clients/transaction-checks.js';
+} from '../../../support/kafka/clients/checks.ts';
+import { kafkajsCommand } from '../../../support/kafka/clients/client.ts';
+import { libraries } from '../../../support/kafka/clients/libraries.ts';
+import { Stage } from '../../../support/kafka/clients/stage.ts';
+import { commitOnce, surviveElections } from '../../../support/kafka/clients/transaction-checks.ts';
 
 const subject = { ...libraries.kafkajs, command: kafkajsCommand };
 const scenario = fileURLToPath(new URL('../../../support/kafka/clients/no-delay.yaml', import.meta.url));

@@ -1,14 +1,14 @@
 import { tmpdir } from 'node:os';
 import { spawn } from '@lydell/node-pty';
 import { expect, onTestFinished, test } from 'vitest';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { widthOf } from '../../../../src/common/text/layout.js';
-import { createPalette } from '../../../../src/common/text/paint.js';
-import { Legend } from '../../../../src/serve/commands/legend.js';
-import { serveWordings } from '../../../../src/serve/report/port-narrator.js';
-import { addressIn, clientOf, linesOf } from '../../../support/kafka/served.js';
-import { OnTerminal } from '../../../support/pty.js';
-import { SimulatedTerminal, Terminal, terminalEnvironment } from '../../../support/terminal.js';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import { widthOf } from '../../../../src/common/text/layout.ts';
+import { createPalette } from '../../../../src/common/text/paint.ts';
+import { Legend } from '../../../../src/serve/commands/legend.ts';
+import { serveWordings } from '../../../../src/serve/report/port-narrator.ts';
+import { addressIn, clientOf, linesOf } from '../../../support/kafka/served.ts';
+import { OnTerminal } from '../../../support/pty.ts';
+import { SimulatedTerminal, Terminal, terminalEnvironment } from '../../../support/terminal.ts';
 
 const cwd = tmpdir();
 

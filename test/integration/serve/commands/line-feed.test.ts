@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { backlogBytes, LineFeed } from '../../../../src/serve/commands/line-feed.js';
-import { serve } from '../../../../src/serve/messages/serve.en.js';
-import type { ServeLine } from '../../../../src/serve/report/serve-line.js';
+import { backlogBytes, LineFeed } from '../../../../src/serve/commands/line-feed.ts';
+import { serve } from '../../../../src/serve/messages/serve.en.ts';
+import type { ServeLine } from '../../../../src/serve/report/serve-line.ts';
 
 const line = (text: string): ServeLine => ({ text, tone: 'plain' });
 

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import pg from 'pg';
 import { expect, test } from 'vitest';
-import { ruleForKey } from '../../../../src/serve/commands/legend.js';
-import { ruleText } from '../../../../src/serve/report/rule-text.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { sharedServer } from '../../../support/embedded-server.js';
-import { linesOf, served } from '../../../support/kafka/served.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { ruleForKey } from '../../../../src/serve/commands/legend.ts';
+import { ruleText } from '../../../../src/serve/report/rule-text.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { sharedServer } from '../../../support/embedded-server.ts';
+import { linesOf, served } from '../../../support/kafka/served.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 test("serve --postgres creates the scenario's tables, logs commits and their faults, and drops its database", {
   tags: 'posix',

@@ -3,8 +3,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { cli } from '../../../support/cli.js';
-import { clientOf, linesOf, served } from '../../../support/kafka/served.js';
+import { cli } from '../../../support/cli.ts';
+import { clientOf, linesOf, served } from '../../../support/kafka/served.ts';
 
 const small = fileURLToPath(new URL('small.yaml', import.meta.url));
 

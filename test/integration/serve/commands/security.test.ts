@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { bin, cli } from '../../../support/cli.js';
-import { Running } from '../../../support/kafka/clients/running.js';
-import { rawClient } from '../../../support/kafka/scripted-cluster.js';
+import { bin, cli } from '../../../support/cli.ts';
+import { Running } from '../../../support/kafka/clients/running.ts';
+import { rawClient } from '../../../support/kafka/scripted-cluster.ts';
 
 const start = (...flags: string[]) => new Running('serve', [process.execPath, bin, 'serve', '--lang', 'en', ...flags]);
 

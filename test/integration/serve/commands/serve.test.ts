@@ -4,10 +4,10 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { decodeBatches } from '../../../../src/servers/wire/kafka/codec/batches.js';
-import { cli, inFolder, program, shell } from '../../../support/cli.js';
-import { rawClient } from '../../../support/kafka/scripted-cluster.js';
-import { clientOf, linesOf, served } from '../../../support/kafka/served.js';
+import { decodeBatches } from '../../../../src/servers/wire/kafka/codec/batches.ts';
+import { cli, inFolder, program, shell } from '../../../support/cli.ts';
+import { rawClient } from '../../../support/kafka/scripted-cluster.ts';
+import { clientOf, linesOf, served } from '../../../support/kafka/served.ts';
 
 const small = fileURLToPath(new URL('small.yaml', import.meta.url));
 const opening = [

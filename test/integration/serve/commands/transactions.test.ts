@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { KafkaUser } from '../../../support/kafka/kafka-user.js';
-import { rawClient } from '../../../support/kafka/scripted-cluster.js';
-import { linesOf, served } from '../../../support/kafka/served.js';
+import { KafkaUser } from '../../../support/kafka/kafka-user.ts';
+import { rawClient } from '../../../support/kafka/scripted-cluster.ts';
+import { linesOf, served } from '../../../support/kafka/served.ts';
 
 test('injects a fault at the end of a transaction, and typed commands time it out and stop brokers', {
   tags: 'posix',

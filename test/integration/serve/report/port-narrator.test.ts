@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { LANGUAGES, type Language } from '../../../../src/common/model/text.js';
-import { createPalette } from '../../../../src/common/text/paint.js';
-import { PortNarrator } from '../../../../src/serve/report/port-narrator.js';
-import { renderServeLine } from '../../../../src/serve/report/serve-line.js';
-import type { BrokerEvent } from '../../../../src/servers/kafka/broker/broker-event.js';
-import { encodeAssignment } from '../../../../src/servers/kafka/protocol/consumer-protocol.js';
-import { createBatch, textToBytes } from '../../../../src/servers/kafka/protocol/record-text.js';
-import type { LinkFault, RequestSummary } from '../../../../src/servers/wire/kafka/faults/fault-rule.js';
-import type { BrokerOutcome, PortEvent, PortRejection } from '../../../../src/servers/wire/kafka/port-event.js';
-import { portLimits } from '../../../../src/servers/wire/kafka/port-limits.js';
+import { LANGUAGES, type Language } from '../../../../src/common/model/text.ts';
+import { createPalette } from '../../../../src/common/text/paint.ts';
+import { PortNarrator } from '../../../../src/serve/report/port-narrator.ts';
+import { renderServeLine } from '../../../../src/serve/report/serve-line.ts';
+import type { BrokerEvent } from '../../../../src/servers/kafka/broker/broker-event.ts';
+import { encodeAssignment } from '../../../../src/servers/kafka/protocol/consumer-protocol.ts';
+import { createBatch, textToBytes } from '../../../../src/servers/kafka/protocol/record-text.ts';
+import type { LinkFault, RequestSummary } from '../../../../src/servers/wire/kafka/faults/fault-rule.ts';
+import type { BrokerOutcome, PortEvent, PortRejection } from '../../../../src/servers/wire/kafka/port-event.ts';
+import { portLimits } from '../../../../src/servers/wire/kafka/port-limits.ts';
 
 type WithoutTime<Event> = Event extends unknown ? Omit<Event, 'at'> : never;
 type Content = string | Uint8Array | null;

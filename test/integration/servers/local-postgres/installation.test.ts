@@ -2,10 +2,10 @@ import { chmodSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from '
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { setLanguage } from '../../../../src/common/messages/language.js';
-import { findInstallation } from '../../../../src/servers/local-postgres/installation.js';
-import { canEnter, unprivilegedUserIn } from '../../../../src/servers/local-postgres/server-user.js';
-import { inFolder } from '../../../support/cli.js';
+import { setLanguage } from '../../../../src/common/messages/language.ts';
+import { findInstallation } from '../../../../src/servers/local-postgres/installation.ts';
+import { canEnter, unprivilegedUserIn } from '../../../../src/servers/local-postgres/server-user.ts';
+import { inFolder } from '../../../support/cli.ts';
 
 type Files = Readonly<Record<string, string>>;
 

@@ -6,11 +6,11 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, 
 import { dirname, join } from 'node:path';
 import pg from 'pg';
 import { expect, test } from 'vitest';
-import { findPackage } from '../../../../src/servers/local-postgres/embedded-package.js';
-import { startLocalServer } from '../../../../src/servers/local-postgres/local-server.js';
-import { pickServerUser } from '../../../../src/servers/local-postgres/server-user.js';
-import { bin, cli, ended, inFolder } from '../../../support/cli.js';
-import { listCommandLines } from '../../../support/processes.js';
+import { findPackage } from '../../../../src/servers/local-postgres/embedded-package.ts';
+import { startLocalServer } from '../../../../src/servers/local-postgres/local-server.ts';
+import { pickServerUser } from '../../../../src/servers/local-postgres/server-user.ts';
+import { bin, cli, ended, inFolder } from '../../../support/cli.ts';
+import { listCommandLines } from '../../../support/processes.ts';
 
 const local = ['--postgres', 'local'];
 

@@ -1,10 +1,10 @@
 import { readdirSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { platform } from '../../../../src/common/platform/node/platform.js';
-import { readTar } from '../../../../src/servers/postgres/pglite/tar.js';
-import { extensionBundles } from '../../../../src/servers/postgres/sql/extensions.js';
-import { openSharedServer, sharedServer } from '../../../support/embedded-server.js';
-import { openServer } from '../../../support/server.js';
+import { platform } from '../../../../src/common/platform/node/platform.ts';
+import { readTar } from '../../../../src/servers/postgres/pglite/tar.ts';
+import { extensionBundles } from '../../../../src/servers/postgres/sql/extensions.ts';
+import { openSharedServer, sharedServer } from '../../../support/embedded-server.ts';
+import { openServer } from '../../../support/server.ts';
 
 const installed = 'SELECT extname::text FROM pg_extension ORDER BY 1';
 const definition = "CREATE EXTENSION citext; CREATE TABLE t AS SELECT 'a'::citext = 'A' AS same";

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ServerIds } from '../../../../src/servers/postgres/server-ids.js';
+import { ServerIds } from '../../../../src/servers/postgres/server-ids.ts';
 
 const xid8 = 5069;
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Host } from '../../../../src/common/base/host.js';
-import { limits } from '../../../../src/common/base/limits.js';
-import { type EngineLimits, Watchdog } from '../../../../src/servers/postgres/watchdog.js';
+import type { Host } from '../../../../src/common/base/host.ts';
+import { limits } from '../../../../src/common/base/limits.ts';
+import { type EngineLimits, Watchdog } from '../../../../src/servers/postgres/watchdog.ts';
 
 /** A host whose clocks move only when a test moves them. */
 class FakeHost implements Host {

@@ -1,6 +1,6 @@
 import { exploreScenario, runScenario, ScenarioError, validateScenario, verifyService } from 'inbox-sim';
 import { expect, test } from 'vitest';
-import { SEARCH_FAULTS } from '../../../../src/common/model/fault.js';
+import { SEARCH_FAULTS } from '../../../../src/common/model/fault.ts';
 
 const errorOf = (call: Promise<unknown>) => call.then(() => 'no error', String);
 const sources = 'TypeError: scenario must be a path, a lesson id, a file: URL or { yaml }, but it is';

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assertScenario, runScenario, ScenarioError, type ScenarioOptions } from 'inbox-sim';
 import { expect, test } from 'vitest';
-import { inFolder } from '../../../support/cli.js';
+import { inFolder } from '../../../support/cli.ts';
 
 const setup = `id: own
 title: own

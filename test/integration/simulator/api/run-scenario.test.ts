@@ -3,15 +3,15 @@ import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { assertScenario, runScenario, ScenarioError, type ScenarioOptions, type ScenarioResult } from 'inbox-sim';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
-import { renderSnapshot } from '../../../../src/simulator/stored/snapshot/snapshot.js';
-import { createCase, findVariantCase } from '../../../../src/simulator/suite/cases.js';
-import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
-import { bundledText } from '../../../support/bundled.js';
-import { cli, inFolder, script } from '../../../support/cli.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
+import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { renderSnapshot } from '../../../../src/simulator/stored/snapshot/snapshot.ts';
+import { createCase, findVariantCase } from '../../../../src/simulator/suite/cases.ts';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.ts';
+import { bundledText } from '../../../support/bundled.ts';
+import { cli, inFolder, script } from '../../../support/cli.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 /** A scenario with actors and its own database. It expects empty tables unless `end` says otherwise. */
 function own(

@@ -2,11 +2,11 @@ import { getEventListeners } from 'node:events';
 import { join } from 'node:path';
 import { exploreScenario, runScenario, ScenarioError, validateScenario } from 'inbox-sim';
 import { describe, expect, test } from 'vitest';
-import { bundledText } from '../../../support/bundled.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { sharedServer } from '../../../support/embedded-server.js';
-import { runWatched } from '../../../support/watched-process.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { bundledText } from '../../../support/bundled.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { sharedServer } from '../../../support/embedded-server.ts';
+import { runWatched } from '../../../support/watched-process.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const lesson = 'duplicate-900';
 

@@ -1,11 +1,11 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { launchCommand } from '../../../../src/common/api/launcher.js';
-import { wrap } from '../../../../src/common/text/layout.js';
-import { quoteForPosix } from '../../../../src/common/text/visible.js';
-import { suggestCommand } from '../../../../src/simulator/api/suggest-command.js';
-import { bin, cli, inFolder, shell } from '../../../support/cli.js';
+import { launchCommand } from '../../../../src/common/api/launcher.ts';
+import { wrap } from '../../../../src/common/text/layout.ts';
+import { quoteForPosix } from '../../../../src/common/text/visible.ts';
+import { suggestCommand } from '../../../../src/simulator/api/suggest-command.ts';
+import { bin, cli, inFolder, shell } from '../../../support/cli.ts';
 
 test.each([
   ['postgres://ann:p@ss@db/shop?password=x&sslmode=require', {}, "'postgres://ann@db/shop?sslmode=require'"],

@@ -1,9 +1,9 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { bundledChallengeIds, bundledIds, bundledText } from '../../../support/bundled.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { smallWorld } from '../../../support/play.js';
+import { bundledChallengeIds, bundledIds, bundledText } from '../../../support/bundled.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { smallWorld } from '../../../support/play.ts';
 
 const good = bundledText('duplicate-900');
 const bad = good.replace('processes:', 'procesess:');

@@ -1,12 +1,12 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are placeholders of a scenario file
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { diagnoseLosses } from '../../../../src/simulator/diagnosis/loss-placeholders.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { root } from '../../../support/pages.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { diagnoseLosses } from '../../../../src/simulator/diagnosis/loss-placeholders.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { root } from '../../../support/pages.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 test('validate warns of a placeholder in losses that has no value', () =>
   inFolder(async (cwd) => {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
-import { operationLines, outcomes, play, smallWorld, stores } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { operationLines, outcomes, play, smallWorld, stores } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 let server: PgliteServer;
 beforeAll(() => {

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Run } from '../../../../src/simulator/engine/run.js';
-import { play } from '../../../support/play.js';
-import { openNewServer, openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
+import type { Run } from '../../../../src/simulator/engine/run.ts';
+import { play } from '../../../support/play.ts';
+import { openNewServer, openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 /** Statements of one actor, over the database `shop`; there may be others. */
 function scenario(schema: string, statements: readonly string[], others: readonly string[] = []): string {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { buildInitialContents } from '../../../../src/simulator/engine/kafka-contents.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
+import { buildInitialContents } from '../../../../src/simulator/engine/kafka-contents.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
 
 const now = Date.UTC(2030, 0, 1);
 

@@ -1,9 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
-import { findListings } from '../../../../src/simulator/engine/listings/find-listings.js';
-import { findCodePosition } from '../../../../src/simulator/engine/listings/trace-code.js';
-import { bundledText } from '../../../support/bundled.js';
-import { loadValidScenario, play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { findListings } from '../../../../src/simulator/engine/listings/find-listings.ts';
+import { findCodePosition } from '../../../../src/simulator/engine/listings/trace-code.ts';
+import { bundledText } from '../../../support/bundled.ts';
+import { loadValidScenario, play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

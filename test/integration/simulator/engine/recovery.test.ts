@@ -1,10 +1,10 @@
 import { afterAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { findRecoveryStart, measureRecovery } from '../../../../src/simulator/trace/recovery-events.js';
-import { eventsOf } from '../../../../src/simulator/trace/steps.js';
-import { explored } from '../../../support/explore.js';
-import { play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { findRecoveryStart, measureRecovery } from '../../../../src/simulator/trace/recovery-events.ts';
+import { eventsOf } from '../../../../src/simulator/trace/steps.ts';
+import { explored } from '../../../support/explore.ts';
+import { play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { wordings } from '../../../../src/simulator/messages/wordings.js';
-import { evidenceNotes } from '../../../../src/simulator/report/findings/evidence-notes.js';
-import { runStory } from './warnings/stories.js';
+import { wordings } from '../../../../src/simulator/messages/wordings.ts';
+import { evidenceNotes } from '../../../../src/simulator/report/findings/evidence-notes.ts';
+import { runStory } from './warnings/stories.ts';
 
 const story = (steps: string) => `id: story
 databases: { shop: { schema: "CREATE TABLE seen (event_id text); CREATE TABLE total (n int)" } }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runStory } from './warnings/stories.js';
+import { runStory } from './warnings/stories.ts';
 
 const handler = (group: string, code: string, keys = '') =>
   `{ program: handler, database: shop, group: ${group}, subscribe: true, code: "${code}\\ncommit offset", ${keys} }`;

@@ -1,9 +1,9 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { scenarioStart } from '../../../../src/common/base/time.js';
-import { Recorder } from '../../../../src/simulator/engine/recorder.js';
-import { type ServerSetup, Servers } from '../../../../src/simulator/engine/world/servers.js';
-import { openServer } from '../../../support/server.js';
-import { consumer } from '../../../support/trace-builder.js';
+import { scenarioStart } from '../../../../src/common/base/time.ts';
+import { Recorder } from '../../../../src/simulator/engine/recorder.ts';
+import { type ServerSetup, Servers } from '../../../../src/simulator/engine/world/servers.ts';
+import { openServer } from '../../../support/server.ts';
+import { consumer } from '../../../support/trace-builder.ts';
 
 const postgres = openServer();
 afterAll(() => postgres.close());

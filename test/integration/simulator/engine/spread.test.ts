@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
-import { play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import type { Run } from '../../../../src/simulator/engine/run.js';
-import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
-import { openSharedServer } from '../../../support/embedded-server.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import type { Run } from '../../../../src/simulator/engine/run.ts';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.ts';
+import { openSharedServer } from '../../../support/embedded-server.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 const folder = new URL('sql-cases/', import.meta.url);
 const embedded = openServer();

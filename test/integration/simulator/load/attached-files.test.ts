@@ -1,11 +1,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadSource } from '../../../../src/course/playground/source.js';
-import { filesToAttach } from '../../../../src/simulator/load/attached-files.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { inFolder } from '../../../support/cli.js';
+import { loadSource } from '../../../../src/course/playground/source.ts';
+import { filesToAttach } from '../../../../src/simulator/load/attached-files.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { inFolder } from '../../../support/cli.ts';
 
 const text = 'id: mine\ntitle: Mine\ninclude: ./shared/common.yaml\nsteps:\n  - advance: 1s\n';
 const project = {

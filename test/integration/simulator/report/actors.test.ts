@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
-import { renderText } from '../../../../src/simulator/report/run-report/render.js';
-import { loadValidScenario, play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { renderText } from '../../../../src/simulator/report/run-report/render.ts';
+import { loadValidScenario, play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 let server: PgliteServer;
 beforeAll(() => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findParagraph, handler, printLines, storesEvent } from './story-report.js';
+import { findParagraph, handler, printLines, storesEvent } from './story-report.ts';
 
 const story = (overrides: string, steps = '{ run: a }') => `id: story
 databases: { shop: { schema: "CREATE TABLE seen (event_id text); CREATE TABLE other (id int)" } }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findParagraph, handler, printLines } from './story-report.js';
+import { findParagraph, handler, printLines } from './story-report.ts';
 
 const story = (bugCode: string, fixCode: string, bugSteps = '{ run: a }', fixSteps = bugSteps) => `id: story
 databases:

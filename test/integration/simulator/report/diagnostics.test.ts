@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { DIAGNOSTIC_CODES, type Diagnostic, isWarning } from '../../../../src/common/model/diagnostic.js';
-import { type Expected, NAME_KINDS, PLAIN_EXPECTATIONS } from '../../../../src/common/model/expected.js';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { UNSUPPORTED_SQL_CODES } from '../../../../src/common/model/unsupported-sql.js';
-import { normalizeSource } from '../../../../src/common/yaml/normalize-source.js';
-import { diagnosticExamples } from '../../../../src/explain/diagnostic-examples.js';
-import { parts as english } from '../../../../src/simulator/messages/diagnostic-parts.en.js';
-import { parts as russian } from '../../../../src/simulator/messages/diagnostic-parts.ru.js';
-import { diagnosticWordings, renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { renderValidation } from '../../../../src/simulator/report/errors/validation.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { diagnoseExample, exampleFiles, scenarioAround } from '../../../support/example.js';
+import { DIAGNOSTIC_CODES, type Diagnostic, isWarning } from '../../../../src/common/model/diagnostic.ts';
+import { type Expected, NAME_KINDS, PLAIN_EXPECTATIONS } from '../../../../src/common/model/expected.ts';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import { UNSUPPORTED_SQL_CODES } from '../../../../src/common/model/unsupported-sql.ts';
+import { normalizeSource } from '../../../../src/common/yaml/normalize-source.ts';
+import { diagnosticExamples } from '../../../../src/explain/diagnostic-examples.ts';
+import { parts as english } from '../../../../src/simulator/messages/diagnostic-parts.en.ts';
+import { parts as russian } from '../../../../src/simulator/messages/diagnostic-parts.ru.ts';
+import { diagnosticWordings, renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { renderValidation } from '../../../../src/simulator/report/errors/validation.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { diagnoseExample, exampleFiles, scenarioAround } from '../../../support/example.ts';
 
 /** The message for a diagnostic code's invalid example, without the code frame. */
 function saidOf(code: Diagnostic['code'], language: 'en' | 'ru'): string {

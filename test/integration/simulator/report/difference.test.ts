@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { limits } from '../../../../src/common/base/limits.js';
-import { statementFrame } from '../../../../src/common/text/statement-frame.js';
-import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
-import { wordings } from '../../../../src/simulator/messages/wordings.js';
-import { renderJson, traceDocument } from '../../../../src/simulator/report/json-trace.js';
-import { renderText } from '../../../../src/simulator/report/run-report/render.js';
-import { differenceLines } from '../../../../src/simulator/stored/problems/difference.js';
-import { loadValidScenario, play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { actorWorld } from '../../../support/story.js';
+import { limits } from '../../../../src/common/base/limits.ts';
+import { statementFrame } from '../../../../src/common/text/statement-frame.ts';
+import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { wordings } from '../../../../src/simulator/messages/wordings.ts';
+import { renderJson, traceDocument } from '../../../../src/simulator/report/json-trace.ts';
+import { renderText } from '../../../../src/simulator/report/run-report/render.ts';
+import { differenceLines } from '../../../../src/simulator/stored/problems/difference.ts';
+import { loadValidScenario, play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { actorWorld } from '../../../support/story.ts';
 
 function lines(expected: readonly string[], found: readonly string[]): string[] {
   return differenceLines(

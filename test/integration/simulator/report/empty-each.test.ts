@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { commandOn, shop } from '../../../support/shop.js';
+import { commandOn, shop } from '../../../support/shop.ts';
 
 test('the report says that a step with an empty "each" sent nothing', async () => {
   const steps = ['{ C: TABLE done, as: fresh }', '{ C: DELETE FROM items, each: fresh }'];

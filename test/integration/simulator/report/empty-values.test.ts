@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runScenario } from '../../../../src/index.js';
-import { cli, inFolder } from '../../../support/cli.js';
+import { runScenario } from '../../../../src/index.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
 
 const pay = 'INSERT INTO payments VALUES (:event_id)';
 const oncePerFact = '{ once-per-fact: { table: shop.payments, fact: event_id, topic: orders } }';

@@ -1,13 +1,13 @@
 import { afterAll, expect, test } from 'vitest';
-import { limits } from '../../../../src/common/base/limits.js';
-import { wordings } from '../../../../src/simulator/messages/wordings.js';
-import { evidenceNotes } from '../../../../src/simulator/report/findings/evidence-notes.js';
-import { storedLimits } from '../../../../src/simulator/stored/limits.js';
-import { runFindings } from '../../../../src/simulator/stored/problems/run-findings.js';
-import { storedWords } from '../../../../src/simulator/stored/words/en.js';
-import { play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { send, shop } from '../../../support/shop.js';
+import { limits } from '../../../../src/common/base/limits.ts';
+import { wordings } from '../../../../src/simulator/messages/wordings.ts';
+import { evidenceNotes } from '../../../../src/simulator/report/findings/evidence-notes.ts';
+import { storedLimits } from '../../../../src/simulator/stored/limits.ts';
+import { runFindings } from '../../../../src/simulator/stored/problems/run-findings.ts';
+import { storedWords } from '../../../../src/simulator/stored/words/en.ts';
+import { play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { send, shop } from '../../../support/shop.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { renderTextTable } from '../../../../src/common/text/table.js';
-import { fitMatrix } from '../../../../src/explore/report/matrix.js';
+import { renderTextTable } from '../../../../src/common/text/table.ts';
+import { fitMatrix } from '../../../../src/explore/report/matrix.ts';
 
 test.each([
   [24, ['  operation      crash-', '                 before', '  INSERT orders  ok']],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { historySetup, onScenario } from '../../../support/on-scenario.js';
+import { historySetup, onScenario } from '../../../support/on-scenario.ts';
 
 test.each([
   ['en', 'offset 0 is not replicated yet'],

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { cli } from '../../../support/cli.js';
-import { exploreText } from '../../../support/explore-file.js';
+import { cli } from '../../../support/cli.ts';
+import { exploreText } from '../../../support/explore-file.ts';
 
 const cwd = fileURLToPath(new URL('../engine/steps/stories', import.meta.url));
 

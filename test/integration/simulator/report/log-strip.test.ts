@@ -1,11 +1,11 @@
 import { afterAll, expect, test } from 'vitest';
-import { LANGUAGES, type Language } from '../../../../src/common/model/text.js';
-import type { TextOptions } from '../../../../src/simulator/report/formatter.js';
-import { renderText } from '../../../../src/simulator/report/run-report/render.js';
-import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
-import { isWider } from '../../../support/line-width.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { LANGUAGES, type Language } from '../../../../src/common/model/text.ts';
+import type { TextOptions } from '../../../../src/simulator/report/formatter.ts';
+import { renderText } from '../../../../src/simulator/report/run-report/render.ts';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.ts';
+import { isWider } from '../../../support/line-width.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

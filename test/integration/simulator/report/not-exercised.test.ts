@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
-import { renderText } from '../../../../src/simulator/report/run-report/render.js';
-import { loadValidScenario, play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { actorWorld } from '../../../support/story.js';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { renderText } from '../../../../src/simulator/report/run-report/render.ts';
+import { loadValidScenario, play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { actorWorld } from '../../../support/story.ts';
 
 let server: PgliteServer;
 beforeAll(() => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { printLines } from './story-report.js';
+import { printLines } from './story-report.ts';
 
 const story = `id: story
 databases: { shop: { schema: orders } }

@@ -1,15 +1,15 @@
 import { afterAll, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { readTraceDocument } from '../../../../src/simulator/json-trace/read-document.js';
-import { activeNodes } from '../../../../src/simulator/picture/nodes.js';
-import type { Picture } from '../../../../src/simulator/picture/picture.js';
-import { sceneAt } from '../../../../src/simulator/picture/scene.js';
-import { traceDocument } from '../../../../src/simulator/report/json-trace.js';
-import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
-import { bundledText } from '../../../support/bundled.js';
-import { expectPicturesToFit } from '../../../support/picture.js';
-import { loadValidScenario, play, smallWorld } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { readTraceDocument } from '../../../../src/simulator/json-trace/read-document.ts';
+import { activeNodes } from '../../../../src/simulator/picture/nodes.ts';
+import type { Picture } from '../../../../src/simulator/picture/picture.ts';
+import { sceneAt } from '../../../../src/simulator/picture/scene.ts';
+import { traceDocument } from '../../../../src/simulator/report/json-trace.ts';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.ts';
+import { bundledText } from '../../../support/bundled.ts';
+import { expectPicturesToFit } from '../../../support/picture.ts';
+import { loadValidScenario, play, smallWorld } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

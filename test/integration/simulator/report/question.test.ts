@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
-import type { Run } from '../../../../src/simulator/engine/run.js';
-import { traceDocument } from '../../../../src/simulator/report/json-trace.js';
-import { renderScript } from '../../../../src/simulator/report/listing/script.js';
-import { renderText } from '../../../../src/simulator/report/run-report/render.js';
-import { bundledScenarios } from '../../../support/bundled.js';
-import { loadValidScenario, play, smallWorld } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.ts';
+import type { Run } from '../../../../src/simulator/engine/run.ts';
+import { traceDocument } from '../../../../src/simulator/report/json-trace.ts';
+import { renderScript } from '../../../../src/simulator/report/listing/script.ts';
+import { renderText } from '../../../../src/simulator/report/run-report/render.ts';
+import { bundledScenarios } from '../../../support/bundled.ts';
+import { loadValidScenario, play, smallWorld } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const text = smallWorld(`  - publisher: {produce: e1}
   - run: p

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { handler, printLines, setup } from './story-report.js';
+import { handler, printLines, setup } from './story-report.ts';
 
 const fails = 'SELECT 1 / 0\\ncommit offset';
 const untilIdle = '{ run: a, until: idle }';

@@ -1,12 +1,12 @@
 import { afterAll, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { buildScreens, collapseRoutines, findScreen } from '../../../../src/page/player/screens.js';
-import { traceDocument } from '../../../../src/simulator/report/json-trace.js';
-import { renderText } from '../../../../src/simulator/report/run-report/render.js';
-import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { actorWorld } from '../../../support/story.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { buildScreens, collapseRoutines, findScreen } from '../../../../src/page/player/screens.ts';
+import { traceDocument } from '../../../../src/simulator/report/json-trace.ts';
+import { renderText } from '../../../../src/simulator/report/run-report/render.ts';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { actorWorld } from '../../../support/story.ts';
 
 const server = openServer();
 afterAll(() => server.close());

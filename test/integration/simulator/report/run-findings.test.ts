@@ -1,10 +1,10 @@
 import { afterAll, expect, test } from 'vitest';
-import { limits } from '../../../../src/common/base/limits.js';
-import { wordings } from '../../../../src/simulator/messages/wordings.js';
-import { runFindings } from '../../../../src/simulator/stored/problems/run-findings.js';
-import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
-import { loadValidScenario, smallWorld } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { limits } from '../../../../src/common/base/limits.ts';
+import { wordings } from '../../../../src/simulator/messages/wordings.ts';
+import { runFindings } from '../../../../src/simulator/stored/problems/run-findings.ts';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.ts';
+import { loadValidScenario, smallWorld } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { ACTOR_STEPS, STEP_MODIFIERS, WORLD_STEPS } from '../../../../src/common/model/names.js';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { renderScript } from '../../../../src/simulator/report/listing/script.js';
-import { bundledScenarios, bundledText } from '../../../support/bundled.js';
-import { isWider } from '../../../support/line-width.js';
-import { loadValidScenario } from '../../../support/play.js';
+import { ACTOR_STEPS, STEP_MODIFIERS, WORLD_STEPS } from '../../../../src/common/model/names.ts';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import { renderScript } from '../../../../src/simulator/report/listing/script.ts';
+import { bundledScenarios, bundledText } from '../../../support/bundled.ts';
+import { isWider } from '../../../support/line-width.ts';
+import { loadValidScenario } from '../../../support/play.ts';
 
 const text = readFileSync(new URL('every-word.yaml', import.meta.url), 'utf8');
 const scenario = loadValidScenario(text);

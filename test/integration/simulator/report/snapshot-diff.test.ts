@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { wordings } from '../../../../src/simulator/messages/wordings.js';
-import { headingLine, outlineSnapshot } from '../../../../src/simulator/report/snapshot-diff/outline.js';
-import { snapshotDiff } from '../../../../src/simulator/report/snapshot-diff/snapshot-diff.js';
+import { wordings } from '../../../../src/simulator/messages/wordings.ts';
+import { headingLine, outlineSnapshot } from '../../../../src/simulator/report/snapshot-diff/outline.ts';
+import { snapshotDiff } from '../../../../src/simulator/report/snapshot-diff/snapshot-diff.ts';
 
 /** Each step is its heading, followed by its other lines. */
 function branch(steps: readonly string[], end = '   ✓ drained holds'): string {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findParagraph, handler, printLines, setup } from './story-report.js';
+import { findParagraph, handler, printLines, setup } from './story-report.ts';
 
 const insertsOnce = "INSERT INTO seen SELECT 'b' WHERE NOT EXISTS (SELECT FROM seen)";
 const bystander = `b: { program: poller, database: shop, code: "${insertsOnce}" }`;

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { cli, inFolder } from '../../../support/cli.js';
+import { cli, inFolder } from '../../../support/cli.ts';
 
 export const storesEvent = 'INSERT INTO seen VALUES (:event_id)\\ncommit offset';
 

@@ -1,18 +1,18 @@
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { Parser } from 'tap-parser';
 import { describe, expect, test } from 'vitest';
-import { wordings } from '../../../../src/simulator/messages/wordings.js';
-import { defaultReporter } from '../../../../src/simulator/report/reporters/default.js';
-import { githubReporter } from '../../../../src/simulator/report/reporters/github.js';
-import { jsonReporter } from '../../../../src/simulator/report/reporters/json.js';
-import { junitReporter } from '../../../../src/simulator/report/reporters/junit.js';
+import { wordings } from '../../../../src/simulator/messages/wordings.ts';
+import { defaultReporter } from '../../../../src/simulator/report/reporters/default.ts';
+import { githubReporter } from '../../../../src/simulator/report/reporters/github.ts';
+import { jsonReporter } from '../../../../src/simulator/report/reporters/json.ts';
+import { junitReporter } from '../../../../src/simulator/report/reporters/junit.ts';
 import {
   type SuiteReporter,
   type SuiteSummary,
   worstStatus,
-} from '../../../../src/simulator/report/reporters/reporter.js';
-import type { CaseResult } from '../../../../src/simulator/report/reporters/result.js';
-import { tapReporter } from '../../../../src/simulator/report/reporters/tap.js';
+} from '../../../../src/simulator/report/reporters/reporter.ts';
+import type { CaseResult } from '../../../../src/simulator/report/reporters/result.ts';
+import { tapReporter } from '../../../../src/simulator/report/reporters/tap.ts';
 
 /** Text that every format must escape. */
 const evil = 'a "b" <c> & ::error:: 50% # \u001b[31m \ufffe';

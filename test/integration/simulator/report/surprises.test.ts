@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { onScenario } from '../../../support/on-scenario.js';
+import { onScenario } from '../../../support/on-scenario.ts';
 
 const handlerOf = (value: string) => `databases: { d: { schema: CREATE TABLE seen (event_id text) } }
 topics: { t: { partitions: 1, records: [{ value: { event_id: e1 } }, { value: ${value} }] } }

@@ -1,21 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { ExternalHandler } from '../../../../src/common/model/external-handler.js';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
-import { traceSchema } from '../../../../src/simulator/json-trace/document-schema.js';
-import { traceDocument } from '../../../../src/simulator/report/json-trace.js';
-import { renderText } from '../../../../src/simulator/report/run-report/render.js';
-import { withExternalHandlers } from '../../../../src/simulator/scenario/external-handlers.js';
-import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
-import { bundledText } from '../../../support/bundled.js';
-import { handlerWith, relayWith } from '../../../support/client-scenarios.js';
-import { compactJson } from '../../../support/compact-json.js';
-import { fakeProgram } from '../../../support/fake-program.js';
-import { isWider } from '../../../support/line-width.js';
-import { loadValidScenario, smallWorld } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import type { ExternalHandler } from '../../../../src/common/model/external-handler.ts';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { traceSchema } from '../../../../src/simulator/json-trace/document-schema.ts';
+import { traceDocument } from '../../../../src/simulator/report/json-trace.ts';
+import { renderText } from '../../../../src/simulator/report/run-report/render.ts';
+import { withExternalHandlers } from '../../../../src/simulator/scenario/external-handlers.ts';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.ts';
+import { bundledText } from '../../../support/bundled.ts';
+import { handlerWith, relayWith } from '../../../support/client-scenarios.ts';
+import { compactJson } from '../../../support/compact-json.ts';
+import { fakeProgram } from '../../../support/fake-program.ts';
+import { isWider } from '../../../support/line-width.ts';
+import { loadValidScenario, smallWorld } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const validate = new Ajv({ allErrors: true, strict: false }).compile(traceSchema);
 

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { inFolder, program } from '../../../support/cli.js';
-import { sharedServer } from '../../../support/embedded-server.js';
+import { inFolder, program } from '../../../support/cli.ts';
+import { sharedServer } from '../../../support/embedded-server.ts';
 
 const shop = fileURLToPath(new URL('../../../support/services/shop.mjs', import.meta.url));
 const serviceFile = `expect:

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { cli, inFolder } from '../../../support/cli.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const files = {
   'shop/service.yaml': `setup: [db]

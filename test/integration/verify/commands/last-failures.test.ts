@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { LastFailures } from '../../../../src/verify/commands/last-failures.js';
-import { emptyComparisonSummary, type ScheduleResult } from '../../../../src/verify/model/result.js';
-import type { Schedule } from '../../../../src/verify/model/schedule.js';
-import { inFolder } from '../../../support/cli.js';
-import { changes, faultPointsOf, made, ofFile } from '../../../support/verify/result-fixtures.js';
-import { sketches } from '../../../support/verify/sketches.js';
+import { LastFailures } from '../../../../src/verify/commands/last-failures.ts';
+import { emptyComparisonSummary, type ScheduleResult } from '../../../../src/verify/model/result.ts';
+import type { Schedule } from '../../../../src/verify/model/schedule.ts';
+import { inFolder } from '../../../support/cli.ts';
+import { changes, faultPointsOf, made, ofFile } from '../../../support/verify/result-fixtures.ts';
+import { sketches } from '../../../support/verify/sketches.ts';
 
 test('--failed tracks a schedule after it is renumbered and after its side effect is fixed', () =>
   inFolder(async (folder) => {

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { createSecretMask } from '../../../../src/verify/api/secret-mask.js';
-import { openVerifyOutputs } from '../../../../src/verify/commands/verify-outputs.js';
-import { CannotVerify } from '../../../../src/verify/model/setup-error.js';
-import { recordSavedValue } from '../../../../src/verify/service-file/saved-tokens.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { made, ofFile, service } from '../../../support/verify/result-fixtures.js';
-import { sketches } from '../../../support/verify/sketches.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { createSecretMask } from '../../../../src/verify/api/secret-mask.ts';
+import { openVerifyOutputs } from '../../../../src/verify/commands/verify-outputs.ts';
+import { CannotVerify } from '../../../../src/verify/model/setup-error.ts';
+import { recordSavedValue } from '../../../../src/verify/service-file/saved-tokens.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { made, ofFile, service } from '../../../support/verify/result-fixtures.ts';
+import { sketches } from '../../../support/verify/sketches.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const label = '${env.TOKEN}';
 const withToken = { ...service, env: { API_KEY: `Bearer ${label}` } };

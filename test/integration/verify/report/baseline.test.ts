@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { measureRetryPeriod } from '../../../../src/verify/kinds/outage.js';
-import type { InputEffects } from '../../../../src/verify/model/input-effects.js';
-import type { KeyWarning } from '../../../../src/verify/model/result.js';
-import { explainDiagnosis } from '../../../../src/verify/report/outcome.js';
-import { TextReport } from '../../../../src/verify/report/text-report.js';
-import { ReportView } from '../../../../src/verify/report/view.js';
-import type { Input } from '../../../../src/verify/service-file/service.js';
-import { made, ofFile, service } from '../../../support/verify/result-fixtures.js';
-import { sketches } from '../../../support/verify/sketches.js';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import { measureRetryPeriod } from '../../../../src/verify/kinds/outage.ts';
+import type { InputEffects } from '../../../../src/verify/model/input-effects.ts';
+import type { KeyWarning } from '../../../../src/verify/model/result.ts';
+import { explainDiagnosis } from '../../../../src/verify/report/outcome.ts';
+import { TextReport } from '../../../../src/verify/report/text-report.ts';
+import { ReportView } from '../../../../src/verify/report/view.ts';
+import type { Input } from '../../../../src/verify/service-file/service.ts';
+import { made, ofFile, service } from '../../../support/verify/result-fixtures.ts';
+import { sketches } from '../../../support/verify/sketches.ts';
 
 const { baselineSummary, finding } = made(sketches.parked);
 const post = (path: string) => ({ ...service.input[2], path }) as Input;

@@ -1,28 +1,28 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { loadServiceOrFail } from '../../../../src/verify/api/load-service.js';
-import { emptyComparisonSummary, type Finding, type ScheduleResult } from '../../../../src/verify/model/result.js';
-import { buildBugEntry, collectEvidence } from '../../../../src/verify/report/bug-entry.js';
-import { toSuiteSummary } from '../../../../src/verify/report/cases.js';
-import { knownLines, knownText } from '../../../../src/verify/report/known.js';
-import { TextReport } from '../../../../src/verify/report/text-report.js';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import { loadServiceOrFail } from '../../../../src/verify/api/load-service.ts';
+import { emptyComparisonSummary, type Finding, type ScheduleResult } from '../../../../src/verify/model/result.ts';
+import { buildBugEntry, collectEvidence } from '../../../../src/verify/report/bug-entry.ts';
+import { toSuiteSummary } from '../../../../src/verify/report/cases.ts';
+import { knownLines, knownText } from '../../../../src/verify/report/known.ts';
+import { TextReport } from '../../../../src/verify/report/text-report.ts';
 import {
   findStaleKnownBugs,
   type ReportedVerification,
   verificationStatus,
-} from '../../../../src/verify/report/verdict.js';
-import { type ReportSubject, ReportView } from '../../../../src/verify/report/view.js';
-import type { KnownBug } from '../../../../src/verify/service-file/service.js';
-import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.js';
-import { toKnownBug } from '../../../../src/verify/verdict/known.js';
-import { scheduleFinding } from '../../../../src/verify/verdict/symptoms.js';
-import { inFolder } from '../../../support/cli.js';
-import { causeSketches } from '../../../support/verify/cause-sketches.js';
-import { changes, differs, does, made, ofFile, type Sketch } from '../../../support/verify/result-fixtures.js';
-import { sketches } from '../../../support/verify/sketches.js';
-import { stressSummary } from '../../../support/verify/whole-run.js';
+} from '../../../../src/verify/report/verdict.ts';
+import { type ReportSubject, ReportView } from '../../../../src/verify/report/view.ts';
+import type { KnownBug } from '../../../../src/verify/service-file/service.ts';
+import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.ts';
+import { toKnownBug } from '../../../../src/verify/verdict/known.ts';
+import { scheduleFinding } from '../../../../src/verify/verdict/symptoms.ts';
+import { inFolder } from '../../../support/cli.ts';
+import { causeSketches } from '../../../support/verify/cause-sketches.ts';
+import { changes, differs, does, made, ofFile, type Sketch } from '../../../support/verify/result-fixtures.ts';
+import { sketches } from '../../../support/verify/sketches.ts';
+import { stressSummary } from '../../../support/verify/whole-run.ts';
 
 const { baselineSummary } = made(sketches.skipped);
 const shown = (id: string, fix: keyof typeof sketches, changed: Partial<Sketch> = {}): ScheduleResult =>

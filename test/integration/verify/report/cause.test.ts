@@ -1,16 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { explain } from '../../../../src/verify/causes/explain.js';
-import type { BaselineSummary, ScheduleResult } from '../../../../src/verify/model/result.js';
-import { findOperations } from '../../../../src/verify/origin/operations.js';
-import { buildBugEntry } from '../../../../src/verify/report/bug-entry.js';
-import { ReportView } from '../../../../src/verify/report/view.js';
-import type { KnownBug } from '../../../../src/verify/service-file/service.js';
-import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.js';
-import { toKnownBug } from '../../../../src/verify/verdict/known.js';
-import { causeSketches } from '../../../support/verify/cause-sketches.js';
-import { changes, differs, does, made, ofFile, rows, type Sketch } from '../../../support/verify/result-fixtures.js';
-import { sketches } from '../../../support/verify/sketches.js';
+import { explain } from '../../../../src/verify/causes/explain.ts';
+import type { BaselineSummary, ScheduleResult } from '../../../../src/verify/model/result.ts';
+import { findOperations } from '../../../../src/verify/origin/operations.ts';
+import { buildBugEntry } from '../../../../src/verify/report/bug-entry.ts';
+import { ReportView } from '../../../../src/verify/report/view.ts';
+import type { KnownBug } from '../../../../src/verify/service-file/service.ts';
+import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.ts';
+import { toKnownBug } from '../../../../src/verify/verdict/known.ts';
+import { causeSketches } from '../../../support/verify/cause-sketches.ts';
+import { changes, differs, does, made, ofFile, rows, type Sketch } from '../../../support/verify/result-fixtures.ts';
+import { sketches } from '../../../support/verify/sketches.ts';
 
 const { work, marker, marked, order, withOutbox, mark, produce, call, offset } = changes;
 const kill = does.service('killed', 'restarted');

@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
-import type { RowChange } from '../../../../src/common/model/sql.js';
-import type { Finding } from '../../../../src/verify/model/result.js';
-import { CannotVerify } from '../../../../src/verify/model/setup-error.js';
-import { buildBugEntry, collectEvidence, findIgnoreEntries } from '../../../../src/verify/report/bug-entry.js';
-import { listLines } from '../../../../src/verify/report/opening.js';
-import { buildMapRows } from '../../../../src/verify/report/page/map-rows.js';
-import { setupErrorDetails } from '../../../../src/verify/report/setup-error.js';
-import { timelineLines } from '../../../../src/verify/report/timeline.js';
-import { briefTimeline } from '../../../../src/verify/report/timeline-summary.js';
-import { ReportView } from '../../../../src/verify/report/view.js';
-import { questionDetails, questionLines } from '../../../../src/verify/report/warnings.js';
-import { collapseBackgroundCommits } from '../../../../src/verify/run/background-commits.js';
-import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.js';
-import { toKnownBug } from '../../../../src/verify/verdict/known.js';
-import { causeSketches } from '../../../support/verify/cause-sketches.js';
-import { changes, differs, does, made, ofFile, rows } from '../../../support/verify/result-fixtures.js';
-import { sketches } from '../../../support/verify/sketches.js';
+import type { RowChange } from '../../../../src/common/model/sql.ts';
+import type { Finding } from '../../../../src/verify/model/result.ts';
+import { CannotVerify } from '../../../../src/verify/model/setup-error.ts';
+import { buildBugEntry, collectEvidence, findIgnoreEntries } from '../../../../src/verify/report/bug-entry.ts';
+import { listLines } from '../../../../src/verify/report/opening.ts';
+import { buildMapRows } from '../../../../src/verify/report/page/map-rows.ts';
+import { setupErrorDetails } from '../../../../src/verify/report/setup-error.ts';
+import { timelineLines } from '../../../../src/verify/report/timeline.ts';
+import { briefTimeline } from '../../../../src/verify/report/timeline-summary.ts';
+import { ReportView } from '../../../../src/verify/report/view.ts';
+import { questionDetails, questionLines } from '../../../../src/verify/report/warnings.ts';
+import { collapseBackgroundCommits } from '../../../../src/verify/run/background-commits.ts';
+import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.ts';
+import { toKnownBug } from '../../../../src/verify/verdict/known.ts';
+import { causeSketches } from '../../../support/verify/cause-sketches.ts';
+import { changes, differs, does, made, ofFile, rows } from '../../../support/verify/result-fixtures.ts';
+import { sketches } from '../../../support/verify/sketches.ts';
 
 const view = new ReportView(ofFile, 'en');
 

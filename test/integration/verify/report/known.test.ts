@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { emptyComparisonSummary, type ScheduleResult } from '../../../../src/verify/model/result.js';
-import { buildBugEntry } from '../../../../src/verify/report/bug-entry.js';
-import { findStaleKnownBugs, verificationStatus } from '../../../../src/verify/report/verdict.js';
-import { ReportView } from '../../../../src/verify/report/view.js';
-import type { KnownBug } from '../../../../src/verify/service-file/service.js';
-import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.js';
-import { toKnownBug } from '../../../../src/verify/verdict/known.js';
-import { causeSketches } from '../../../support/verify/cause-sketches.js';
-import { differs, made, ofFile } from '../../../support/verify/result-fixtures.js';
-import { sketches } from '../../../support/verify/sketches.js';
+import { emptyComparisonSummary, type ScheduleResult } from '../../../../src/verify/model/result.ts';
+import { buildBugEntry } from '../../../../src/verify/report/bug-entry.ts';
+import { findStaleKnownBugs, verificationStatus } from '../../../../src/verify/report/verdict.ts';
+import { ReportView } from '../../../../src/verify/report/view.ts';
+import type { KnownBug } from '../../../../src/verify/service-file/service.ts';
+import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.ts';
+import { toKnownBug } from '../../../../src/verify/verdict/known.ts';
+import { causeSketches } from '../../../support/verify/cause-sketches.ts';
+import { differs, made, ofFile } from '../../../support/verify/result-fixtures.ts';
+import { sketches } from '../../../support/verify/sketches.ts';
 
 const { result: afterError, baselineSummary } = made(sketches.skipped);
 const afterKill = made({ ...sketches['offset-first'], id: '2a' }).result;

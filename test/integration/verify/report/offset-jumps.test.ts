@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { explain } from '../../../../src/verify/causes/explain.js';
-import { made, service } from '../../../support/verify/result-fixtures.js';
-import { jump, sketches } from '../../../support/verify/sketches.js';
+import { explain } from '../../../../src/verify/causes/explain.ts';
+import { made, service } from '../../../support/verify/result-fixtures.ts';
+import { jump, sketches } from '../../../support/verify/sketches.ts';
 
 const sketch = sketches['ignores-offset'];
 

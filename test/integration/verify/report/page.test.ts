@@ -1,24 +1,24 @@
 import { describe, expect, test } from 'vitest';
-import { escapeHtml } from '../../../../src/common/html/markup.js';
-import { unpackJson } from '../../../../src/common/html/packed-json.js';
-import { LANGUAGES, type Language } from '../../../../src/common/model/text.js';
+import { escapeHtml } from '../../../../src/common/html/markup.ts';
+import { unpackJson } from '../../../../src/common/html/packed-json.ts';
+import { LANGUAGES, type Language } from '../../../../src/common/model/text.ts';
 import {
   type BaselineSummary,
   emptyComparisonSummary,
   type ScheduleResult,
-} from '../../../../src/verify/model/result.js';
-import { CannotVerify } from '../../../../src/verify/model/setup-error.js';
-import { renderVerificationHtml } from '../../../../src/verify/report/page/document.js';
-import { buildMapRows } from '../../../../src/verify/report/page/map-rows.js';
-import { maxTimelinesSize } from '../../../../src/verify/report/page/timelines.js';
-import type { VerificationData } from '../../../../src/verify/report/page/verification-data.js';
-import { renderSchedulePage } from '../../../../src/verify/report/page.js';
-import { scheduleText } from '../../../../src/verify/report/phrases.js';
-import type { ReportedVerification } from '../../../../src/verify/report/verdict.js';
-import { ReportView } from '../../../../src/verify/report/view.js';
-import { does, made, ofFile } from '../../../support/verify/result-fixtures.js';
-import { sketches } from '../../../support/verify/sketches.js';
-import { hostileRun, hostileText, wholeRun } from '../../../support/verify/whole-run.js';
+} from '../../../../src/verify/model/result.ts';
+import { CannotVerify } from '../../../../src/verify/model/setup-error.ts';
+import { renderVerificationHtml } from '../../../../src/verify/report/page/document.ts';
+import { buildMapRows } from '../../../../src/verify/report/page/map-rows.ts';
+import { maxTimelinesSize } from '../../../../src/verify/report/page/timelines.ts';
+import type { VerificationData } from '../../../../src/verify/report/page/verification-data.ts';
+import { renderSchedulePage } from '../../../../src/verify/report/page.ts';
+import { scheduleText } from '../../../../src/verify/report/phrases.ts';
+import type { ReportedVerification } from '../../../../src/verify/report/verdict.ts';
+import { ReportView } from '../../../../src/verify/report/view.ts';
+import { does, made, ofFile } from '../../../support/verify/result-fixtures.ts';
+import { sketches } from '../../../support/verify/sketches.ts';
+import { hostileRun, hostileText, wholeRun } from '../../../support/verify/whole-run.ts';
 
 /** What a reader without JavaScript gets. */
 function reportOf(ending: ReportedVerification, subject = ofFile, lang: Language = 'en'): string {

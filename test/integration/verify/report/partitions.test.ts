@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { listFittingCauses } from '../../../../src/verify/causes/explain.js';
-import { causeSketches } from '../../../support/verify/cause-sketches.js';
-import { changes, does, made, ofFile, type Sketch, type Step } from '../../../support/verify/result-fixtures.js';
+import { listFittingCauses } from '../../../../src/verify/causes/explain.ts';
+import { causeSketches } from '../../../support/verify/cause-sketches.ts';
+import { changes, does, made, ofFile, type Sketch, type Step } from '../../../support/verify/result-fixtures.ts';
 
 function fittingCauses(sketch: Sketch): string[] {
   const { result, baselineSummary } = made(sketch);

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { type PolicyWarning, policyLine } from '../../../../src/verify/model/policy.js';
-import { emptyComparisonSummary } from '../../../../src/verify/model/result.js';
-import { toSuiteSummary } from '../../../../src/verify/report/cases.js';
-import { renderVerificationHtml } from '../../../../src/verify/report/page/document.js';
-import { TextReport } from '../../../../src/verify/report/text-report.js';
-import { verificationStatus } from '../../../../src/verify/report/verdict.js';
-import { ReportView } from '../../../../src/verify/report/view.js';
-import { made, ofFile } from '../../../support/verify/result-fixtures.js';
-import { loadAmong, serviceAround } from '../../../support/verify/service-file.js';
-import { jump, sketches } from '../../../support/verify/sketches.js';
+import { type PolicyWarning, policyLine } from '../../../../src/verify/model/policy.ts';
+import { emptyComparisonSummary } from '../../../../src/verify/model/result.ts';
+import { toSuiteSummary } from '../../../../src/verify/report/cases.ts';
+import { renderVerificationHtml } from '../../../../src/verify/report/page/document.ts';
+import { TextReport } from '../../../../src/verify/report/text-report.ts';
+import { verificationStatus } from '../../../../src/verify/report/verdict.ts';
+import { ReportView } from '../../../../src/verify/report/view.ts';
+import { made, ofFile } from '../../../support/verify/result-fixtures.ts';
+import { loadAmong, serviceAround } from '../../../support/verify/service-file.ts';
+import { jump, sketches } from '../../../support/verify/sketches.ts';
 
 const { result, baselineSummary } = made(sketches['no-inbox']);
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { buildBugEntry } from '../../../../src/verify/report/bug-entry.js';
-import { ReportView } from '../../../../src/verify/report/view.js';
-import { formatBaselineWarning } from '../../../../src/verify/report/warnings.js';
-import type { KnownBug } from '../../../../src/verify/service-file/service.js';
-import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.js';
-import { changes, differs, does, made, ofFile, rows, type Sketch } from '../../../support/verify/result-fixtures.js';
-import { sketches } from '../../../support/verify/sketches.js';
+import { buildBugEntry } from '../../../../src/verify/report/bug-entry.ts';
+import { ReportView } from '../../../../src/verify/report/view.ts';
+import { formatBaselineWarning } from '../../../../src/verify/report/warnings.ts';
+import type { KnownBug } from '../../../../src/verify/service-file/service.ts';
+import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.ts';
+import { changes, differs, does, made, ofFile, rows, type Sketch } from '../../../support/verify/result-fixtures.ts';
+import { sketches } from '../../../support/verify/sketches.ts';
 
 const { work, order, offset } = changes;
 const billingOffset = { ...offset, group: 'billing' };

@@ -1,38 +1,38 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { LANGUAGES, type Language } from '../../../../src/common/model/text.js';
-import { wordings } from '../../../../src/simulator/messages/wordings.js';
-import { sceneAt } from '../../../../src/simulator/picture/scene.js';
-import { githubReporter } from '../../../../src/simulator/report/reporters/github.js';
-import { jsonReporter } from '../../../../src/simulator/report/reporters/json.js';
-import { junitReporter } from '../../../../src/simulator/report/reporters/junit.js';
-import { tapReporter } from '../../../../src/simulator/report/reporters/tap.js';
-import { loadServiceOrFail } from '../../../../src/verify/api/load-service.js';
-import { type CauseName, causes } from '../../../../src/verify/causes/causes.js';
-import type { IgnoredItem, Item } from '../../../../src/verify/compare/difference.js';
+import { LANGUAGES, type Language } from '../../../../src/common/model/text.ts';
+import { wordings } from '../../../../src/simulator/messages/wordings.ts';
+import { sceneAt } from '../../../../src/simulator/picture/scene.ts';
+import { githubReporter } from '../../../../src/simulator/report/reporters/github.ts';
+import { jsonReporter } from '../../../../src/simulator/report/reporters/json.ts';
+import { junitReporter } from '../../../../src/simulator/report/reporters/junit.ts';
+import { tapReporter } from '../../../../src/simulator/report/reporters/tap.ts';
+import { loadServiceOrFail } from '../../../../src/verify/api/load-service.ts';
+import { type CauseName, causes } from '../../../../src/verify/causes/causes.ts';
+import type { IgnoredItem, Item } from '../../../../src/verify/compare/difference.ts';
 import {
   type BaselineSummary,
   emptyComparisonSummary,
   type Outcome,
   type ScheduleResult,
-} from '../../../../src/verify/model/result.js';
-import { CannotVerify, type SetupError } from '../../../../src/verify/model/setup-error.js';
-import { bugParagraphs } from '../../../../src/verify/report/bug-lines.js';
-import { toSuiteSummary } from '../../../../src/verify/report/cases.js';
-import { suggestIgnore, suggestionLines } from '../../../../src/verify/report/config-suggestion.js';
-import { itemText } from '../../../../src/verify/report/differences.js';
-import { schedulePicture } from '../../../../src/verify/report/page.js';
-import { TextReport } from '../../../../src/verify/report/text-report.js';
-import { type ReportedVerification, verificationStatus } from '../../../../src/verify/report/verdict.js';
-import { type ReportSubject, ReportView } from '../../../../src/verify/report/view.js';
-import { questionDetails } from '../../../../src/verify/report/warnings.js';
-import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.js';
-import { inFolder } from '../../../support/cli.js';
-import { isWider } from '../../../support/line-width.js';
-import { causeSketches } from '../../../support/verify/cause-sketches.js';
-import { changes, differs, faultPointsOf, made, ofCommand, ofFile } from '../../../support/verify/result-fixtures.js';
-import { sketches } from '../../../support/verify/sketches.js';
+} from '../../../../src/verify/model/result.ts';
+import { CannotVerify, type SetupError } from '../../../../src/verify/model/setup-error.ts';
+import { bugParagraphs } from '../../../../src/verify/report/bug-lines.ts';
+import { toSuiteSummary } from '../../../../src/verify/report/cases.ts';
+import { suggestIgnore, suggestionLines } from '../../../../src/verify/report/config-suggestion.ts';
+import { itemText } from '../../../../src/verify/report/differences.ts';
+import { schedulePicture } from '../../../../src/verify/report/page.ts';
+import { TextReport } from '../../../../src/verify/report/text-report.ts';
+import { type ReportedVerification, verificationStatus } from '../../../../src/verify/report/verdict.ts';
+import { type ReportSubject, ReportView } from '../../../../src/verify/report/view.ts';
+import { questionDetails } from '../../../../src/verify/report/warnings.ts';
+import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.ts';
+import { inFolder } from '../../../support/cli.ts';
+import { isWider } from '../../../support/line-width.ts';
+import { causeSketches } from '../../../support/verify/cause-sketches.ts';
+import { changes, differs, faultPointsOf, made, ofCommand, ofFile } from '../../../support/verify/result-fixtures.ts';
+import { sketches } from '../../../support/verify/sketches.ts';
 
 const verbose: ReportSubject = { ...ofFile, isVerbose: true };
 const { result: duplicated, finding } = made(sketches['no-inbox']);

@@ -1,24 +1,24 @@
 // A sentence of the report must be true for the run that it describes, and say what it is about.
 
 import { describe, expect, test } from 'vitest';
-import type { Difference } from '../../../../src/verify/compare/difference.js';
+import type { Difference } from '../../../../src/verify/compare/difference.ts';
 import {
   type BaselineSummary,
   emptyComparisonSummary,
   type ScheduleResult,
-} from '../../../../src/verify/model/result.js';
-import { CannotVerify, type SetupError } from '../../../../src/verify/model/setup-error.js';
-import { toCommitEffect } from '../../../../src/verify/model/side-effect.js';
-import { buildBugEntry } from '../../../../src/verify/report/bug-entry.js';
-import { shortenLogLine } from '../../../../src/verify/report/log-line.js';
-import { TextReport } from '../../../../src/verify/report/text-report.js';
-import type { ReportedVerification } from '../../../../src/verify/report/verdict.js';
-import { ReportView } from '../../../../src/verify/report/view.js';
-import { formatBaselineWarning } from '../../../../src/verify/report/warnings.js';
-import type { Input } from '../../../../src/verify/service-file/service.js';
-import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.js';
-import { causeSketches } from '../../../support/verify/cause-sketches.js';
-import { changes, differs, does, made, ofFile, rows } from '../../../support/verify/result-fixtures.js';
+} from '../../../../src/verify/model/result.ts';
+import { CannotVerify, type SetupError } from '../../../../src/verify/model/setup-error.ts';
+import { toCommitEffect } from '../../../../src/verify/model/side-effect.ts';
+import { buildBugEntry } from '../../../../src/verify/report/bug-entry.ts';
+import { shortenLogLine } from '../../../../src/verify/report/log-line.ts';
+import { TextReport } from '../../../../src/verify/report/text-report.ts';
+import type { ReportedVerification } from '../../../../src/verify/report/verdict.ts';
+import { ReportView } from '../../../../src/verify/report/view.ts';
+import { formatBaselineWarning } from '../../../../src/verify/report/warnings.ts';
+import type { Input } from '../../../../src/verify/service-file/service.ts';
+import { groupIntoBugs } from '../../../../src/verify/verdict/bugs.ts';
+import { causeSketches } from '../../../support/verify/cause-sketches.ts';
+import { changes, differs, does, made, ofFile, rows } from '../../../support/verify/result-fixtures.ts';
 
 const view = new ReportView(ofFile, 'en', { columns: 1000, color: 0 });
 const { result: duplicated, baselineSummary } = made(causeSketches['no-inbox']);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { CannotVerify, type ServerName, type SetupError } from '../../../../src/verify/model/setup-error.js';
-import { setupErrorDetails } from '../../../../src/verify/report/setup-error.js';
-import { ReportView } from '../../../../src/verify/report/view.js';
-import { ofFile, service } from '../../../support/verify/result-fixtures.js';
+import { CannotVerify, type ServerName, type SetupError } from '../../../../src/verify/model/setup-error.ts';
+import { setupErrorDetails } from '../../../../src/verify/report/setup-error.ts';
+import { ReportView } from '../../../../src/verify/report/view.ts';
+import { ofFile, service } from '../../../support/verify/result-fixtures.ts';
 
 const exits: SetupError = { kind: 'exits', process: 'api', status: 'exit 1' };
 const setupFails: SetupError = { kind: 'setup-failed', step: './bin/migrate', detail: 'exit 1' };

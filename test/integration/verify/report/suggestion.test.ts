@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import type { Cause } from '../../../../src/verify/causes/cause.js';
-import { causes } from '../../../../src/verify/causes/causes.js';
-import { explain, listFittingCauses } from '../../../../src/verify/causes/explain.js';
-import { facts } from '../../../../src/verify/causes/facts/facts.js';
-import { lessonIds } from '../../../../src/verify/causes/lessons.js';
-import { toCommitEffect } from '../../../../src/verify/model/side-effect.js';
-import { suggestionText } from '../../../../src/verify/report/suggestion.js';
-import { ReportView } from '../../../../src/verify/report/view.js';
-import { courseIds } from '../../../support/bundled.js';
-import { causeSketches } from '../../../support/verify/cause-sketches.js';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import type { Cause } from '../../../../src/verify/causes/cause.ts';
+import { causes } from '../../../../src/verify/causes/causes.ts';
+import { explain, listFittingCauses } from '../../../../src/verify/causes/explain.ts';
+import { facts } from '../../../../src/verify/causes/facts/facts.ts';
+import { lessonIds } from '../../../../src/verify/causes/lessons.ts';
+import { toCommitEffect } from '../../../../src/verify/model/side-effect.ts';
+import { suggestionText } from '../../../../src/verify/report/suggestion.ts';
+import { ReportView } from '../../../../src/verify/report/view.ts';
+import { courseIds } from '../../../support/bundled.ts';
+import { causeSketches } from '../../../support/verify/cause-sketches.ts';
 import {
   changes,
   differs,
@@ -19,7 +19,7 @@ import {
   rows,
   type Sketch,
   type Step,
-} from '../../../support/verify/result-fixtures.js';
+} from '../../../support/verify/result-fixtures.ts';
 
 const { work, marked, offset, produce } = changes;
 const allCauses: readonly Cause[] = Object.values(causes);

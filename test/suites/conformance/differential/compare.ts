@@ -1,5 +1,5 @@
-import type { Schedule } from '../../../support/random-schedules/schedule.js';
-import type { Played, Player } from './player.js';
+import type { Schedule } from '../../../support/random-schedules/schedule.ts';
+import type { Played, Player } from './player.ts';
 
 /** The totals of all comparisons so far. */
 export interface Tally {

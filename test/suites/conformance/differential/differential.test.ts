@@ -1,15 +1,15 @@
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { nodeHost } from '../../../../src/common/platform/node/host.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { openPostgres } from '../../../../src/servers/postgres/server/open-postgres.js';
-import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.js';
-import { compoundWaits } from '../../../support/random-schedules/compound.js';
-import { schedules } from '../../../support/random-schedules/schedule.js';
-import { openServer } from '../../../support/server.js';
-import { compare, emptyTally } from './compare.js';
-import { fixed, scheduleOf } from './fixed.js';
-import { Player } from './player.js';
+import { nodeHost } from '../../../../src/common/platform/node/host.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import { openPostgres } from '../../../../src/servers/postgres/server/open-postgres.ts';
+import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.ts';
+import { compoundWaits } from '../../../support/random-schedules/compound.ts';
+import { schedules } from '../../../support/random-schedules/schedule.ts';
+import { openServer } from '../../../support/server.ts';
+import { compare, emptyTally } from './compare.ts';
+import { fixed, scheduleOf } from './fixed.ts';
+import { Player } from './player.ts';
 
 /**
  * The number of random schedules and their seed: by default a few fixed ones. `npm run test:differential` draws many more.

@@ -1,4 +1,4 @@
-import type { Schedule } from '../../../support/random-schedules/schedule.js';
+import type { Schedule } from '../../../support/random-schedules/schedule.ts';
 
 /** Schedules in which the embedded engine once differed from a server, each named after the bug. */
 export const fixed: readonly (readonly [what: string, steps: readonly string[]])[] = [

@@ -1,14 +1,14 @@
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import type { RowChange } from '../../../../src/common/model/sql.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import type { RowChange } from '../../../../src/common/model/sql.ts';
 import type {
   Database,
   DatabaseServer,
   ResumedStatement,
   Session,
   SessionResult,
-} from '../../../../src/servers/postgres/database.js';
-import type { Schedule } from '../../../support/random-schedules/schedule.js';
-import { begin, schema } from '../../../support/random-schedules/schema.js';
+} from '../../../../src/servers/postgres/database.ts';
+import type { Schedule } from '../../../support/random-schedules/schedule.ts';
+import { begin, schema } from '../../../support/random-schedules/schema.ts';
 
 /** The result of a schedule on one engine: a line for each statement, then the rows. */
 export interface Played {

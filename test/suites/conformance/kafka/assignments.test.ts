@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { partitionName } from '../../../../src/servers/kafka/client/topic-partition.js';
-import { assignors } from '../../../../src/servers/kafka/consumer/assignors/group-assignment.js';
+import { partitionName } from '../../../../src/servers/kafka/client/topic-partition.ts';
+import { assignors } from '../../../../src/servers/kafka/consumer/assignors/group-assignment.ts';
 
 /** Recomputes a recorded line from its input. See `java/Assignments.java` for the format. */
 function recompute(line: string): string {

@@ -1,18 +1,18 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
-import { Broker } from '../../../../src/servers/kafka/broker/broker.js';
-import type { Address } from '../../../../src/servers/wire/kafka/cluster.js';
-import { openKafkaPort } from '../../../../src/servers/wire/kafka/port.js';
-import { simulatedCluster } from '../../../../src/servers/wire/kafka/simulated/simulated-cluster.js';
-import { rawClient } from '../../../support/kafka/scripted-cluster.js';
-import { differingReplies } from './differs.js';
-import { compaction } from './requests/compaction.js';
-import { configs } from './requests/configs.js';
-import { groups } from './requests/groups.js';
-import { Interview } from './requests/interview.js';
-import { logs } from './requests/logs.js';
-import { topics } from './requests/topics.js';
-import { transactions } from './requests/transactions.js';
+import { Broker } from '../../../../src/servers/kafka/broker/broker.ts';
+import type { Address } from '../../../../src/servers/wire/kafka/cluster.ts';
+import { openKafkaPort } from '../../../../src/servers/wire/kafka/port.ts';
+import { simulatedCluster } from '../../../../src/servers/wire/kafka/simulated/simulated-cluster.ts';
+import { rawClient } from '../../../support/kafka/scripted-cluster.ts';
+import { differingReplies } from './differs.ts';
+import { compaction } from './requests/compaction.ts';
+import { configs } from './requests/configs.ts';
+import { groups } from './requests/groups.ts';
+import { Interview } from './requests/interview.ts';
+import { logs } from './requests/logs.ts';
+import { topics } from './requests/topics.ts';
+import { transactions } from './requests/transactions.ts';
 
 /** `npm run generate:kafka-recordings` gives the address of the Kafka that it has started, and the test then records it. */
 const realKafka = process.env.INBOX_SIM_RECORDED_KAFKA;

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { rulesWithRows } from '../../../support/kafka/rules-with-rows.js';
-import { differs, refusedBeforehand } from '../../conformance/kafka/differs.js';
-import { recordingsOf } from '../../conformance/kafka/rules.js';
+import { rulesWithRows } from '../../../support/kafka/rules-with-rows.ts';
+import { differs, refusedBeforehand } from '../../conformance/kafka/differs.ts';
+import { recordingsOf } from '../../conformance/kafka/rules.ts';
 
 const root = new URL('../../../../', import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, root), 'utf8');

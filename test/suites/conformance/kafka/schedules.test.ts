@@ -1,11 +1,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { Producer } from '../../../../src/servers/kafka/producer/producer.js';
-import { labWith, newRecord } from '../../../support/kafka/rules/lab.js';
-import { rulesWithRows } from '../../../support/kafka/rules-with-rows.js';
-import { differs, refusedBeforehand } from './differs.js';
-import { recordingsOf } from './rules.js';
-import { simulate } from './simulated.js';
+import { Producer } from '../../../../src/servers/kafka/producer/producer.ts';
+import { labWith, newRecord } from '../../../support/kafka/rules/lab.ts';
+import { rulesWithRows } from '../../../support/kafka/rules-with-rows.ts';
+import { differs, refusedBeforehand } from './differs.ts';
+import { recordingsOf } from './rules.ts';
+import { simulate } from './simulated.ts';
 
 const folder = new URL('./schedules/', import.meta.url);
 const namesWith = (extension: string) =>

@@ -1,15 +1,15 @@
-import { compareStrings } from '../../../../src/common/base/compare.js';
-import { exceptionOf } from '../../../../src/servers/kafka/errors.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import type { Run } from '../../../../src/simulator/engine/run.js';
-import type { FinalDocument } from '../../../../src/simulator/json-trace/document.js';
-import { traceDocument } from '../../../../src/simulator/report/json-trace.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
-import type { OperationDone, RecordRef, TraceEvent } from '../../../../src/simulator/trace/event.js';
-import { formerPartitionsOf, type GroupMember, memberPartitions } from '../../../../src/simulator/trace/group-event.js';
-import { inSyncBrokers } from '../../../../src/simulator/trace/log-event.js';
-import { isCommitted, type StoredRecord } from '../../../../src/simulator/trace/partition-state.js';
+import { compareStrings } from '../../../../src/common/base/compare.ts';
+import { exceptionOf } from '../../../../src/servers/kafka/errors.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import type { Run } from '../../../../src/simulator/engine/run.ts';
+import type { FinalDocument } from '../../../../src/simulator/json-trace/document.ts';
+import { traceDocument } from '../../../../src/simulator/report/json-trace.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.ts';
+import type { OperationDone, RecordRef, TraceEvent } from '../../../../src/simulator/trace/event.ts';
+import { formerPartitionsOf, type GroupMember, memberPartitions } from '../../../../src/simulator/trace/group-event.ts';
+import { inSyncBrokers } from '../../../../src/simulator/trace/log-event.ts';
+import { isCommitted, type StoredRecord } from '../../../../src/simulator/trace/partition-state.ts';
 
 /** No schedule has a database, so PostgreSQL need not start. */
 const noDatabases = { reset: async () => {}, setClock: () => {} } as Partial<DatabaseServer> as DatabaseServer;

@@ -5,11 +5,11 @@ import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, test } from 'vitest';
-import { startOnThisMachine } from '../../../../src/servers/local-postgres/this-machine.js';
-import { inFolder } from '../../../support/cli.js';
-import { deadLoops, writeDeadLoop } from '../../../support/modules/dead-loops.js';
-import { sweepingPool } from '../../../support/modules/sweeping-pool.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { startOnThisMachine } from '../../../../src/servers/local-postgres/this-machine.ts';
+import { inFolder } from '../../../support/cli.ts';
+import { deadLoops, writeDeadLoop } from '../../../support/modules/dead-loops.ts';
+import { sweepingPool } from '../../../support/modules/sweeping-pool.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const helpers =
   "const pg = require('pg'); const { setTimeout: sleep } = require('node:timers/promises'); const ignore = () => {};";

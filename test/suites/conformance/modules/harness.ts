@@ -3,9 +3,9 @@
 import { inspect } from 'node:util';
 import pg from 'pg';
 import { expect } from 'vitest';
-import { seededRandom } from '../../../../src/common/base/random.js';
-import { exploreScenario, type ProgramContext, runScenario } from '../../../../src/index.js';
-import { sharedServer } from '../../../support/embedded-server.js';
+import { seededRandom } from '../../../../src/common/base/random.ts';
+import { exploreScenario, type ProgramContext, runScenario } from '../../../../src/index.ts';
+import { sharedServer } from '../../../support/embedded-server.ts';
 
 type ProbeContext = Pick<ProgramContext, 'pool' | 'connectionString'>;
 

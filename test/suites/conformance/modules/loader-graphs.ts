@@ -1,6 +1,6 @@
 // Generates services whose files report when they run, and what they see of each other.
 
-import { seededRandom } from '../../../../src/common/base/random.js';
+import { seededRandom } from '../../../../src/common/base/random.ts';
 
 /** `cjs` is written with `require`, and the others with `import`. */
 type Extension = 'cjs' | 'mjs' | 'ts' | 'cts' | 'mts';

@@ -3,11 +3,11 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { inFolder } from '../../../support/cli.js';
-import { startTwice } from '../../../support/modules/started-service.js';
-import { root } from '../../../support/pages.js';
-import { writeFiles } from '../../../support/write-files.js';
-import { generateGraph, type ProjectKind, projectKinds } from './loader-graphs.js';
+import { inFolder } from '../../../support/cli.ts';
+import { startTwice } from '../../../support/modules/started-service.ts';
+import { root } from '../../../support/pages.ts';
+import { writeFiles } from '../../../support/write-files.ts';
+import { generateGraph, type ProjectKind, projectKinds } from './loader-graphs.ts';
 
 /** The number of graphs of each kind, and the first seed. docs/development/testing.md shows how to run more. */
 const count = Number(process.env.INBOX_SIM_CASES ?? 10);

@@ -1,5 +1,5 @@
 import pg from 'pg';
-import { type Probe, type ProbeGenerator, pick, type Random, show } from './harness.js';
+import { type Probe, type ProbeGenerator, pick, type Random, show } from './harness.ts';
 
 export const schema = `
   CREATE EXTENSION citext;

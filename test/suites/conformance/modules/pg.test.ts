@@ -1,6 +1,6 @@
 import { describe, test } from 'vitest';
-import { expectSameAsNode, generateProgram, listSeeds } from './harness.js';
-import { everyValue, expectedErrors, pgGenerators, probeQuery, probeSession, schema } from './pg-probes.js';
+import { expectSameAsNode, generateProgram, listSeeds } from './harness.ts';
+import { everyValue, expectedErrors, pgGenerators, probeQuery, probeSession, schema } from './pg-probes.ts';
 
 const targets = ['run', 'search', 'server'] as const;
 

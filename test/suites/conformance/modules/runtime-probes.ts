@@ -5,7 +5,7 @@ import crypto from 'node:crypto';
 import * as timers from 'node:timers/promises';
 import { promisify } from 'node:util';
 import zlib from 'node:zlib';
-import { type ProbeGenerator, pick } from './harness.js';
+import { type ProbeGenerator, pick } from './harness.ts';
 
 /** Picks one of the probes, and passes it a number from 1 to 4. */
 function oneOf(probes: Readonly<Record<string, (size: number) => unknown>>): ProbeGenerator {

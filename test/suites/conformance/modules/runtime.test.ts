@@ -1,7 +1,7 @@
 import { test } from 'vitest';
-import { withSlowRows } from '../../../support/slow.js';
-import { expectSameAsNode, generateProgram, listSeeds } from './harness.js';
-import { runtimeGenerators } from './runtime-probes.js';
+import { withSlowRows } from '../../../support/slow.ts';
+import { expectSameAsNode, generateProgram, listSeeds } from './harness.ts';
+import { runtimeGenerators } from './runtime-probes.ts';
 
 const seeds = listSeeds(10);
 

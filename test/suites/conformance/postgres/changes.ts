@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { deleted, done, failed, inserted, truncated, updated } from '../../../support/answers.js';
-import { historySession, sessionOver, tryInbox } from './history-schema.js';
-import type { ServerOf } from './suite.js';
+import { deleted, done, failed, inserted, truncated, updated } from '../../../support/answers.ts';
+import { historySession, sessionOver, tryInbox } from './history-schema.ts';
+import type { ServerOf } from './suite.ts';
 
 const stock = `
 CREATE TABLE stock(id int PRIMARY KEY, n int);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Session } from '../../../../src/servers/postgres/database.js';
-import { done, failed, inserted } from '../../../support/answers.js';
-import { anySchema, historySession, sessionOver } from './history-schema.js';
-import type { ServerOf } from './suite.js';
+import type { Session } from '../../../../src/servers/postgres/database.ts';
+import { done, failed, inserted } from '../../../support/answers.ts';
+import { anySchema, historySession, sessionOver } from './history-schema.ts';
+import type { ServerOf } from './suite.ts';
 
 const instant = Date.UTC(2027, 0, 31, 23, 59, 59, 250);
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Session } from '../../../../src/servers/postgres/database.js';
-import { itWhere } from '../../../support/where.js';
-import { brief } from './driver-support.js';
-import type { EngineTraits, ServerOf } from './suite.js';
+import type { Session } from '../../../../src/servers/postgres/database.ts';
+import { itWhere } from '../../../support/where.ts';
+import { brief } from './driver-support.ts';
+import type { EngineTraits, ServerOf } from './suite.ts';
 
 const begun = Date.UTC(2027, 0, 31, 23, 59, 58, 750);
 const later = begun + 120_000;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { deleted, failed, updated } from '../../../support/answers.js';
-import { itWhere } from '../../../support/where.js';
-import type { EngineTraits, ServerOf } from './suite.js';
+import { deleted, failed, updated } from '../../../support/answers.ts';
+import { itWhere } from '../../../support/where.ts';
+import type { EngineTraits, ServerOf } from './suite.ts';
 
 /** The aliases and variables of the SQL that the engines run on a user's tables. */
 const names = ['t', 'r', 's', '!', '?', 'old', 'new', 'query', 'before'];

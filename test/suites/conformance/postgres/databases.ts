@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { done, failed, inserted, refusedByName } from '../../../support/answers.js';
-import type { ServerOf } from './suite.js';
+import { done, failed, inserted, refusedByName } from '../../../support/answers.ts';
+import type { ServerOf } from './suite.ts';
 
 const schema = 'CREATE TABLE outbox(event_id text PRIMARY KEY, v int)';
 

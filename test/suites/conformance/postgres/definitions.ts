@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { DefinitionFailed } from '../../../../src/servers/postgres/definition-failed.js';
-import { sessionOver } from './history-schema.js';
-import type { ServerOf } from './suite.js';
+import { DefinitionFailed } from '../../../../src/servers/postgres/definition-failed.ts';
+import { sessionOver } from './history-schema.ts';
+import type { ServerOf } from './suite.ts';
 
 /** The failure of a definition. */
 const large = `

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { brief, expectAnswers, twoDrivers } from './driver-support.js';
-import type { ServerOf } from './suite.js';
+import { brief, expectAnswers, twoDrivers } from './driver-support.ts';
+import type { ServerOf } from './suite.ts';
 
 const startUp = `SET application_name = 'history' => SET
   SET extra_float_digits = 3 => SET

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { Answer, DatabaseServer, DriverSession } from '../../../../src/servers/postgres/database.js';
+import type { Answer, DatabaseServer, DriverSession } from '../../../../src/servers/postgres/database.ts';
 
 const schema = `CREATE TABLE inbox(event_id text PRIMARY KEY, at timestamptz);
   CREATE TABLE effects(id serial PRIMARY KEY, event_id text NOT NULL)`;

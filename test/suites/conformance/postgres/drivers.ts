@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Answer } from '../../../../src/servers/postgres/database.js';
-import { toStatementShape } from '../../../../src/servers/postgres/driver/driver-reply.js';
-import { brief, expectAnswers, twoDrivers } from './driver-support.js';
-import type { ServerOf } from './suite.js';
+import type { Answer } from '../../../../src/servers/postgres/database.ts';
+import { toStatementShape } from '../../../../src/servers/postgres/driver/driver-reply.ts';
+import { brief, expectAnswers, twoDrivers } from './driver-support.ts';
+import type { ServerOf } from './suite.ts';
 
 const shape = ({ answer }: { answer: Answer }) =>
   answer.kind === 'done' ? toStatementShape(answer.result) : brief({ answer });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import type { Answer, Session, SessionResult } from '../../../../src/servers/postgres/database.js';
-import type { ServerOf } from './suite.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import type { Answer, Session, SessionResult } from '../../../../src/servers/postgres/database.ts';
+import type { ServerOf } from './suite.ts';
 
 const schema = `
 CREATE TABLE inbox(event_id text PRIMARY KEY);

@@ -1,4 +1,4 @@
-import type { DatabaseServer, Session } from '../../../../src/servers/postgres/database.js';
+import type { DatabaseServer, Session } from '../../../../src/servers/postgres/database.ts';
 
 /** The tables of the History consumer. */
 export const historySchema = `

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { type Session, UnsupportedError } from '../../../../src/servers/postgres/database.js';
-import { blocked, done, failed, inserted, releasing, resumedWith, updated } from '../../../support/answers.js';
-import type { ServerOf } from './suite.js';
+import { type Session, UnsupportedError } from '../../../../src/servers/postgres/database.ts';
+import { blocked, done, failed, inserted, releasing, resumedWith, updated } from '../../../support/answers.ts';
+import type { ServerOf } from './suite.ts';
 
 const schema = `
 CREATE TABLE t(id int PRIMARY KEY, v int);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import type { ServerOf } from './suite.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import type { ServerOf } from './suite.ts';
 
 const schema = `CREATE TABLE jobs (id int PRIMARY KEY);
   CREATE FUNCTION announce() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM pg_notify('work', NEW.id::text); RETURN NEW; END $$;

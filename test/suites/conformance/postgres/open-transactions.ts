@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Database, Session } from '../../../../src/servers/postgres/database.js';
-import { deleted, done, failed, inserted, updated } from '../../../support/answers.js';
-import { anySchema } from './history-schema.js';
-import type { ServerOf } from './suite.js';
+import type { Database, Session } from '../../../../src/servers/postgres/database.ts';
+import { deleted, done, failed, inserted, updated } from '../../../support/answers.ts';
+import { anySchema } from './history-schema.ts';
+import type { ServerOf } from './suite.ts';
 
 const schema = `
 CREATE TABLE parent(id int PRIMARY KEY, note text);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { done, failed, inserted } from '../../../support/answers.js';
-import type { EngineTraits, ServerOf } from './suite.js';
+import { done, failed, inserted } from '../../../support/answers.ts';
+import type { EngineTraits, ServerOf } from './suite.ts';
 
 const schema = `
 CREATE TABLE t(id int PRIMARY KEY);

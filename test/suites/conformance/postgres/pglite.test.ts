@@ -1,4 +1,4 @@
-import { openServer } from '../../../support/server.js';
-import { describeConformance } from './suite.js';
+import { openServer } from '../../../support/server.ts';
+import { describeConformance } from './suite.ts';
 
 describeConformance('PGlite', { alone: true, saves: true, exactVictims: true }, () => openServer());

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Database, Replica, Session } from '../../../../src/servers/postgres/database.js';
-import { done, failed, inserted } from '../../../support/answers.js';
-import type { ServerOf } from './suite.js';
+import type { Database, Replica, Session } from '../../../../src/servers/postgres/database.ts';
+import { done, failed, inserted } from '../../../support/answers.ts';
+import type { ServerOf } from './suite.ts';
 
 const shop = `
   CREATE TYPE mood AS ENUM ('new', 'paid');

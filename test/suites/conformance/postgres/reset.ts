@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { done, failed, inserted } from '../../../support/answers.js';
-import { anySchema, historySchema, tryInbox } from './history-schema.js';
-import type { ServerOf } from './suite.js';
+import { done, failed, inserted } from '../../../support/answers.ts';
+import { anySchema, historySchema, tryInbox } from './history-schema.ts';
+import type { ServerOf } from './suite.ts';
 
 /** Everything that a session may leave in a server, each with a query that reveals it. */
 const traces: readonly (readonly [

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { runScenario } from '../../../../src/index.js';
-import { startOnThisMachine } from '../../../../src/servers/local-postgres/this-machine.js';
+import { runScenario } from '../../../../src/index.ts';
+import { startOnThisMachine } from '../../../../src/servers/local-postgres/this-machine.ts';
 
 type Observations = Record<string, string[]>;
 

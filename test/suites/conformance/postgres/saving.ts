@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { type TableRows, UnsupportedError } from '../../../../src/servers/postgres/database.js';
-import { done, inserted } from '../../../support/answers.js';
-import { describeWhere, itWhere } from '../../../support/where.js';
-import { anySchema } from './history-schema.js';
-import type { EngineTraits, ServerOf } from './suite.js';
+import { type TableRows, UnsupportedError } from '../../../../src/servers/postgres/database.ts';
+import { done, inserted } from '../../../support/answers.ts';
+import { describeWhere, itWhere } from '../../../support/where.ts';
+import { anySchema } from './history-schema.ts';
+import type { EngineTraits, ServerOf } from './suite.ts';
 
 const schema = `
 CREATE TABLE parent(id text PRIMARY KEY, note text);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { type Session, UnsupportedError } from '../../../../src/servers/postgres/database.js';
-import type { EngineTraits, ServerOf } from './suite.js';
+import { type Session, UnsupportedError } from '../../../../src/servers/postgres/database.ts';
+import type { EngineTraits, ServerOf } from './suite.ts';
 
 /** The rows as text, or the error. */
 async function ask(session: Session, sql: string): Promise<string> {

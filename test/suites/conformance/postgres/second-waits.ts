@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Database, Session } from '../../../../src/servers/postgres/database.js';
-import { blocked } from '../../../support/answers.js';
-import type { ServerOf } from './suite.js';
+import type { Database, Session } from '../../../../src/servers/postgres/database.ts';
+import { blocked } from '../../../support/answers.ts';
+import type { ServerOf } from './suite.ts';
 
 const schema = 'CREATE TABLE t(id serial, k int PRIMARY KEY, v text); INSERT INTO t(k, v) VALUES (0, 0)';
 

@@ -1,9 +1,9 @@
-import { nodeHost } from '../../../../src/common/platform/node/host.js';
-import { openPostgres } from '../../../../src/servers/postgres/server/open-postgres.js';
-import { openSharedServer, sharedServer } from '../../../support/embedded-server.js';
-import { describeSchemas } from './schemas.js';
-import { describeConformance } from './suite.js';
-import { describeTransactions } from './transactions.js';
+import { nodeHost } from '../../../../src/common/platform/node/host.ts';
+import { openPostgres } from '../../../../src/servers/postgres/server/open-postgres.ts';
+import { openSharedServer, sharedServer } from '../../../support/embedded-server.ts';
+import { describeSchemas } from './schemas.ts';
+import { describeConformance } from './suite.ts';
+import { describeTransactions } from './transactions.ts';
 
 describeConformance('a server', { alone: false, saves: false, exactVictims: true }, openSharedServer, {
   quick: [describeTransactions],

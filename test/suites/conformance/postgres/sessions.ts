@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type Session, UnsupportedError } from '../../../../src/servers/postgres/database.js';
-import { done, failed, inserted, refusedByName } from '../../../support/answers.js';
-import { historySchema, tryInbox } from './history-schema.js';
-import type { ServerOf } from './suite.js';
+import { type Session, UnsupportedError } from '../../../../src/servers/postgres/database.ts';
+import { done, failed, inserted, refusedByName } from '../../../support/answers.ts';
+import { historySchema, tryInbox } from './history-schema.ts';
+import type { ServerOf } from './suite.ts';
 
 export function describeSessions(server: ServerOf): void {
   async function sessions(...names: string[]): Promise<Session[]> {

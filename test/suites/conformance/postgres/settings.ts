@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Session } from '../../../../src/servers/postgres/database.js';
-import type { ServerOf } from './suite.js';
+import type { Session } from '../../../../src/servers/postgres/database.ts';
+import type { ServerOf } from './suite.ts';
 
 const schema = `CREATE FUNCTION log_in(tenant text) RETURNS text
   LANGUAGE sql AS $$ SELECT set_config('app.login', lower(tenant), false) $$`;

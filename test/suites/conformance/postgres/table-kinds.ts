@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { deleted, done, failed, inserted, truncated, updated } from '../../../support/answers.js';
-import { sessionOver } from './history-schema.js';
-import type { EngineTraits, ServerOf } from './suite.js';
+import { deleted, done, failed, inserted, truncated, updated } from '../../../support/answers.ts';
+import { sessionOver } from './history-schema.ts';
+import type { EngineTraits, ServerOf } from './suite.ts';
 
 const partitioned = `
 CREATE TABLE e(at int, id int, v text, PRIMARY KEY (id, at)) PARTITION BY RANGE (at);

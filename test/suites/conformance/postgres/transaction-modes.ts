@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Session } from '../../../../src/servers/postgres/database.js';
-import type { ServerOf } from './suite.js';
+import type { Session } from '../../../../src/servers/postgres/database.ts';
+import type { ServerOf } from './suite.ts';
 
 /** The first row, or else the command tag or the SQLSTATE. */
 async function answerTo(session: Session, text: string): Promise<string> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { done, failed, inserted } from '../../../support/answers.js';
-import { event900, historySession, saveHistory, sessionOver, tryInbox } from './history-schema.js';
-import type { ServerOf } from './suite.js';
+import { done, failed, inserted } from '../../../support/answers.ts';
+import { event900, historySession, saveHistory, sessionOver, tryInbox } from './history-schema.ts';
+import type { ServerOf } from './suite.ts';
 
 export function describeTransactions(server: ServerOf): void {
   describe('a transaction', () => {

@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { nodeHost } from '../../../../src/common/platform/node/host.js';
-import { openPostgres } from '../../../../src/servers/postgres/server/open-postgres.js';
-import type { PostgresServer } from '../../../../src/servers/postgres/server/postgres-server.js';
-import { blocked, done, failed, inserted, resumedWith } from '../../../support/answers.js';
-import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.js';
-import { describeChanges } from './changes.js';
-import { describeReplicas } from './replicas.js';
-import { describeConformance } from './suite.js';
-import { describeWaitOrder } from './wait-order.js';
+import { nodeHost } from '../../../../src/common/platform/node/host.ts';
+import { openPostgres } from '../../../../src/servers/postgres/server/open-postgres.ts';
+import type { PostgresServer } from '../../../../src/servers/postgres/server/postgres-server.ts';
+import { blocked, done, failed, inserted, resumedWith } from '../../../support/answers.ts';
+import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.ts';
+import { describeChanges } from './changes.ts';
+import { describeReplicas } from './replicas.ts';
+import { describeConformance } from './suite.ts';
+import { describeWaitOrder } from './wait-order.ts';
 
 let embedded: EmbeddedServer;
 beforeAll(async () => {

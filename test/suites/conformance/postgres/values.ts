@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { deleted, done, inserted, updated } from '../../../support/answers.js';
-import type { ServerOf } from './suite.js';
+import { deleted, done, inserted, updated } from '../../../support/answers.ts';
+import type { ServerOf } from './suite.ts';
 
 const awkward: readonly (string | null)[] = [
   null,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Bug } from '../../../../src/common/base/assert.js';
-import type { Database, Session } from '../../../../src/servers/postgres/database.js';
-import { blocked, done, failed, inserted, releasing, resumedWith, updated } from '../../../support/answers.js';
-import { itWhere } from '../../../support/where.js';
-import type { EngineTraits, ServerOf } from './suite.js';
+import { Bug } from '../../../../src/common/base/assert.ts';
+import type { Database, Session } from '../../../../src/servers/postgres/database.ts';
+import { blocked, done, failed, inserted, releasing, resumedWith, updated } from '../../../support/answers.ts';
+import { itWhere } from '../../../support/where.ts';
+import type { EngineTraits, ServerOf } from './suite.ts';
 
 const schema = `
 CREATE TABLE t(id int PRIMARY KEY, v int);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Session, SessionResult } from '../../../../src/servers/postgres/database.js';
-import { blocked, deleted, done, failed, inserted, releasing, resumedWith, updated } from '../../../support/answers.js';
-import { tryInbox } from './history-schema.js';
-import type { ServerOf } from './suite.js';
+import type { Session, SessionResult } from '../../../../src/servers/postgres/database.ts';
+import { blocked, deleted, done, failed, inserted, releasing, resumedWith, updated } from '../../../support/answers.ts';
+import { tryInbox } from './history-schema.ts';
+import type { ServerOf } from './suite.ts';
 
 const schema = `
 CREATE TABLE inbox(event_id text PRIMARY KEY);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { blocked } from '../../../support/answers.js';
-import type { ServerOf } from './suite.js';
+import { blocked } from '../../../support/answers.ts';
+import type { ServerOf } from './suite.ts';
 
 const schema = 'CREATE TABLE t(id int PRIMARY KEY, v int); INSERT INTO t VALUES (1, 0)';
 const update = 'UPDATE t SET v = v + 1 WHERE id = 1';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
-import { withBlockingLocks } from '../../../../src/servers/postgres/sql/nonblocking-locks.js';
-import { explored } from '../../../support/explore.js';
-import { type Handler, handlers, logRunSql, stateSql } from '../../../support/racing-handlers.js';
-import { openServer } from '../../../support/server.js';
+import { withBlockingLocks } from '../../../../src/servers/postgres/sql/nonblocking-locks.ts';
+import { explored } from '../../../support/explore.ts';
+import { type Handler, handlers, logRunSql, stateSql } from '../../../support/racing-handlers.ts';
+import { openServer } from '../../../support/server.ts';
 
 /** For each handler, how many rounds ended in each state on a real server. `npm run generate:races` writes it. */
 const recorded: Record<string, Record<string, number>> = JSON.parse(

@@ -1,7 +1,7 @@
-import { formatOutcome, formatRows, type Outcome, type RowCounts, sumRows } from './outcome.js';
-import type { ProductRun, Target } from './product.js';
-import type { ReferenceOutcome, ReferenceRun } from './reference.js';
-import { type SqlCase, schemaLabel, type Workload } from './workload.js';
+import { formatOutcome, formatRows, type Outcome, type RowCounts, sumRows } from './outcome.ts';
+import type { ProductRun, Target } from './product.ts';
+import type { ReferenceOutcome, ReferenceRun } from './reference.ts';
+import { type SqlCase, schemaLabel, type Workload } from './workload.ts';
 
 export const verdicts = ['same', 'fallback', 'loud', 'silent'] as const;
 

@@ -1,4 +1,4 @@
-import { type Finding, verdicts } from './classify.js';
+import { type Finding, verdicts } from './classify.ts';
 
 export const describeSetup = ({ target, workload }: Finding): string =>
   `${target.name}, ${workload.databases.length === 1 ? 'one database' : 'two databases'}`;

@@ -1,7 +1,7 @@
-import { runScenario, ScenarioError, type ScenarioResult, type StepDocument } from '../../../../src/index.js';
-import { countRows, type Outcome, type RowCounts, sumRows } from './outcome.js';
-import { type Scenario, writeScenario } from './scenario.js';
-import type { DatabaseDefinition, SqlCase } from './workload.js';
+import { runScenario, ScenarioError, type ScenarioResult, type StepDocument } from '../../../../src/index.ts';
+import { countRows, type Outcome, type RowCounts, sumRows } from './outcome.ts';
+import { type Scenario, writeScenario } from './scenario.ts';
+import type { DatabaseDefinition, SqlCase } from './workload.ts';
 
 export interface Target {
   readonly name: 'embedded' | 'local' | 'url';

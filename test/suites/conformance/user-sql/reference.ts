@@ -1,7 +1,7 @@
 import pg from 'pg';
-import type { EmbeddedServer } from '../../../support/embedded-server.js';
-import { countRows, type Outcome, type Reply, type RowCounts, sumRows } from './outcome.js';
-import { type DatabaseDefinition, ownerName, type SqlCase, schemaSql, type Workload } from './workload.js';
+import type { EmbeddedServer } from '../../../support/embedded-server.ts';
+import { countRows, type Outcome, type Reply, type RowCounts, sumRows } from './outcome.ts';
+import { type DatabaseDefinition, ownerName, type SqlCase, schemaSql, type Workload } from './workload.ts';
 
 export interface ReferenceOutcome extends Outcome {
   /** If PostgreSQL found no table, the one that a documented fallback of inbox-sim may use. */

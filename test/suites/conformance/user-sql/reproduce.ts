@@ -1,9 +1,9 @@
-import type { EmbeddedServer } from '../../../support/embedded-server.js';
-import { classify, type Finding } from './classify.js';
-import { runProduct } from './product.js';
-import { runReference } from './reference.js';
-import { writeScenario } from './scenario.js';
-import type { DatabaseDefinition, Workload } from './workload.js';
+import type { EmbeddedServer } from '../../../support/embedded-server.ts';
+import { classify, type Finding } from './classify.ts';
+import { runProduct } from './product.ts';
+import { runReference } from './reference.ts';
+import { writeScenario } from './scenario.ts';
+import type { DatabaseDefinition, Workload } from './workload.ts';
 
 /** Returns a small scenario that gives the same verdict, with the difference in a comment. */
 export async function reproduce(server: EmbeddedServer, finding: Finding): Promise<string> {

@@ -1,5 +1,5 @@
-import type { Reply } from './outcome.js';
-import { type DatabaseDefinition, type SqlCase, schemaSql } from './workload.js';
+import type { Reply } from './outcome.ts';
+import { type DatabaseDefinition, type SqlCase, schemaSql } from './workload.ts';
 
 export interface Scenario {
   readonly yaml: string;

@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { type EmbeddedServer, startServer } from '../../../support/embedded-server.js';
-import { classify, type Finding, isNeedlesslyLoud } from './classify.js';
-import { describeKind, describeSetup, formatCounts, groupFindings } from './counts.js';
-import { generateWorkload } from './generator/workloads.js';
-import { runProduct, type Target } from './product.js';
-import { createDatabase, runReference } from './reference.js';
-import { reproduce } from './reproduce.js';
-import { casesPerWorkload } from './workload.js';
+import { type EmbeddedServer, startServer } from '../../../support/embedded-server.ts';
+import { classify, type Finding, isNeedlesslyLoud } from './classify.ts';
+import { describeKind, describeSetup, formatCounts, groupFindings } from './counts.ts';
+import { generateWorkload } from './generator/workloads.ts';
+import { runProduct, type Target } from './product.ts';
+import { createDatabase, runReference } from './reference.ts';
+import { reproduce } from './reproduce.ts';
+import { casesPerWorkload } from './workload.ts';
 
 /** The number of cases and the first seed. docs/development/testing.md shows how to run more. */
 const count = Number(process.env.INBOX_SIM_CASES ?? 150);

@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { overallVerdict } from '../../../../src/simulator/engine/run.js';
-import { traceDocument } from '../../../../src/simulator/report/json-trace.js';
-import { renderSnapshot } from '../../../../src/simulator/stored/snapshot/snapshot.js';
-import { runCached } from '../../../support/cached-run.js';
-import { expectPicturesToFit } from '../../../support/picture.js';
-import { openServer } from '../../../support/server.js';
-import { realFailures } from '../../../support/suite.js';
+import { overallVerdict } from '../../../../src/simulator/engine/run.ts';
+import { traceDocument } from '../../../../src/simulator/report/json-trace.ts';
+import { renderSnapshot } from '../../../../src/simulator/stored/snapshot/snapshot.ts';
+import { runCached } from '../../../support/cached-run.ts';
+import { expectPicturesToFit } from '../../../support/picture.ts';
+import { openServer } from '../../../support/server.ts';
+import { realFailures } from '../../../support/suite.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { limits } from '../../../../src/common/base/limits.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { overallVerdict } from '../../../../src/simulator/engine/run.js';
-import { wordings } from '../../../../src/simulator/messages/wordings.js';
-import { runFindings } from '../../../../src/simulator/stored/problems/run-findings.js';
-import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
-import { openSharedServer } from '../../../support/embedded-server.js';
-import { casesIn } from '../../../support/suite.js';
+import { limits } from '../../../../src/common/base/limits.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import { overallVerdict } from '../../../../src/simulator/engine/run.ts';
+import { wordings } from '../../../../src/simulator/messages/wordings.ts';
+import { runFindings } from '../../../../src/simulator/stored/problems/run-findings.ts';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.ts';
+import { openSharedServer } from '../../../support/embedded-server.ts';
+import { casesIn } from '../../../support/suite.ts';
 
 let server: DatabaseServer;
 beforeAll(async () => {

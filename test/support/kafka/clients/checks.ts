@@ -1,10 +1,10 @@
 // Checks that every client library must pass. Each function is one test.
 import { createHash } from 'node:crypto';
 import { expect } from 'vitest';
-import { byPartition, type Client, commit, type Delivery, partitionOf, type Refused, record } from './client.js';
-import type { Library } from './libraries.js';
-import { pollOptions } from './running.js';
-import { partitions, type Stage } from './stage.js';
+import { byPartition, type Client, commit, type Delivery, partitionOf, type Refused, record } from './client.ts';
+import type { Library } from './libraries.ts';
+import { pollOptions } from './running.ts';
+import { partitions, type Stage } from './stage.ts';
 
 export interface Subject extends Library {
   readonly command: readonly string[];

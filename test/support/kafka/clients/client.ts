@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
-import { Running } from './running.js';
+import { Running } from './running.ts';
 
 export type Refused = 'tls' | 'consumer-protocol';
 export type Feature = Refused | 'sasl' | 'scram' | 'transactions' | 'read-committed' | 'cooperative';

@@ -1,4 +1,4 @@
-import type { Refused } from './client.js';
+import type { Refused } from './client.ts';
 
 export interface Library {
   readonly compressions: readonly string[];

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import kafkajs, { type Admin } from 'kafkajs';
 import { expect, onTestFinished } from 'vitest';
-import { decodeBatches } from '../../../../src/servers/wire/kafka/codec/batches.js';
-import { bin } from '../../../support/cli.js';
-import { KafkaUser } from '../kafka-user.js';
-import { Client, type Delivery, type Feature, partitionOf } from './client.js';
-import { pollOptions, Running } from './running.js';
+import { decodeBatches } from '../../../../src/servers/wire/kafka/codec/batches.ts';
+import { bin } from '../../../support/cli.ts';
+import { KafkaUser } from '../kafka-user.ts';
+import { Client, type Delivery, type Feature, partitionOf } from './client.ts';
+import { pollOptions, Running } from './running.ts';
 
 /** What the clients talk to: `serve`, a real Kafka, or a real Kafka through `serve --kafka`. */
 export type Broker =

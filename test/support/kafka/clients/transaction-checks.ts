@@ -1,9 +1,9 @@
 // Transactions, cooperative groups, compaction and replicas. Each function is one test.
 import { expect } from 'vitest';
-import type { Subject } from './checks.js';
-import { byPartition, type Client, commit, type Delivery, record } from './client.js';
-import { pollOptions } from './running.js';
-import { partitions, type Stage } from './stage.js';
+import type { Subject } from './checks.ts';
+import { byPartition, type Client, commit, type Delivery, record } from './client.ts';
+import { pollOptions } from './running.ts';
+import { partitions, type Stage } from './stage.ts';
 
 const at = (offset: number, text: string): Delivery => ({ offset, record: text });
 

@@ -1,8 +1,8 @@
-import { parseIsoDuration } from '../../../../src/common/base/time.js';
-import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.js';
-import { parseOffsetReset } from '../../../../src/servers/kafka/consumer/offset-reset.js';
-import { eventsOf, groupLab, groupSummary, member, pair, rejoin } from './group-lab.js';
-import { answer, append, Lab, labWith, newRecord, type Rule, reader, readMany, topic, write } from './lab.js';
+import { parseIsoDuration } from '../../../../src/common/base/time.ts';
+import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.ts';
+import { parseOffsetReset } from '../../../../src/servers/kafka/consumer/offset-reset.ts';
+import { eventsOf, groupLab, groupSummary, member, pair, rejoin } from './group-lab.ts';
+import { answer, append, Lab, labWith, newRecord, type Rule, reader, readMany, topic, write } from './lab.ts';
 
 const second = 1000;
 const minute = 60 * second;

@@ -1,7 +1,7 @@
-import { commitException } from '../../../../src/servers/kafka/client/exceptions.js';
-import { injectableErrors, KafkaRejection } from '../../../../src/servers/kafka/errors.js';
-import { eventsOf, groupLab, groupSummary, member, pair, rejoin } from './group-lab.js';
-import { answer, type Lab, labWith, type Rule, reader, rejection, topic } from './lab.js';
+import { commitException } from '../../../../src/servers/kafka/client/exceptions.ts';
+import { injectableErrors, KafkaRejection } from '../../../../src/servers/kafka/errors.ts';
+import { eventsOf, groupLab, groupSummary, member, pair, rejoin } from './group-lab.ts';
+import { answer, type Lab, labWith, type Rule, reader, rejection, topic } from './lab.ts';
 
 const committed = (lab: Lab) => lab.committed('history', topic, 0);
 

@@ -1,6 +1,6 @@
-import { limits } from '../../../../src/common/base/limits.js';
-import type { Consumer } from '../../../../src/servers/kafka/consumer/consumer.js';
-import { answer, bounds, labAt, labWith, moves, offsets, type Rule, readAll, reader, recordsOf, topic } from './lab.js';
+import { limits } from '../../../../src/common/base/limits.ts';
+import type { Consumer } from '../../../../src/servers/kafka/consumer/consumer.ts';
+import { answer, bounds, labAt, labWith, moves, offsets, type Rule, readAll, reader, recordsOf, topic } from './lab.ts';
 
 /** Seeks in partition 0, and returns what the consumer reports. */
 function sought(consumer: Consumer, offset: number): unknown {

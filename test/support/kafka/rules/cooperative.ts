@@ -1,7 +1,7 @@
-import { partitionName } from '../../../../src/servers/kafka/client/topic-partition.js';
-import type { Consumer } from '../../../../src/servers/kafka/consumer/consumer.js';
-import { eventsOf, groupLab, groupSummary, history, member, pair, rejoin } from './group-lab.js';
-import { answer, type Lab, labWith, type Rule, reader, topic } from './lab.js';
+import { partitionName } from '../../../../src/servers/kafka/client/topic-partition.ts';
+import type { Consumer } from '../../../../src/servers/kafka/consumer/consumer.ts';
+import { eventsOf, groupLab, groupSummary, history, member, pair, rejoin } from './group-lab.ts';
+import { answer, type Lab, labWith, type Rule, reader, topic } from './lab.ts';
 
 const cooperative = { 'partition.assignment.strategy': 'cooperative-sticky' };
 

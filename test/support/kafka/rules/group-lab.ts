@@ -1,9 +1,9 @@
-import type { ResetPolicy } from '../../../../src/common/model/names.js';
-import type { BrokerOverrides } from '../../../../src/servers/kafka/config/broker-config.js';
-import type { ConsumerOverrides } from '../../../../src/servers/kafka/config/client-config.js';
-import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.js';
-import { decodeAssignment } from '../../../../src/servers/kafka/protocol/consumer-protocol.js';
-import { append, Lab, topic } from './lab.js';
+import type { ResetPolicy } from '../../../../src/common/model/names.ts';
+import type { BrokerOverrides } from '../../../../src/servers/kafka/config/broker-config.ts';
+import type { ConsumerOverrides } from '../../../../src/servers/kafka/config/client-config.ts';
+import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.ts';
+import { decodeAssignment } from '../../../../src/servers/kafka/protocol/consumer-protocol.ts';
+import { append, Lab, topic } from './lab.ts';
 
 /** One topic with `records` in each partition. Groups start without the initial delay. */
 export function groupLab(partitions: number, records = 0, config: BrokerOverrides = {}): Lab {

@@ -1,7 +1,7 @@
-import { assignRanges } from '../../../../src/servers/kafka/consumer/assignors/range.js';
-import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.js';
-import { eventsOf, groupLab, groupSummary, history, member, pair, rejoin } from './group-lab.js';
-import { answer, type Rule, readMany, rejection, topic } from './lab.js';
+import { assignRanges } from '../../../../src/servers/kafka/consumer/assignors/range.ts';
+import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.ts';
+import { eventsOf, groupLab, groupSummary, history, member, pair, rejoin } from './group-lab.ts';
+import { answer, type Rule, readMany, rejection, topic } from './lab.ts';
 
 const second = 1000;
 

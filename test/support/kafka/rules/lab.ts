@@ -1,18 +1,18 @@
-import { type LogRecord, type NewRecord, recordName } from '../../../../src/common/model/record.js';
-import { Broker } from '../../../../src/servers/kafka/broker/broker.js';
-import type { BrokerEvent } from '../../../../src/servers/kafka/broker/broker-event.js';
-import type { PartitionLog } from '../../../../src/servers/kafka/broker/partition-log.js';
-import { Admin } from '../../../../src/servers/kafka/client/admin.js';
-import { BrokerLink } from '../../../../src/servers/kafka/client/broker-link.js';
-import { sendOffsetCommit } from '../../../../src/servers/kafka/client/offset-commit.js';
-import type { BrokerOverrides, TopicOverrides } from '../../../../src/servers/kafka/config/broker-config.js';
-import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.js';
-import type { ConsumerOptions } from '../../../../src/servers/kafka/consumer/consumer-options.js';
-import { Fetcher } from '../../../../src/servers/kafka/consumer/fetcher.js';
-import { KafkaRejection } from '../../../../src/servers/kafka/errors.js';
-import { Network } from '../../../../src/servers/kafka/network.js';
-import { noMember } from '../../../../src/servers/kafka/protocol/heartbeat.js';
-import { createBatch, toLogRecord } from '../../../../src/servers/kafka/protocol/record-text.js';
+import { type LogRecord, type NewRecord, recordName } from '../../../../src/common/model/record.ts';
+import { Broker } from '../../../../src/servers/kafka/broker/broker.ts';
+import type { BrokerEvent } from '../../../../src/servers/kafka/broker/broker-event.ts';
+import type { PartitionLog } from '../../../../src/servers/kafka/broker/partition-log.ts';
+import { Admin } from '../../../../src/servers/kafka/client/admin.ts';
+import { BrokerLink } from '../../../../src/servers/kafka/client/broker-link.ts';
+import { sendOffsetCommit } from '../../../../src/servers/kafka/client/offset-commit.ts';
+import type { BrokerOverrides, TopicOverrides } from '../../../../src/servers/kafka/config/broker-config.ts';
+import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.ts';
+import type { ConsumerOptions } from '../../../../src/servers/kafka/consumer/consumer-options.ts';
+import { Fetcher } from '../../../../src/servers/kafka/consumer/fetcher.ts';
+import { KafkaRejection } from '../../../../src/servers/kafka/errors.ts';
+import { Network } from '../../../../src/servers/kafka/network.ts';
+import { noMember } from '../../../../src/servers/kafka/protocol/heartbeat.ts';
+import { createBatch, toLogRecord } from '../../../../src/servers/kafka/protocol/record-text.ts';
 
 /** One test case of a rule in docs/development/kafka-rules. */
 export interface Rule {

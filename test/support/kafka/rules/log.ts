@@ -1,5 +1,5 @@
-import type { Headers } from '../../../../src/common/model/record.js';
-import { lastHeader } from '../../../../src/servers/kafka/headers.js';
+import type { Headers } from '../../../../src/common/model/record.ts';
+import { lastHeader } from '../../../../src/servers/kafka/headers.ts';
 import {
   answer,
   append,
@@ -14,7 +14,7 @@ import {
   recordsOf,
   topic,
   write,
-} from './lab.js';
+} from './lab.ts';
 
 /** A partition that had five records, of which the first two are deleted. */
 function shortened(): Lab {

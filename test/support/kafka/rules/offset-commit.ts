@@ -1,10 +1,10 @@
-import { Group } from '../../../../src/servers/kafka/broker/group.js';
-import { findCommitError } from '../../../../src/servers/kafka/broker/requests/offset-commit.js';
-import { commitException } from '../../../../src/servers/kafka/client/exceptions.js';
-import { decodeAssignment, encodeAssignment } from '../../../../src/servers/kafka/protocol/consumer-protocol.js';
-import { noMember } from '../../../../src/servers/kafka/protocol/heartbeat.js';
-import { groupLab, groupSummary, history, pair } from './group-lab.js';
-import { answer, Lab, type Rule, topic } from './lab.js';
+import { Group } from '../../../../src/servers/kafka/broker/group.ts';
+import { findCommitError } from '../../../../src/servers/kafka/broker/requests/offset-commit.ts';
+import { commitException } from '../../../../src/servers/kafka/client/exceptions.ts';
+import { decodeAssignment, encodeAssignment } from '../../../../src/servers/kafka/protocol/consumer-protocol.ts';
+import { noMember } from '../../../../src/servers/kafka/protocol/heartbeat.ts';
+import { groupLab, groupSummary, history, pair } from './group-lab.ts';
+import { answer, Lab, type Rule, topic } from './lab.ts';
 
 /** A group without simulated clients: the test sends each request itself. */
 class Wire {

@@ -1,5 +1,5 @@
-import type { ResetPolicy } from '../../../../src/common/model/names.js';
-import type { Consumer } from '../../../../src/servers/kafka/consumer/consumer.js';
+import type { ResetPolicy } from '../../../../src/common/model/names.ts';
+import type { Consumer } from '../../../../src/servers/kafka/consumer/consumer.ts';
 import {
   answer,
   append,
@@ -13,7 +13,7 @@ import {
   readAll,
   reader,
   topic,
-} from './lab.js';
+} from './lab.ts';
 
 /** Where a consumer starts to read and why, and where its first fetch leaves it. */
 function starting(lab: Lab, reset: ResetPolicy): unknown {

@@ -1,8 +1,8 @@
-import { limits } from '../../../../src/common/base/limits.js';
-import { extractEventId } from '../../../../src/common/model/event-id.js';
-import type { NewRecord } from '../../../../src/common/model/record.js';
-import { Producer } from '../../../../src/servers/kafka/producer/producer.js';
-import { bounds, type Lab, labWith, newRecord, type Rule, recordsOf, rejection, topic } from './lab.js';
+import { limits } from '../../../../src/common/base/limits.ts';
+import { extractEventId } from '../../../../src/common/model/event-id.ts';
+import type { NewRecord } from '../../../../src/common/model/record.ts';
+import { Producer } from '../../../../src/servers/kafka/producer/producer.ts';
+import { bounds, type Lab, labWith, newRecord, type Rule, recordsOf, rejection, topic } from './lab.ts';
 
 /** Where each of `records` is placed, in one producer session over three partitions. */
 function placed(records: readonly Partial<NewRecord>[], partitions = 3): number[] {

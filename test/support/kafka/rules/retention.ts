@@ -1,8 +1,8 @@
-import type { TopicOverrides } from '../../../../src/servers/kafka/config/broker-config.js';
-import { batchBytes } from '../../../../src/servers/kafka/protocol/batch-size.js';
-import { specialTimestamps } from '../../../../src/servers/kafka/protocol/list-offsets.js';
-import { createBatch } from '../../../../src/servers/kafka/protocol/record-text.js';
-import { answer, append, bounds, Lab, labWith, newRecord, type Rule, reader, ready, topic, write } from './lab.js';
+import type { TopicOverrides } from '../../../../src/servers/kafka/config/broker-config.ts';
+import { batchBytes } from '../../../../src/servers/kafka/protocol/batch-size.ts';
+import { specialTimestamps } from '../../../../src/servers/kafka/protocol/list-offsets.ts';
+import { createBatch } from '../../../../src/servers/kafka/protocol/record-text.ts';
+import { answer, append, bounds, Lab, labWith, newRecord, type Rule, reader, ready, topic, write } from './lab.ts';
 
 const minute = 60_000;
 const day = 1440 * minute;

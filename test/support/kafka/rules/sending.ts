@@ -1,7 +1,7 @@
-import type { ProducerOverrides } from '../../../../src/servers/kafka/config/client-config.js';
-import { PARTITIONERS } from '../../../../src/servers/kafka/producer/partitioner.js';
-import { type EnqueuedRecord, Producer } from '../../../../src/servers/kafka/producer/producer.js';
-import { answer, bounds, Lab, labWith, newRecord, type Rule, readAll, reader, recordsOf, topic, write } from './lab.js';
+import type { ProducerOverrides } from '../../../../src/servers/kafka/config/client-config.ts';
+import { PARTITIONERS } from '../../../../src/servers/kafka/producer/partitioner.ts';
+import { type EnqueuedRecord, Producer } from '../../../../src/servers/kafka/producer/producer.ts';
+import { answer, bounds, Lab, labWith, newRecord, type Rule, readAll, reader, recordsOf, topic, write } from './lab.ts';
 
 /** A producer over one empty partition, and what its log holds. */
 function session(config: ProducerOverrides = {}) {

@@ -1,6 +1,6 @@
-import type { ConsumerOverrides } from '../../../../src/servers/kafka/config/client-config.js';
-import { eventsOf, groupLab, groupSummary, history, member, pair, rejoin } from './group-lab.js';
-import { type Rule, rejection } from './lab.js';
+import type { ConsumerOverrides } from '../../../../src/servers/kafka/config/client-config.ts';
+import { eventsOf, groupLab, groupSummary, history, member, pair, rejoin } from './group-lab.ts';
+import { type Rule, rejection } from './lab.ts';
 
 const second = 1000;
 

@@ -1,7 +1,7 @@
-import type { Consumer } from '../../../../src/servers/kafka/consumer/consumer.js';
-import { type EnqueuedRecord, Producer } from '../../../../src/servers/kafka/producer/producer.js';
-import type { TransactionCall } from '../../../../src/servers/kafka/producer/transactions.js';
-import { type Lab, labWith, moves, newRecord, type Rule, readAll, reader, rejection, topic } from './lab.js';
+import type { Consumer } from '../../../../src/servers/kafka/consumer/consumer.ts';
+import { type EnqueuedRecord, Producer } from '../../../../src/servers/kafka/producer/producer.ts';
+import type { TransactionCall } from '../../../../src/servers/kafka/producer/transactions.ts';
+import { type Lab, labWith, moves, newRecord, type Rule, readAll, reader, rejection, topic } from './lab.ts';
 
 const init = { name: 'init-transactions' } as const;
 const commit = { name: 'commit-transaction' } as const;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { align, commonAffixLengths } from '../../../../src/common/base/align.js';
+import { align, commonAffixLengths } from '../../../../src/common/base/align.ts';
 
 /** Two strings match if they have the same first letter. */
 function score(one: string, other: string): number {

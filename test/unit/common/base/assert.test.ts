@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { assert, assertDefined, Bug, unreachable } from '../../../../src/common/base/assert.js';
+import { assert, assertDefined, Bug, unreachable } from '../../../../src/common/base/assert.ts';
 
 /** Describes the error that `act` throws, so that one assertion compares its class, name and message. */
 function thrown(act: () => unknown): unknown {

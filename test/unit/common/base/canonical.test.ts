@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { canonicalJson } from '../../../../src/common/base/canonical.js';
+import { canonicalJson } from '../../../../src/common/base/canonical.ts';
 
 describe('canonical text', () => {
   it('does not depend on the order of keys', () => {

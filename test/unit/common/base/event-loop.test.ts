@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
-import { enableYielding, yieldIfDue } from '../../../../src/common/base/event-loop.js';
-import { play, smallWorld } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { enableYielding, yieldIfDue } from '../../../../src/common/base/event-loop.ts';
+import { play, smallWorld } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 afterEach(() => enableYielding(null));
 

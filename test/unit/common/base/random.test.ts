@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { seededRandom } from '../../../../src/common/base/random.js';
+import { seededRandom } from '../../../../src/common/base/random.ts';
 
 const drawn = (seed: number, count: number) => {
   const next = seededRandom(seed);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isoInstant, parseDuration, scenarioStart } from '../../../../src/common/base/time.js';
+import { isoInstant, parseDuration, scenarioStart } from '../../../../src/common/base/time.ts';
 
 describe('parseDuration', () => {
   test.each([

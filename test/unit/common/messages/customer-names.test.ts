@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { challengeFeedback } from '../../../../src/explore/messages/cause.ru.js';
-import { bundledChallengeIds, bundledText } from '../../../support/bundled.js';
+import { challengeFeedback } from '../../../../src/explore/messages/cause.ru.ts';
+import { bundledChallengeIds, bundledText } from '../../../support/bundled.ts';
 
 test('Russian feedback spells the name of every customer of the bundled challenges in Cyrillic', () => {
   const texts = bundledChallengeIds().map((id) => bundledText(`challenges/${id}`));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { LANGUAGES, type Language } from '../../../../src/common/model/text.js';
-import { findTerms } from '../../../../src/explain/terms.js';
-import { GLOSSARY_TERMS, glossaries, termsInSentence } from '../../../../src/simulator/messages/glossary.js';
+import { LANGUAGES, type Language } from '../../../../src/common/model/text.ts';
+import { findTerms } from '../../../../src/explain/terms.ts';
+import { GLOSSARY_TERMS, glossaries, termsInSentence } from '../../../../src/simulator/messages/glossary.ts';
 
 function found(sentence: string, language: Language): string[] {
   return termsInSentence(sentence, language).map(({ term, start, end }) => `${sentence.slice(start, end)}: ${term}`);

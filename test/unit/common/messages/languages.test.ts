@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Language } from '../../../../src/common/model/text.js';
+import type { Language } from '../../../../src/common/model/text.ts';
 import {
   findCatalogLanguage,
   listValueTexts,
@@ -7,7 +7,7 @@ import {
   readExportedTexts,
   readSourceTexts,
   sourceFiles,
-} from './message-texts.js';
+} from './message-texts.ts';
 
 const cyrillic = /\p{Script=Cyrillic}/u;
 const twoWords = /[a-z]{3} [a-z]{2}/i;

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { type AnyNode, parse } from 'acorn';
 import { transform } from 'esbuild';
 import { globSync } from 'tinyglobby';
-import type { Language } from '../../../../src/common/model/text.js';
+import type { Language } from '../../../../src/common/model/text.ts';
 
 /** A message, or one literal of a message function. `{}` replaces each variable. */
 export interface MessageText {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { extractEventId, withEventId } from '../../../../src/common/model/event-id.js';
-import { isJsonObject, JsonNumber, parseJson, stringifyJson } from '../../../../src/common/model/json.js';
-import { toRecords } from '../../../../src/common/model/outbox-records.js';
-import { copyInput } from '../../../../src/explore/conditions/runs/copy-input.js';
-import { parseFields } from '../../../../src/simulator/invariants/data/fields.js';
+import { extractEventId, withEventId } from '../../../../src/common/model/event-id.ts';
+import { isJsonObject, JsonNumber, parseJson, stringifyJson } from '../../../../src/common/model/json.ts';
+import { toRecords } from '../../../../src/common/model/outbox-records.ts';
+import { copyInput } from '../../../../src/explore/conditions/runs/copy-input.ts';
+import { parseFields } from '../../../../src/simulator/invariants/data/fields.ts';
 
 const members = '"id":1234567890123456789,"price":10.50,"list":[1e400,-0,{"n":0.10}]';
 const value = `{${members}}`;

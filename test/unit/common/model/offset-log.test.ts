@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { OffsetLog } from '../../../../src/common/model/offset-log.js';
+import { OffsetLog } from '../../../../src/common/model/offset-log.ts';
 
 type Batch = readonly [first: number, last: number];
 

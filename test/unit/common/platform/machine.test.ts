@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readMemoryLimit } from '../../../../src/common/platform/node/machine.js';
+import { readMemoryLimit } from '../../../../src/common/platform/node/machine.ts';
 
 const own = '/proc/self/cgroup';
 

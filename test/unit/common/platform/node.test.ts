@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { platform } from '../../../../src/common/platform/node/platform.js';
+import { platform } from '../../../../src/common/platform/node/platform.ts';
 
 test('inflate reverses deflate, whose result needs no quoting in a shell or a URL', () => {
   const text = JSON.stringify(Array.from({ length: 200 }, (_, index) => `шаг ${index}`));

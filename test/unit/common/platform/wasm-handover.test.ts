@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { script } from '../../../support/cli.js';
+import { script } from '../../../support/cli.ts';
 
 const importPlatform = `import { platform } from '${new URL('../../../../out/common/platform/node/platform.js', import.meta.url)}';`;
 

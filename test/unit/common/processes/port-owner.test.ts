@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { identifyGroup, identifyTree, ProcessTree } from '../../../../src/common/processes/process-tree.js';
+import { identifyGroup, identifyTree, ProcessTree } from '../../../../src/common/processes/process-tree.ts';
 
 function startTree(command: string): ProcessTree {
   const child = spawn('/bin/sh', ['-c', command], { detached: true, stdio: 'ignore' });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ProcessReaper } from '../../../../src/common/processes/process-reaper.js';
+import { ProcessReaper } from '../../../../src/common/processes/process-reaper.ts';
 
 test('reapers share one exit listener, and the last one removes it', async () => {
   const before = process.listenerCount('exit');

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { identifyGroup, ProcessTree, sumCpuTime } from '../../../../src/common/processes/process-tree.js';
-import { inFolder } from '../../../support/cli.js';
+import { identifyGroup, ProcessTree, sumCpuTime } from '../../../../src/common/processes/process-tree.ts';
+import { inFolder } from '../../../support/cli.ts';
 
 test('the ps time formats of macOS and Linux are summed for one process group', () => {
   expect({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { excerpt } from '../../../../src/common/text/excerpt.js';
-import { wordings } from '../../../../src/simulator/messages/wordings.js';
+import { excerpt } from '../../../../src/common/text/excerpt.ts';
+import { wordings } from '../../../../src/simulator/messages/wordings.ts';
 
 test.each([
   ['abcde', 'abcde'],

@@ -1,8 +1,8 @@
 import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
-import { splitGraphemes, widthOf, wrap, wrapDiffLine, wrapParagraph } from '../../../../src/common/text/layout.js';
-import { renderTextTable } from '../../../../src/common/text/table.js';
-import { escapeControlChars } from '../../../../src/common/text/visible.js';
+import { splitGraphemes, widthOf, wrap, wrapDiffLine, wrapParagraph } from '../../../../src/common/text/layout.ts';
+import { renderTextTable } from '../../../../src/common/text/table.ts';
+import { escapeControlChars } from '../../../../src/common/text/visible.ts';
 
 describe('untrusted text', () => {
   test.each([

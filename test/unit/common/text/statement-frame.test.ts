@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { statementFrame } from '../../../../src/common/text/statement-frame.js';
-import { cli, inFolder } from '../../../support/cli.js';
+import { statementFrame } from '../../../../src/common/text/statement-frame.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
 
 test.each([
   '\u2028',

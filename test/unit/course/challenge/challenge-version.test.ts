@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { computeChallengeVersion } from '../../../../src/course/challenge/challenge-version.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
+import { computeChallengeVersion } from '../../../../src/course/challenge/challenge-version.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
 
 const files = {
   text: `id: pay

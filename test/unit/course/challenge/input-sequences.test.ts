@@ -1,16 +1,16 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { generateSequences, resolveFields, type Sequence } from '../../../../src/course/challenge/inputs/sequences.js';
-import { shrinkSequence } from '../../../../src/course/challenge/inputs/shrink.js';
-import { describeGoal } from '../../../../src/course/report/challenge/conditions.js';
-import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { formatInput } from '../../../../src/simulator/report/listing/generated-inputs.js';
-import type { InputDeclaration } from '../../../../src/simulator/scenario/challenge-inputs.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import type { Scenario } from '../../../../src/simulator/scenario/scenario.js';
-import { bundledChallengeIds, bundledScenario } from '../../../support/bundled.js';
-import { loadValidScenario } from '../../../support/play.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { generateSequences, resolveFields, type Sequence } from '../../../../src/course/challenge/inputs/sequences.ts';
+import { shrinkSequence } from '../../../../src/course/challenge/inputs/shrink.ts';
+import { describeGoal } from '../../../../src/course/report/challenge/conditions.ts';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { formatInput } from '../../../../src/simulator/report/listing/generated-inputs.ts';
+import type { InputDeclaration } from '../../../../src/simulator/scenario/challenge-inputs.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import type { Scenario } from '../../../../src/simulator/scenario/scenario.ts';
+import { bundledChallengeIds, bundledScenario } from '../../../support/bundled.ts';
+import { loadValidScenario } from '../../../support/play.ts';
 
 const writeChallenge = (keys: string) => `id: a
 databases: { app: { schema: "CREATE TABLE stock (sku text, reserved integer)" } }

@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { listMutants } from '../../../../src/course/challenge/mutants/mutants.js';
+import { listMutants } from '../../../../src/course/challenge/mutants/mutants.ts';
 import {
   type Mutation,
   mutateCode,
   mutateCounters,
   mutateSchema,
-} from '../../../../src/course/challenge/mutants/mutations.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { type CorrectMutants, listCandidates } from '../../../support/mutants/candidates.js';
+} from '../../../../src/course/challenge/mutants/mutations.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { type CorrectMutants, listCandidates } from '../../../support/mutants/candidates.ts';
 
 const byName = (mutations: readonly Mutation[]) => Object.fromEntries(mutations.map(({ name, text }) => [name, text]));
 const load = (id: string) => loadFile(readScenario(id), 'en').scenario;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { InputHistory, ReactionLog } from '../../../../src/javascript/instance/input-history.js';
+import { InputHistory, ReactionLog } from '../../../../src/javascript/instance/input-history.ts';
 
 /** Returns the divergences. */
 function react(log: ReactionLog, input: string, output: string): string[][] {

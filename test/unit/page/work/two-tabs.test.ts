@@ -1,10 +1,10 @@
 // Random actions in two tabs, compared with a plain record of what the student did.
 
 import { expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/common/base/random.js';
-import { WorkStore } from '../../../../src/page/work/work-store.js';
-import type { PageMove } from '../../../../src/simulator/json-trace/page-challenge.js';
-import { MemoryStorage } from '../../../support/browser/storage.js';
+import { seededRandom } from '../../../../src/common/base/random.ts';
+import { WorkStore } from '../../../../src/page/work/work-store.ts';
+import type { PageMove } from '../../../../src/simulator/json-trace/page-challenge.ts';
+import { MemoryStorage } from '../../../support/browser/storage.ts';
 
 type Random = ReturnType<typeof seededRandom>;
 

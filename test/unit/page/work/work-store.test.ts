@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { WorkStore } from '../../../../src/page/work/work-store.js';
-import { MemoryStorage } from '../../../support/browser/storage.js';
+import { WorkStore } from '../../../../src/page/work/work-store.ts';
+import { MemoryStorage } from '../../../support/browser/storage.ts';
 
 const noProgress = { done: [], revealed: [], solutions: [], name: '' };
 const noWork = { texts: {}, moves: [], schedule: [], hints: 0 };

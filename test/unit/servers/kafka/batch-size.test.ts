@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { fnv1a } from '../../../../src/common/base/fnv.js';
-import { crc32, PARTITIONERS, partitionOfKey } from '../../../../src/servers/kafka/producer/partitioner.js';
-import { batchBytes } from '../../../../src/servers/kafka/protocol/batch-size.js';
-import { createBatch } from '../../../../src/servers/kafka/protocol/record-text.js';
-import { newRecord } from '../../../support/kafka/rules/lab.js';
+import { fnv1a } from '../../../../src/common/base/fnv.ts';
+import { crc32, PARTITIONERS, partitionOfKey } from '../../../../src/servers/kafka/producer/partitioner.ts';
+import { batchBytes } from '../../../../src/servers/kafka/protocol/batch-size.ts';
+import { createBatch } from '../../../../src/servers/kafka/protocol/record-text.ts';
+import { newRecord } from '../../../support/kafka/rules/lab.ts';
 
 // 68 is the smallest batch with a record; a transaction marker, of 4 and 6 bytes, is known to take 78.
 test.each([

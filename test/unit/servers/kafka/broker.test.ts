@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.js';
-import { Fetcher } from '../../../../src/servers/kafka/consumer/fetcher.js';
+import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.ts';
+import { Fetcher } from '../../../../src/servers/kafka/consumer/fetcher.ts';
 import {
   answer,
   bounds,
@@ -13,7 +13,7 @@ import {
   recordsOf,
   topic,
   write,
-} from '../../../support/kafka/rules/lab.js';
+} from '../../../support/kafka/rules/lab.ts';
 
 describe('Broker', () => {
   test('gives a topic its partitions, counted from 0', () => {

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { brokerSettings, topicSettings } from '../../../../src/servers/kafka/config/broker-config.js';
+import { brokerSettings, topicSettings } from '../../../../src/servers/kafka/config/broker-config.ts';
 import {
   configureConsumer,
   configureProducer,
   consumerSettings,
   producerSettings,
-} from '../../../../src/servers/kafka/config/client-config.js';
-import { configure, type Settings, validateSetting } from '../../../../src/servers/kafka/config/settings.js';
-import { answer } from '../../../support/kafka/rules/lab.js';
+} from '../../../../src/servers/kafka/config/client-config.ts';
+import { configure, type Settings, validateSetting } from '../../../../src/servers/kafka/config/settings.ts';
+import { answer } from '../../../support/kafka/rules/lab.ts';
 
 const all: readonly Settings[] = [topicSettings, brokerSettings, consumerSettings, producerSettings];
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { commitException, pollException, produceException } from '../../../../src/servers/kafka/client/exceptions.js';
-import { exceptionOf, injectableErrors } from '../../../../src/servers/kafka/errors.js';
+import { commitException, pollException, produceException } from '../../../../src/servers/kafka/client/exceptions.ts';
+import { exceptionOf, injectableErrors } from '../../../../src/servers/kafka/errors.ts';
 
 test('each error that a scenario may inject has the name of its Java exception', () => {
   const names = [...new Set(Object.values(injectableErrors).flat())].map((code) => [code, exceptionOf(code)]);

@@ -1,14 +1,14 @@
 // A client that the simulator does not script: it reaches the broker through `handle` alone, on a log with gaps.
 
 import { afterAll, expect, test } from 'vitest';
-import { encodeAssignment, encodeSubscription } from '../../../../src/servers/kafka/protocol/consumer-protocol.js';
-import { toLogRecord } from '../../../../src/servers/kafka/protocol/record-text.js';
-import { Recorder } from '../../../../src/simulator/engine/recorder.js';
-import { Servers } from '../../../../src/simulator/engine/world/servers.js';
-import type { Observation } from '../../../../src/simulator/trace/event.js';
-import { batch, WireClient } from '../../../support/kafka/wire-client.js';
-import { openServer } from '../../../support/server.js';
-import { consumer } from '../../../support/trace-builder.js';
+import { encodeAssignment, encodeSubscription } from '../../../../src/servers/kafka/protocol/consumer-protocol.ts';
+import { toLogRecord } from '../../../../src/servers/kafka/protocol/record-text.ts';
+import { Recorder } from '../../../../src/simulator/engine/recorder.ts';
+import { Servers } from '../../../../src/simulator/engine/world/servers.ts';
+import type { Observation } from '../../../../src/simulator/trace/event.ts';
+import { batch, WireClient } from '../../../support/kafka/wire-client.ts';
+import { openServer } from '../../../support/server.ts';
+import { consumer } from '../../../support/trace-builder.ts';
 
 const postgres = openServer();
 afterAll(() => postgres.close());

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { canonicalJson } from '../../../../src/common/base/canonical.js';
-import { Broker } from '../../../../src/servers/kafka/broker/broker.js';
-import type { FingerprintScope } from '../../../../src/servers/kafka/broker/fingerprint.js';
-import { batch, WireClient } from '../../../support/kafka/wire-client.js';
+import { canonicalJson } from '../../../../src/common/base/canonical.ts';
+import { Broker } from '../../../../src/servers/kafka/broker/broker.ts';
+import type { FingerprintScope } from '../../../../src/servers/kafka/broker/fingerprint.ts';
+import { batch, WireClient } from '../../../support/kafka/wire-client.ts';
 
 type Act = (client: WireClient, broker: Broker) => unknown;
 

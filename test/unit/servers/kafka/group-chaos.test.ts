@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.js';
-import { KafkaRejection } from '../../../../src/servers/kafka/errors.js';
-import { decodeAssignment } from '../../../../src/servers/kafka/protocol/consumer-protocol.js';
-import { groupLab } from '../../../support/kafka/rules/group-lab.js';
-import { readMany, topic } from '../../../support/kafka/rules/lab.js';
+import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.ts';
+import { KafkaRejection } from '../../../../src/servers/kafka/errors.ts';
+import { decodeAssignment } from '../../../../src/servers/kafka/protocol/consumer-protocol.ts';
+import { groupLab } from '../../../support/kafka/rules/group-lab.ts';
+import { readMany, topic } from '../../../support/kafka/rules/lab.ts';
 
 /** A seeded generator (mulberry32), so that a failure can be repeated. */
 function generator(seed: number): (below: number) => number {

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { Broker } from '../../../../src/servers/kafka/broker/broker.js';
-import { Network } from '../../../../src/servers/kafka/network.js';
+import { Broker } from '../../../../src/servers/kafka/broker/broker.ts';
+import { Network } from '../../../../src/servers/kafka/network.ts';
 import {
   decodeAssignment,
   decodeSubscribedTopics,
   encodeAssignment,
   encodeSubscription,
-} from '../../../../src/servers/kafka/protocol/consumer-protocol.js';
-import { bytesToHex } from '../../../../src/servers/kafka/protocol/record-text.js';
-import { joinRequest, WireClient } from '../../../support/kafka/wire-client.js';
+} from '../../../../src/servers/kafka/protocol/consumer-protocol.ts';
+import { bytesToHex } from '../../../../src/servers/kafka/protocol/record-text.ts';
+import { joinRequest, WireClient } from '../../../support/kafka/wire-client.ts';
 
 const bytes = (...values: number[]) => Uint8Array.from(values);
 const day = 86_400_000;

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Broker } from '../../../../src/servers/kafka/broker/broker.js';
-import { PartitionLog } from '../../../../src/servers/kafka/broker/partition-log.js';
-import { batch, WireClient } from '../../../support/kafka/wire-client.js';
+import { Broker } from '../../../../src/servers/kafka/broker/broker.ts';
+import { PartitionLog } from '../../../../src/servers/kafka/broker/partition-log.ts';
+import { batch, WireClient } from '../../../support/kafka/wire-client.ts';
 
 test('log lookups match a full scan', async () => {
   const change = fc.oneof(

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { Broker } from '../../../../src/servers/kafka/broker/broker.js';
-import type { TopicOverrides } from '../../../../src/servers/kafka/config/broker-config.js';
-import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.js';
-import { Network } from '../../../../src/servers/kafka/network.js';
-import type { Reply } from '../../../../src/servers/kafka/protocol/api.js';
-import { bytesToText, textToBytes } from '../../../../src/servers/kafka/protocol/record-text.js';
-import { readAll } from '../../../support/kafka/rules/lab.js';
-import { batch, offsetsIn, WireClient } from '../../../support/kafka/wire-client.js';
+import { Broker } from '../../../../src/servers/kafka/broker/broker.ts';
+import type { TopicOverrides } from '../../../../src/servers/kafka/config/broker-config.ts';
+import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.ts';
+import { Network } from '../../../../src/servers/kafka/network.ts';
+import type { Reply } from '../../../../src/servers/kafka/protocol/api.ts';
+import { bytesToText, textToBytes } from '../../../../src/servers/kafka/protocol/record-text.ts';
+import { readAll } from '../../../support/kafka/rules/lab.ts';
+import { batch, offsetsIn, WireClient } from '../../../support/kafka/wire-client.ts';
 
 function start(config: TopicOverrides = {}) {
   const broker = new Broker();

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { murmur2, murmur2Partition } from '../../../../src/servers/kafka/producer/murmur2.js';
+import { murmur2, murmur2Partition } from '../../../../src/servers/kafka/producer/murmur2.ts';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/common/base/random.js';
-import { cluster } from './transactional-client.js';
+import { seededRandom } from '../../../../src/common/base/random.ts';
+import { cluster } from './transactional-client.ts';
 
 test('an unclean election can restore records lost in an earlier election, with their leader epoch', () => {
   const { client, setNode, log, broker } = cluster({ 'unclean.leader.election.enable': true }, 2);

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { clientCommitRules } from '../../../support/kafka/rules/client-commit.js';
-import { commitRules } from '../../../support/kafka/rules/commit.js';
-import { commitAnswerRules } from '../../../support/kafka/rules/commit-answers.js';
-import { cooperativeRules } from '../../../support/kafka/rules/cooperative.js';
-import { groupRules } from '../../../support/kafka/rules/group.js';
-import { logRules } from '../../../support/kafka/rules/log.js';
-import { offsetCommitRules } from '../../../support/kafka/rules/offset-commit.js';
-import { positionRules } from '../../../support/kafka/rules/position.js';
-import { producerRules } from '../../../support/kafka/rules/producer.js';
-import { retentionRules } from '../../../support/kafka/rules/retention.js';
-import { sendingRules } from '../../../support/kafka/rules/sending.js';
-import { staticMemberRules } from '../../../support/kafka/rules/static-member.js';
-import { transactionalProducerRules } from '../../../support/kafka/rules/transactional-producer.js';
+import { clientCommitRules } from '../../../support/kafka/rules/client-commit.ts';
+import { commitRules } from '../../../support/kafka/rules/commit.ts';
+import { commitAnswerRules } from '../../../support/kafka/rules/commit-answers.ts';
+import { cooperativeRules } from '../../../support/kafka/rules/cooperative.ts';
+import { groupRules } from '../../../support/kafka/rules/group.ts';
+import { logRules } from '../../../support/kafka/rules/log.ts';
+import { offsetCommitRules } from '../../../support/kafka/rules/offset-commit.ts';
+import { positionRules } from '../../../support/kafka/rules/position.ts';
+import { producerRules } from '../../../support/kafka/rules/producer.ts';
+import { retentionRules } from '../../../support/kafka/rules/retention.ts';
+import { sendingRules } from '../../../support/kafka/rules/sending.ts';
+import { staticMemberRules } from '../../../support/kafka/rules/static-member.ts';
+import { transactionalProducerRules } from '../../../support/kafka/rules/transactional-producer.ts';
 
 const rules = [
   ...logRules,

@@ -1,11 +1,11 @@
-import { Broker } from '../../../../src/servers/kafka/broker/broker.js';
-import type { BrokerOverrides, TopicOverrides } from '../../../../src/servers/kafka/config/broker-config.js';
-import { Network } from '../../../../src/servers/kafka/network.js';
-import { isolationLevels } from '../../../../src/servers/kafka/protocol/fetch.js';
-import { noMember } from '../../../../src/servers/kafka/protocol/heartbeat.js';
-import { type BatchIdentity, lastOffsetOf } from '../../../../src/servers/kafka/protocol/record-batch.js';
-import { createBatch, toLogRecord } from '../../../../src/servers/kafka/protocol/record-text.js';
-import { WireClient } from '../../../support/kafka/wire-client.js';
+import { Broker } from '../../../../src/servers/kafka/broker/broker.ts';
+import type { BrokerOverrides, TopicOverrides } from '../../../../src/servers/kafka/config/broker-config.ts';
+import { Network } from '../../../../src/servers/kafka/network.ts';
+import { isolationLevels } from '../../../../src/servers/kafka/protocol/fetch.ts';
+import { noMember } from '../../../../src/servers/kafka/protocol/heartbeat.ts';
+import { type BatchIdentity, lastOffsetOf } from '../../../../src/servers/kafka/protocol/record-batch.ts';
+import { createBatch, toLogRecord } from '../../../../src/servers/kafka/protocol/record-text.ts';
+import { WireClient } from '../../../support/kafka/wire-client.ts';
 
 /** A broker on a virtual clock, with the topic `t` of one partition. */
 export function cluster(config: TopicOverrides = {}, replicas: number | null = null, settings: BrokerOverrides = {}) {

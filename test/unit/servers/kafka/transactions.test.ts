@@ -1,7 +1,7 @@
 // Covers behavior that would take too long to record. The rest is in recorded/requests/transactions.txt.
 import { expect, test } from 'vitest';
-import { canonicalJson } from '../../../../src/common/base/canonical.js';
-import { cluster, type TransactionalClient } from './transactional-client.js';
+import { canonicalJson } from '../../../../src/common/base/canonical.ts';
+import { cluster, type TransactionalClient } from './transactional-client.ts';
 
 const day = 86_400_000;
 

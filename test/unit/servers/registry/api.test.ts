@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { RegistryApi } from '../../../../src/servers/wire/registry/api.js';
-import { RecordCodec } from '../../../../src/servers/wire/registry/record-codec.js';
-import { SchemaStore } from '../../../../src/servers/wire/registry/store.js';
+import { RegistryApi } from '../../../../src/servers/wire/registry/api.ts';
+import { RecordCodec } from '../../../../src/servers/wire/registry/record-codec.ts';
+import { SchemaStore } from '../../../../src/servers/wire/registry/store.ts';
 
 function createRegistry() {
   const store = new SchemaStore();

@@ -1,10 +1,10 @@
 import avsc from 'avsc';
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { BinaryCodec } from '../../../../src/servers/wire/registry/avro/binary.js';
-import { datumFromJson, Mismatch } from '../../../../src/servers/wire/registry/avro/from-json.js';
-import { parseAvroSchema } from '../../../../src/servers/wire/registry/avro/schema.js';
-import { datumToJson } from '../../../../src/servers/wire/registry/avro/to-json.js';
+import { BinaryCodec } from '../../../../src/servers/wire/registry/avro/binary.ts';
+import { datumFromJson, Mismatch } from '../../../../src/servers/wire/registry/avro/from-json.ts';
+import { parseAvroSchema } from '../../../../src/servers/wire/registry/avro/schema.ts';
+import { datumToJson } from '../../../../src/servers/wire/registry/avro/to-json.ts';
 
 const parse = (schema: unknown) => parseAvroSchema([JSON.stringify(schema)]);
 const record = (name: string, fields: Record<string, unknown>) => ({

@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import { createFileRegistry, fromBinary } from '@bufbuild/protobuf';
 import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 import { expect, test } from 'vitest';
-import { RegistryApi } from '../../../../src/servers/wire/registry/api.js';
-import { Mismatch } from '../../../../src/servers/wire/registry/avro/from-json.js';
-import { parseSerialized } from '../../../../src/servers/wire/registry/protobuf/descriptor.js';
-import { printProtoFile } from '../../../../src/servers/wire/registry/protobuf/print.js';
-import { type ProtobufSchema, parseProtobufSchema } from '../../../../src/servers/wire/registry/protobuf/schema.js';
-import { RecordCodec } from '../../../../src/servers/wire/registry/record-codec.js';
-import { SchemaStore } from '../../../../src/servers/wire/registry/store.js';
-import { protobufCodec } from '../../../support/verify/protobuf.js';
+import { RegistryApi } from '../../../../src/servers/wire/registry/api.ts';
+import { Mismatch } from '../../../../src/servers/wire/registry/avro/from-json.ts';
+import { parseSerialized } from '../../../../src/servers/wire/registry/protobuf/descriptor.ts';
+import { printProtoFile } from '../../../../src/servers/wire/registry/protobuf/print.ts';
+import { type ProtobufSchema, parseProtobufSchema } from '../../../../src/servers/wire/registry/protobuf/schema.ts';
+import { RecordCodec } from '../../../../src/servers/wire/registry/record-codec.ts';
+import { SchemaStore } from '../../../../src/servers/wire/registry/store.ts';
+import { protobufCodec } from '../../../support/verify/protobuf.ts';
 
 const read = (name: string) =>
   readFileSync(new URL(`../../../support/services/typed/${name}`, import.meta.url), 'utf8');

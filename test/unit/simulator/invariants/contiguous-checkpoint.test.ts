@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Evidence } from '../../../../src/simulator/invariants/invariant.js';
+import type { Evidence } from '../../../../src/simulator/invariants/invariant.ts';
 import {
   consumer,
   evaluateCases,
@@ -11,7 +11,7 @@ import {
   type TraceCase,
   topic,
   violated,
-} from '../../../support/trace-builder.js';
+} from '../../../support/trace-builder.ts';
 
 function over(step: number, offset: number, record: string, process = 'history'): Evidence {
   return {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { limits } from '../../../../src/common/base/limits.js';
-import type { SqlValue } from '../../../../src/common/model/sql.js';
-import type { Evidence, Verdict } from '../../../../src/simulator/invariants/invariant.js';
-import { InvariantMonitor } from '../../../../src/simulator/invariants/registry.js';
-import { holds, notExercised, TraceBuilder, violated } from '../../../support/trace-builder.js';
+import { limits } from '../../../../src/common/base/limits.ts';
+import type { SqlValue } from '../../../../src/common/model/sql.ts';
+import type { Evidence, Verdict } from '../../../../src/simulator/invariants/invariant.ts';
+import { InvariantMonitor } from '../../../../src/simulator/invariants/registry.ts';
+import { holds, notExercised, TraceBuilder, violated } from '../../../support/trace-builder.ts';
 
 const message = { en: 'a balance is below zero', ru: 'баланс ниже нуля' };
 

@@ -1,8 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
-import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { openServer } from '../../../support/server.js';
-import { commandOn, send, shop, verdictTexts } from '../../../support/shop.js';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { openServer } from '../../../support/server.ts';
+import { commandOn, send, shop, verdictTexts } from '../../../support/shop.ts';
 
 const server = openServer();
 afterAll(() => server.close());

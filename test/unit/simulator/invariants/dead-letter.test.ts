@@ -1,16 +1,16 @@
 import { Ajv } from 'ajv';
 import { afterAll, describe, expect, test } from 'vitest';
-import { defaultFaults } from '../../../../src/common/model/fault.js';
-import { violatedInvariants } from '../../../../src/explore/violations.js';
-import { traceSchema } from '../../../../src/simulator/json-trace/document-schema.js';
-import { traceDocument } from '../../../../src/simulator/report/json-trace.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { renderSnapshot } from '../../../../src/simulator/stored/snapshot/snapshot.js';
-import { createCase } from '../../../../src/simulator/suite/cases.js';
-import { explored } from '../../../support/explore.js';
-import { loadValidScenario, operationLines, outcomes, play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { commandOn, verdictTexts } from '../../../support/shop.js';
+import { defaultFaults } from '../../../../src/common/model/fault.ts';
+import { violatedInvariants } from '../../../../src/explore/violations.ts';
+import { traceSchema } from '../../../../src/simulator/json-trace/document-schema.ts';
+import { traceDocument } from '../../../../src/simulator/report/json-trace.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { renderSnapshot } from '../../../../src/simulator/stored/snapshot/snapshot.ts';
+import { createCase } from '../../../../src/simulator/suite/cases.ts';
+import { explored } from '../../../support/explore.ts';
+import { loadValidScenario, operationLines, outcomes, play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { commandOn, verdictTexts } from '../../../support/shop.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Evidence } from '../../../../src/simulator/invariants/invariant.js';
+import type { Evidence } from '../../../../src/simulator/invariants/invariant.ts';
 import {
   consumer,
   evaluateCases,
@@ -11,7 +11,7 @@ import {
   type TraceCase,
   topic,
   violated,
-} from '../../../support/trace-builder.js';
+} from '../../../support/trace-builder.ts';
 
 function unresolved(step: number, event: string, error: string, offset = 0, name = 'history'): Evidence {
   return {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Evidence } from '../../../../src/simulator/invariants/invariant.js';
-import { evaluateCases, holds, notExercised, type TraceCase, violated } from '../../../support/trace-builder.js';
+import type { Evidence } from '../../../../src/simulator/invariants/invariant.ts';
+import { evaluateCases, holds, notExercised, type TraceCase, violated } from '../../../support/trace-builder.ts';
 
 const again = (step: number, effect: string, event: string, actor = 'history', first = 'history'): Evidence => ({
   code: 'effect-again',

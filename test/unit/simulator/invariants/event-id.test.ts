@@ -1,13 +1,13 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { extractEventId } from '../../../../src/common/model/event-id.js';
-import { defaultFaults } from '../../../../src/common/model/fault.js';
-import { violatedInvariants } from '../../../../src/explore/violations.js';
-import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { explored } from '../../../support/explore.js';
-import { play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { commandOn, verdictTexts } from '../../../support/shop.js';
+import { extractEventId } from '../../../../src/common/model/event-id.ts';
+import { defaultFaults } from '../../../../src/common/model/fault.ts';
+import { violatedInvariants } from '../../../../src/explore/violations.ts';
+import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { explored } from '../../../support/explore.ts';
+import { play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { commandOn, verdictTexts } from '../../../support/shop.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { INVARIANTS } from '../../../../src/common/model/names.js';
-import { InvariantMonitor } from '../../../../src/simulator/invariants/registry.js';
-import { group, historyDatabase, TraceBuilder, topic } from '../../../support/trace-builder.js';
+import { INVARIANTS } from '../../../../src/common/model/names.ts';
+import { InvariantMonitor } from '../../../../src/simulator/invariants/registry.ts';
+import { group, historyDatabase, TraceBuilder, topic } from '../../../support/trace-builder.ts';
 
 /** Records at 3, 5 and 9. The log starts at 0 and ends at 12. */
 function logWithGaps(): TraceBuilder {

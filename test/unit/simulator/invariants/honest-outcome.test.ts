@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Evidence } from '../../../../src/simulator/invariants/invariant.js';
+import type { Evidence } from '../../../../src/simulator/invariants/invariant.ts';
 import {
   evaluateCases,
   historyDatabase,
@@ -9,7 +9,7 @@ import {
   table,
   topic,
   violated,
-} from '../../../support/trace-builder.js';
+} from '../../../support/trace-builder.ts';
 
 function claimed(step: number, outcome: string, event: string, args: Readonly<Record<string, string>> = {}): Evidence {
   const usual = { process: 'history', outcome, event, record: `${topic}-1@0`, table: 'history.history_events' };

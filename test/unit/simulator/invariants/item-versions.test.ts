@@ -3,7 +3,7 @@ import {
   type ItemVersions,
   newItemVersions,
   withoutOperationIds,
-} from '../../../../src/simulator/invariants/item-versions.js';
+} from '../../../../src/simulator/invariants/item-versions.ts';
 
 test('a fingerprint keeps everything but the operation ids', () => {
   const versions: ItemVersions = { ...newItemVersions(), initialValues: { cart: ['0'] }, deletedItems: { cart: true } };

@@ -6,9 +6,9 @@ import {
   kafkaWorld,
   produce,
   rightCopier,
-} from '../../../support/kafka-services.js';
-import { play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+} from '../../../support/kafka-services.ts';
+import { play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

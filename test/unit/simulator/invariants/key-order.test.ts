@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Evidence } from '../../../../src/simulator/invariants/invariant.js';
+import type { Evidence } from '../../../../src/simulator/invariants/invariant.ts';
 import {
   consumer,
   evaluateCases,
@@ -11,7 +11,7 @@ import {
   table,
   topic,
   violated,
-} from '../../../support/trace-builder.js';
+} from '../../../support/trace-builder.ts';
 
 const before = (step: number, event: string, later: string, where = topic, key = 'ticket-42'): Evidence => ({
   code: 'later-before-earlier',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Evidence } from '../../../../src/simulator/invariants/invariant.js';
-import { evaluateCases, holds, notExercised, type TraceCase, violated } from '../../../support/trace-builder.js';
+import type { Evidence } from '../../../../src/simulator/invariants/invariant.ts';
+import { evaluateCases, holds, notExercised, type TraceCase, violated } from '../../../support/trace-builder.ts';
 
 const back = (step: number, before: string, saw: string): Evidence => ({
   code: 'read-went-back',

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { ResetPolicy } from '../../../../src/common/model/names.js';
-import type { TableInfo } from '../../../../src/common/model/sql.js';
-import type { Evidence } from '../../../../src/simulator/invariants/invariant.js';
-import type { DatabaseInfo } from '../../../../src/simulator/trace/event.js';
+import type { ResetPolicy } from '../../../../src/common/model/names.ts';
+import type { TableInfo } from '../../../../src/common/model/sql.ts';
+import type { Evidence } from '../../../../src/simulator/invariants/invariant.ts';
+import type { DatabaseInfo } from '../../../../src/simulator/trace/event.ts';
 import {
   consumer,
   evaluateCases,
@@ -15,7 +15,7 @@ import {
   topic,
   violated,
   type WorldFields,
-} from '../../../support/trace-builder.js';
+} from '../../../support/trace-builder.ts';
 
 function behind(step: number, event: string, args: Readonly<Record<string, string>> = {}, offset = 0): Evidence {
   const usual = { event, record: `${topic}-1@${offset}`, group: 'history', committed: '1', reset: 'earliest' };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Evidence } from '../../../../src/simulator/invariants/invariant.js';
+import type { Evidence } from '../../../../src/simulator/invariants/invariant.ts';
 import {
   evaluateCases,
   historyDatabase,
@@ -9,7 +9,7 @@ import {
   table,
   topic,
   violated,
-} from '../../../support/trace-builder.js';
+} from '../../../support/trace-builder.ts';
 
 const phantom = (step: number, event: string, place = '1@0', tables = 'tickets.outbox'): Evidence => ({
   code: 'event-without-fact',

@@ -1,11 +1,11 @@
 import { afterAll, expect, test } from 'vitest';
-import { defaultFaults } from '../../../../src/common/model/fault.js';
-import { violatedInvariants } from '../../../../src/explore/violations.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { explored } from '../../../support/explore.js';
-import { play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
-import { commandOn, verdictTexts } from '../../../support/shop.js';
+import { defaultFaults } from '../../../../src/common/model/fault.ts';
+import { violatedInvariants } from '../../../../src/explore/violations.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { explored } from '../../../support/explore.ts';
+import { play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
+import { commandOn, verdictTexts } from '../../../support/shop.ts';
 
 const server = openServer();
 afterAll(() => server.close());

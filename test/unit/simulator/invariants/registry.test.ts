@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { limits } from '../../../../src/common/base/limits.js';
-import { INVARIANTS, type InvariantName } from '../../../../src/common/model/names.js';
-import { InvariantMonitor } from '../../../../src/simulator/invariants/registry.js';
-import type { Observation } from '../../../../src/simulator/trace/event.js';
-import { TraceBuilder } from '../../../support/trace-builder.js';
+import { limits } from '../../../../src/common/base/limits.ts';
+import { INVARIANTS, type InvariantName } from '../../../../src/common/model/names.ts';
+import { InvariantMonitor } from '../../../../src/simulator/invariants/registry.ts';
+import type { Observation } from '../../../../src/simulator/trace/event.ts';
+import { TraceBuilder } from '../../../support/trace-builder.ts';
 
 describe('the monitor', () => {
   test('lists the chosen invariants in the order of the registry', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Operation, Outcome } from '../../../../src/common/model/names.js';
-import type { Evidence, Verdict } from '../../../../src/simulator/invariants/invariant.js';
-import type { EvidenceCode } from '../../../../src/simulator/invariants/registry.js';
-import type { ClientView } from '../../../../src/simulator/trace/event.js';
-import { consumer, holds, notExercised, TraceBuilder, topic, violated } from '../../../support/trace-builder.js';
+import type { Operation, Outcome } from '../../../../src/common/model/names.ts';
+import type { Evidence, Verdict } from '../../../../src/simulator/invariants/invariant.ts';
+import type { EvidenceCode } from '../../../../src/simulator/invariants/registry.ts';
+import type { ClientView } from '../../../../src/simulator/trace/event.ts';
+import { consumer, holds, notExercised, TraceBuilder, topic, violated } from '../../../support/trace-builder.ts';
 
 /** `begin`, `tryInbox=new`, `tryInbox=known`, ...; after a space, the client's view if it is not `ok`. */
 type Calls = string;

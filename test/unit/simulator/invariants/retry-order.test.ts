@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
-import { openServer } from '../../../support/server.js';
-import { send, shop, verdictTexts } from '../../../support/shop.js';
+import { openServer } from '../../../support/server.ts';
+import { send, shop, verdictTexts } from '../../../support/shop.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,9 +1,9 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { defaultFaults } from '../../../../src/common/model/fault.js';
-import { violatedInvariants } from '../../../../src/explore/violations.js';
-import { explored } from '../../../support/explore.js';
-import { openServer } from '../../../support/server.js';
-import { verdictTexts } from '../../../support/shop.js';
+import { defaultFaults } from '../../../../src/common/model/fault.ts';
+import { violatedInvariants } from '../../../../src/explore/violations.ts';
+import { explored } from '../../../support/explore.ts';
+import { openServer } from '../../../support/server.ts';
+import { verdictTexts } from '../../../support/shop.ts';
 
 const server = openServer();
 afterAll(() => server.close());

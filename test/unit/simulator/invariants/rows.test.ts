@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Evidence } from '../../../../src/simulator/invariants/invariant.js';
+import type { Evidence } from '../../../../src/simulator/invariants/invariant.ts';
 import {
   consumer,
   evaluateCases,
@@ -9,7 +9,7 @@ import {
   type TraceCase,
   table,
   violated,
-} from '../../../support/trace-builder.js';
+} from '../../../support/trace-builder.ts';
 
 function rowsOfOneEvent(step: number, event: string, count: string, place = 'history.history_events'): Evidence {
   return { code: 'rows-of-one-event', step, args: { table: place, event, count } };

@@ -1,19 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { nodeHost } from '../../../../src/common/platform/node/host.js';
-import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { openPostgres } from '../../../../src/servers/postgres/server/open-postgres.js';
+import { nodeHost } from '../../../../src/common/platform/node/host.ts';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.ts';
+import { openPostgres } from '../../../../src/servers/postgres/server/open-postgres.ts';
 import {
   allowsOutcome,
   findNewRowEvents,
   newHandlerProgress,
-} from '../../../../src/simulator/invariants/handler-contract.js';
-import { compareWithBuiltIn, recordContentKey } from '../../../../src/simulator/invariants/matches-built-in.js';
-import { locateViolations } from '../../../../src/simulator/invariants/violations/locate-violations.js';
-import { eventsOf } from '../../../../src/simulator/trace/steps.js';
-import { sharedServer } from '../../../support/embedded-server.js';
-import { play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+} from '../../../../src/simulator/invariants/handler-contract.ts';
+import { compareWithBuiltIn, recordContentKey } from '../../../../src/simulator/invariants/matches-built-in.ts';
+import { locateViolations } from '../../../../src/simulator/invariants/violations/locate-violations.ts';
+import { eventsOf } from '../../../../src/simulator/trace/steps.ts';
+import { sharedServer } from '../../../support/embedded-server.ts';
+import { play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const uuid = 'A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11';
 const otherUuid = uuid.replace('A11', 'A12');

@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
-import { literal } from '../../../../src/servers/postgres/sql/quote.js';
-import { columnType, isSameValue } from '../../../../src/simulator/trace/values/value-type.js';
-import { openServer } from '../../../support/server.js';
+import { literal } from '../../../../src/servers/postgres/sql/quote.ts';
+import { columnType, isSameValue } from '../../../../src/simulator/trace/values/value-type.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

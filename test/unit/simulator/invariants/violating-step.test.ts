@@ -1,8 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
-import { recordName } from '../../../../src/common/model/record.js';
-import { locateViolations } from '../../../../src/simulator/invariants/violations/locate-violations.js';
-import { play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { recordName } from '../../../../src/common/model/record.ts';
+import { locateViolations } from '../../../../src/simulator/invariants/violations/locate-violations.ts';
+import { play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

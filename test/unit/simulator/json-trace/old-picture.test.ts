@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import type { FinalDocument, TraceDocument } from '../../../../src/simulator/json-trace/document.js';
-import { extractPictures } from '../../../../src/simulator/json-trace/pictures.js';
-import { readTraceDocument } from '../../../../src/simulator/json-trace/read-document.js';
-import { type Scene, sceneAt } from '../../../../src/simulator/picture/scene.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import type { FinalDocument, TraceDocument } from '../../../../src/simulator/json-trace/document.ts';
+import { extractPictures } from '../../../../src/simulator/json-trace/pictures.ts';
+import { readTraceDocument } from '../../../../src/simulator/json-trace/read-document.ts';
+import { type Scene, sceneAt } from '../../../../src/simulator/picture/scene.ts';
 
 const folder = 'test/compat/v0.1.0/traces';
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { packJson, unpackJson } from '../../../../src/common/html/packed-json.js';
+import { packJson, unpackJson } from '../../../../src/common/html/packed-json.ts';
 
 test('any JSON value survives packing, with the order of its keys', async () => {
   const survives = (value: unknown) =>

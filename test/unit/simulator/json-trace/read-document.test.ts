@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { limits } from '../../../../src/common/base/limits.js';
-import { readTraceDocument } from '../../../../src/simulator/json-trace/read-document.js';
-import { cli } from '../../../support/cli.js';
+import { limits } from '../../../../src/common/base/limits.ts';
+import { readTraceDocument } from '../../../../src/simulator/json-trace/read-document.ts';
+import { cli } from '../../../support/cli.ts';
 
 const text = readFileSync('test/compat/v0.1.0/traces/lesson-duplicate-900.no-rollback.ru.json', 'utf8');
 const document = JSON.parse(text);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import * as wrong from '../../../../src/simulator/programs/history/buggy-handlers.js';
-import { type CallName, event900, FakeRepository, type FakeScript } from '../../../support/fake-repository.js';
+import * as wrong from '../../../../src/simulator/programs/history/buggy-handlers.ts';
+import { type CallName, event900, FakeRepository, type FakeScript } from '../../../support/fake-repository.ts';
 
 const handles = { ...wrong };
 type HandlerName = keyof typeof handles;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { chargeOnce, type Deduplication } from '../../../../src/simulator/programs/billing/charge.js';
-import { fakeOutside, type OutsideScript } from '../../../support/fake-outside.js';
-import { consumed } from '../../../support/fake-ports.js';
+import { chargeOnce, type Deduplication } from '../../../../src/simulator/programs/billing/charge.ts';
+import { fakeOutside, type OutsideScript } from '../../../support/fake-outside.ts';
+import { consumed } from '../../../support/fake-ports.ts';
 
 test.each<[string, Deduplication, OutsideScript, string, string[]]>([
   [

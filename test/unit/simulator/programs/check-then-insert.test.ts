@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { checkThenInsertRepository } from '../../../../src/simulator/programs/history/check-then-insert.js';
-import { processHistoryOnce } from '../../../../src/simulator/programs/history/process-once.js';
-import { type SqlClient, SqlError } from '../../../../src/simulator/programs/ports.js';
-import { event900 } from '../../../support/fake-repository.js';
+import { checkThenInsertRepository } from '../../../../src/simulator/programs/history/check-then-insert.ts';
+import { processHistoryOnce } from '../../../../src/simulator/programs/history/process-once.ts';
+import { type SqlClient, SqlError } from '../../../../src/simulator/programs/ports.ts';
+import { event900 } from '../../../support/fake-repository.ts';
 
 /** A connection that records its statements and their names. `found` says whether the SELECT finds a marker. */
 function connection({ found = false, insertFails }: { found?: boolean; insertFails?: Error } = {}): {

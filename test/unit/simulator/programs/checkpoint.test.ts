@@ -5,7 +5,7 @@ import {
   markFetched,
   markResolved,
   newCheckpoint,
-} from '../../../../src/simulator/programs/history/checkpoint.js';
+} from '../../../../src/simulator/programs/history/checkpoint.ts';
 
 type Move = readonly ['arrived', offset: number, logStart?: number] | readonly ['resolved', offset: number];
 

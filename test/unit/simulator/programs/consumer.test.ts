@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { isApplied, type Outcome } from '../../../../src/common/model/names.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { isApplied, type Outcome } from '../../../../src/common/model/names.ts';
 import {
   type ConsumerStrategy,
   consumeNextHistoryEvent,
   newConsumerMemory,
   type OnUnknown,
-} from '../../../../src/simulator/programs/history/consumer.js';
-import { historyVariants } from '../../../../src/simulator/programs/history/variants.js';
-import { type ConsumedRecord, KafkaError } from '../../../../src/simulator/programs/ports.js';
-import { consumed, fakePorts, type PortScript, topic } from '../../../support/fake-ports.js';
+} from '../../../../src/simulator/programs/history/consumer.ts';
+import { historyVariants } from '../../../../src/simulator/programs/history/variants.ts';
+import { type ConsumedRecord, KafkaError } from '../../../../src/simulator/programs/ports.ts';
+import { consumed, fakePorts, type PortScript, topic } from '../../../support/fake-ports.ts';
 
 const right = assertDefined(
   historyVariants.find(({ name }) => name === 'inbox'),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { HandlerResult } from '../../../../src/simulator/programs/history/process-once.js';
+import type { HandlerResult } from '../../../../src/simulator/programs/history/process-once.ts';
 import {
   checkAndReserve,
   claimAndReserve,
@@ -7,13 +7,13 @@ import {
   markThenReserve,
   reserveEveryTime,
   reserveThenMark,
-} from '../../../../src/simulator/programs/inventory/handlers.js';
+} from '../../../../src/simulator/programs/inventory/handlers.ts';
 import {
   decodeOrderPlaced,
   type InventoryRepository,
-} from '../../../../src/simulator/programs/inventory/repository.js';
-import { requireEventId } from '../../../../src/simulator/programs/require-event-id.js';
-import { consumed } from '../../../support/fake-ports.js';
+} from '../../../../src/simulator/programs/inventory/repository.ts';
+import { requireEventId } from '../../../../src/simulator/programs/require-event-id.ts';
+import { consumed } from '../../../support/fake-ports.ts';
 
 const order = { eventId: 'e1', productId: 'p1', quantity: 2 };
 const failure = new Error('no answer');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { BUILT_IN_OPERATIONS } from '../../../../src/common/model/names.js';
-import { programOperations } from '../../../../src/simulator/programs/operations.js';
-import { programs } from '../../../../src/simulator/programs/registry.js';
+import { BUILT_IN_OPERATIONS } from '../../../../src/common/model/names.ts';
+import { programOperations } from '../../../../src/simulator/programs/operations.ts';
+import { programs } from '../../../../src/simulator/programs/registry.ts';
 
 describe('the statements of programs', () => {
   it('are listed in the order of a transaction', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { handleNextOrder, type WriteStrategy } from '../../../../src/simulator/programs/orders/place-order.js';
-import { fakeOutside, type OutsideScript } from '../../../support/fake-outside.js';
+import { handleNextOrder, type WriteStrategy } from '../../../../src/simulator/programs/orders/place-order.ts';
+import { fakeOutside, type OutsideScript } from '../../../support/fake-outside.ts';
 
 const requests = [{ order_id: 'order-7', customer_id: 'anna' }];
 const outboxRow = 'saveOutbox order-7 {"order_id":"order-7","customer_id":"anna"}';

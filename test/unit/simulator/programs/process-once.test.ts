@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { processHistoryOnce } from '../../../../src/simulator/programs/history/process-once.js';
-import { event900, FakeRepository, type Store, StoringRepository } from '../../../support/fake-repository.js';
+import { processHistoryOnce } from '../../../../src/simulator/programs/history/process-once.ts';
+import { event900, FakeRepository, type Store, StoringRepository } from '../../../support/fake-repository.ts';
 
 const begin = ['begin'];
 const tryInbox = ['tryInbox', 'event-ticket-900'];

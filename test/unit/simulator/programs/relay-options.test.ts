@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { extractEventId } from '../../../../src/common/model/event-id.js';
-import type { TraceDocument } from '../../../../src/simulator/json-trace/document.js';
-import { type GapMemory, rowsBeforeGap } from '../../../../src/simulator/programs/relay/gaps.js';
-import { type CliResult, cli, inFolder } from '../../../support/cli.js';
+import { extractEventId } from '../../../../src/common/model/event-id.ts';
+import type { TraceDocument } from '../../../../src/simulator/json-trace/document.ts';
+import { type GapMemory, rowsBeforeGap } from '../../../../src/simulator/programs/relay/gaps.ts';
+import { type CliResult, cli, inFolder } from '../../../support/cli.ts';
 
 function scenario(programOptions: string, steps: readonly string[], otherKnobs?: string): string {
   const relay = (own: string) => `{ program: relay, database: db, topic: t, ${own} }`;

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { toRecords } from '../../../../src/common/model/outbox-records.js';
-import type { OutboxRow } from '../../../../src/simulator/programs/ports.js';
-import { newRelayMemory, type RelayConfig, relayNextBatch } from '../../../../src/simulator/programs/relay/relay.js';
-import { claim, flag, idCursor, timestampCursor } from '../../../../src/simulator/programs/relay/strategies.js';
-import { fakeOutside, type OutsideScript } from '../../../support/fake-outside.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { toRecords } from '../../../../src/common/model/outbox-records.ts';
+import type { OutboxRow } from '../../../../src/simulator/programs/ports.ts';
+import { newRelayMemory, type RelayConfig, relayNextBatch } from '../../../../src/simulator/programs/relay/relay.ts';
+import { claim, flag, idCursor, timestampCursor } from '../../../../src/simulator/programs/relay/strategies.ts';
+import { fakeOutside, type OutsideScript } from '../../../support/fake-outside.ts';
 
 const right: RelayConfig = {
   polling: flag,

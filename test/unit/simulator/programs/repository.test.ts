@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { SqlResult } from '../../../../src/common/model/sql.js';
-import { decodeHistoryEvent, sqlHistoryRepository } from '../../../../src/simulator/programs/history/repository.js';
-import { type SqlClient, SqlError } from '../../../../src/simulator/programs/ports.js';
-import { event900 } from '../../../support/fake-repository.js';
+import type { SqlResult } from '../../../../src/common/model/sql.ts';
+import { decodeHistoryEvent, sqlHistoryRepository } from '../../../../src/simulator/programs/history/repository.ts';
+import { type SqlClient, SqlError } from '../../../../src/simulator/programs/ports.ts';
+import { event900 } from '../../../support/fake-repository.ts';
 
 /** The exact statements, because the handler relies on `ON CONFLICT DO NOTHING` with `RETURNING`. */
 const seedTryInbox = `INSERT INTO inbox(event_id)

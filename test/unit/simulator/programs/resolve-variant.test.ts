@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { assertDefined } from '../../../../src/common/base/assert.js';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import type { OptionValues } from '../../../../src/simulator/programs/option.js';
-import { programs } from '../../../../src/simulator/programs/registry.js';
-import { resolveVariant, switchVariant } from '../../../../src/simulator/programs/resolve-variant.js';
+import { assertDefined } from '../../../../src/common/base/assert.ts';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import type { OptionValues } from '../../../../src/simulator/programs/option.ts';
+import { programs } from '../../../../src/simulator/programs/registry.ts';
+import { resolveVariant, switchVariant } from '../../../../src/simulator/programs/resolve-variant.ts';
 
 const relay = assertDefined(
   programs.find(({ name }) => name === 'relay'),

@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
-import { findStops } from '../../../../src/explore/stepping/stops.js';
-import { operationLines, outcomes, play, smallWorld } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { findStops } from '../../../../src/explore/stepping/stops.ts';
+import { operationLines, outcomes, play, smallWorld } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

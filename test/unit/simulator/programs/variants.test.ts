@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import * as wrong from '../../../../src/simulator/programs/history/buggy-handlers.js';
-import { checkThenInsertRepository } from '../../../../src/simulator/programs/history/check-then-insert.js';
-import { historyVariants } from '../../../../src/simulator/programs/history/variants.js';
-import { programs } from '../../../../src/simulator/programs/registry.js';
-import { builtInSchemas, unprotectedHistory } from '../../../../src/simulator/programs/schemas.js';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import * as wrong from '../../../../src/simulator/programs/history/buggy-handlers.ts';
+import { checkThenInsertRepository } from '../../../../src/simulator/programs/history/check-then-insert.ts';
+import { historyVariants } from '../../../../src/simulator/programs/history/variants.ts';
+import { programs } from '../../../../src/simulator/programs/registry.ts';
+import { builtInSchemas, unprotectedHistory } from '../../../../src/simulator/programs/schemas.ts';
 
 const inbox = historyVariants[0];
 

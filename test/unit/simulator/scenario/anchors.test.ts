@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { withBlocks, withKeys, withoutEntry } from '../../../../src/common/yaml/rewrite.js';
-import { parseYaml } from '../../../../src/common/yaml/syntax.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
+import { withBlocks, withKeys, withoutEntry } from '../../../../src/common/yaml/rewrite.ts';
+import { parseYaml } from '../../../../src/common/yaml/syntax.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
 
 const read = (text: string) => parseYaml(text).document?.toJS();
 

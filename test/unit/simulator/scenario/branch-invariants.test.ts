@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { loadValidScenario } from '../../../support/play.js';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { loadValidScenario } from '../../../support/play.ts';
 
 const own = '{name: no-row, sql: SELECT 1 FROM biz, message: a row}';
 

@@ -1,9 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
-import { runBranch } from '../../../../src/simulator/engine/run.js';
-import { generateScenarioYaml } from '../../../../src/simulator/scenario/generate/scenario-yaml.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { runBranch } from '../../../../src/simulator/engine/run.ts';
+import { generateScenarioYaml } from '../../../../src/simulator/scenario/generate/scenario-yaml.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

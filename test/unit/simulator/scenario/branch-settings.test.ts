@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { generateScenarioYaml } from '../../../../src/simulator/scenario/generate/scenario-yaml.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { type Scenario, withBranchCode } from '../../../../src/simulator/scenario/scenario.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { loadValidScenario } from '../../../support/play.js';
+import { generateScenarioYaml } from '../../../../src/simulator/scenario/generate/scenario-yaml.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { type Scenario, withBranchCode } from '../../../../src/simulator/scenario/scenario.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { loadValidScenario } from '../../../support/play.ts';
 
 const withBranch = (branch: string) => `id: settings
 databases: { d: { schema: CREATE TABLE t (event_id text) } }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listDiagnostics } from './diagnose.js';
+import { listDiagnostics } from './diagnose.ts';
 
 const story = (step: number) => `id: s
 databases: { shop: { schema: "CREATE TABLE t (id int)" } }

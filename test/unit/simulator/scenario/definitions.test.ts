@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadSuite } from '../../../../src/simulator/commands/test/suite-files.js';
-import { diagnosticBlocks } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { stepText } from '../../../../src/simulator/report/listing/step-text.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { branchInVariant } from '../../../../src/simulator/scenario/variants.js';
-import { cli, inFolder } from '../../../support/cli.js';
+import { loadSuite } from '../../../../src/simulator/commands/test/suite-files.ts';
+import { diagnosticBlocks } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { stepText } from '../../../../src/simulator/report/listing/step-text.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { branchInVariant } from '../../../../src/simulator/scenario/variants.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
 
 const common = `define:
   claim: INSERT INTO inbox VALUES ($1)

@@ -1,6 +1,6 @@
-import type { Language } from '../../../../src/common/model/text.js';
-import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { explainErrors } from '../../../../src/simulator/scenario/load.js';
+import type { Language } from '../../../../src/common/model/text.ts';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { explainErrors } from '../../../../src/simulator/scenario/load.ts';
 
 /** The errors and warnings as an author sees them, each in the form `LINE CODE: TEXT`. */
 export function listDiagnostics(text: string, language: Language = 'en'): string[] {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { type DiagnosticCode, ERROR_CODES, SERVICE_CODES } from '../../../../src/common/model/diagnostic.js';
-import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { stepMistakes } from '../../../support/step-mistakes.js';
+import { type DiagnosticCode, ERROR_CODES, SERVICE_CODES } from '../../../../src/common/model/diagnostic.ts';
+import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { stepMistakes } from '../../../support/step-mistakes.ts';
 
 /** A valid scenario. Each test makes it invalid by changing `from` into `to`. */
 const right = `id: right

@@ -1,16 +1,16 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { DIAGNOSTIC_CODES } from '../../../../src/common/model/diagnostic.js';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { normalizeSource } from '../../../../src/common/yaml/normalize-source.js';
-import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { renderScript } from '../../../../src/simulator/report/listing/script.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { bundledIds, bundledText } from '../../../support/bundled.js';
-import { everyWord } from '../../../support/every-word.js';
-import { smallWorld } from '../../../support/play.js';
-import { withSlowRows } from '../../../support/slow.js';
+import { DIAGNOSTIC_CODES } from '../../../../src/common/model/diagnostic.ts';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import { normalizeSource } from '../../../../src/common/yaml/normalize-source.ts';
+import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { renderScript } from '../../../../src/simulator/report/listing/script.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { bundledIds, bundledText } from '../../../support/bundled.ts';
+import { everyWord } from '../../../support/every-word.ts';
+import { smallWorld } from '../../../support/play.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 /** Loads `source`, renders the result, and returns the broken rules. */
 function broken(source: string): string[] {

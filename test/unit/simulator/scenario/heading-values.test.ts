@@ -1,9 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
-import { stepType } from '../../../../src/simulator/scenario/steps/registry.js';
-import { eventsOf } from '../../../../src/simulator/trace/steps.js';
-import { copySteps, kafkaWorld, produce } from '../../../support/kafka-services.js';
-import { play } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { stepType } from '../../../../src/simulator/scenario/steps/registry.ts';
+import { eventsOf } from '../../../../src/simulator/trace/steps.ts';
+import { copySteps, kafkaWorld, produce } from '../../../support/kafka-services.ts';
+import { play } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

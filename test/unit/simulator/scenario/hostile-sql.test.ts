@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { runBranch } from '../../../../src/simulator/engine/run.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
+import { runBranch } from '../../../../src/simulator/engine/run.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { openServer } from '../../../support/server.ts';
+import { withSlowRows } from '../../../support/slow.ts';
 
 const definition = 'CREATE TABLE a(b int PRIMARY KEY); CREATE TABLE c(b int REFERENCES a); INSERT INTO a VALUES (1)';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { limits } from '../../../../src/common/base/limits.js';
-import { normalizeSource } from '../../../../src/common/yaml/normalize-source.js';
-import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
+import { limits } from '../../../../src/common/base/limits.ts';
+import { normalizeSource } from '../../../../src/common/yaml/normalize-source.ts';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
 
 /** A valid scenario. Each test makes it invalid by changing `from` into `to`. */
 const right = `id: right

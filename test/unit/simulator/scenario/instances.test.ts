@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { applyPartTexts } from '../../../../src/course/challenge/edited-challenge.js';
-import { complete } from '../../../../src/explain/completion/complete.js';
-import { loadFile } from '../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../src/simulator/load/scenario-files.js';
-import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { generateScenarioYaml } from '../../../../src/simulator/scenario/generate/scenario-yaml.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import type { ProcessSpec } from '../../../../src/simulator/scenario/setup.js';
-import { root } from '../../../support/pages.js';
-import { loadValidScenario } from '../../../support/play.js';
+import { applyPartTexts } from '../../../../src/course/challenge/edited-challenge.ts';
+import { complete } from '../../../../src/explain/completion/complete.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { generateScenarioYaml } from '../../../../src/simulator/scenario/generate/scenario-yaml.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import type { ProcessSpec } from '../../../../src/simulator/scenario/setup.ts';
+import { root } from '../../../support/pages.ts';
+import { loadValidScenario } from '../../../support/play.ts';
 
 const source = `id: instances
 databases: {db: {schema: history}}

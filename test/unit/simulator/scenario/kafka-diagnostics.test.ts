@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { loadValidScenario } from '../../../support/play.js';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { loadValidScenario } from '../../../support/play.ts';
 
 const setup = `id: words
 databases: {db: {schema: history}}

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { loadValidScenario } from '../../../support/play.js';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { loadValidScenario } from '../../../support/play.ts';
 
 function text(topic: string, consumer: string): string {
   return `id: small

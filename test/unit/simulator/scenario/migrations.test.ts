@@ -2,15 +2,15 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { limits } from '../../../../src/common/base/limits.js';
-import type { ReadFile } from '../../../../src/common/yaml/read-file.js';
-import { withoutDownSections } from '../../../../src/servers/postgres/migrations/down-sections.js';
-import { fileAt } from '../../../../src/servers/postgres/migrations/files.js';
-import { readAttached } from '../../../../src/simulator/load/attached-files.js';
-import { relativeFileReader } from '../../../../src/simulator/load/scenario-files.js';
-import { renderScript } from '../../../../src/simulator/report/listing/script.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { inFolder } from '../../../support/cli.js';
+import { limits } from '../../../../src/common/base/limits.ts';
+import type { ReadFile } from '../../../../src/common/yaml/read-file.ts';
+import { withoutDownSections } from '../../../../src/servers/postgres/migrations/down-sections.ts';
+import { fileAt } from '../../../../src/servers/postgres/migrations/files.ts';
+import { readAttached } from '../../../../src/simulator/load/attached-files.ts';
+import { relativeFileReader } from '../../../../src/simulator/load/scenario-files.ts';
+import { renderScript } from '../../../../src/simulator/report/listing/script.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { inFolder } from '../../../support/cli.ts';
 
 const scenario = (schema: string) => `id: s
 databases: { d: { schema: ${JSON.stringify(schema)} } }

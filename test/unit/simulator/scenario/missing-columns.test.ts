@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { validateFile } from '../../../../src/simulator/api/validate-file.js';
-import { fileDocument } from '../../../../src/simulator/report/errors/validation.js';
+import { validateFile } from '../../../../src/simulator/api/validate-file.ts';
+import { fileDocument } from '../../../../src/simulator/report/errors/validation.ts';
 
 function validate(schema: string, fact = 'seats'): string[] {
   const text = `id: seats

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { runBranch } from '../../../../src/simulator/engine/run.js';
-import { renderScript } from '../../../../src/simulator/report/listing/script.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { runBranch } from '../../../../src/simulator/engine/run.ts';
+import { renderScript } from '../../../../src/simulator/report/listing/script.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 /** Every name in this scenario is also a property of all JavaScript objects. */
 const everywhere = `id: constructor

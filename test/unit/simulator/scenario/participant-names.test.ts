@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { ACTOR_STEPS, RESERVED_WORDS } from '../../../../src/common/model/names.js';
-import { step } from '../../../../src/simulator/scenario/grammar/step.js';
-import { loadValidScenario } from '../../../support/play.js';
+import { ACTOR_STEPS, RESERVED_WORDS } from '../../../../src/common/model/names.ts';
+import { step } from '../../../../src/simulator/scenario/grammar/step.ts';
+import { loadValidScenario } from '../../../support/play.ts';
 
 /** Never add to this list: every other name is valid in some release. */
 const alwaysReserved = `run crash restart freeze thaw kill-session recreate-slot advance replay rebalance add-partitions

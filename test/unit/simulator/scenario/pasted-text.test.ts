@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseStep } from '../../../../src/common/yaml/syntax.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
+import { parseStep } from '../../../../src/common/yaml/syntax.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
 
 /** The diagnostics of a scenario with these lines: `line:column code detail`. */
 function diagnosticsOf(...lines: readonly string[]): string[] {

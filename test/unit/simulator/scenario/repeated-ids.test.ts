@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
 
 const setup = `id: x
 databases: {db: {schema: history}}

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { loadValidScenario } from '../../../support/play.js';
+import { diagnosticSentence } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { loadValidScenario } from '../../../support/play.ts';
 
 const setup = `id: repeats
 databases: { db: { schema: history } }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { computeReplayHash } from '../../../../src/simulator/scenario/replay-hash.js';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { computeReplayHash } from '../../../../src/simulator/scenario/replay-hash.ts';
 
 const source = `id: shop
 title: A shop # draft

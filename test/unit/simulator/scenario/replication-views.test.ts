@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listDiagnostics } from './diagnose.js';
+import { listDiagnostics } from './diagnose.ts';
 
 const relay = (keys: string) => `{ connector: { program: relay, database: shop, topic: t, ${keys} } }`;
 

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { runBranch } from '../../../../src/simulator/engine/run.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { runBranch } from '../../../../src/simulator/engine/run.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 /** What an author writes; the text or NULL that SQL, keys, headers and expectations get; and the JSON of the value. */
 const scalars: [written: string, text: string | null, json: string][] = [

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { generateScenarioYaml } from '../../../../src/simulator/scenario/generate/scenario-yaml.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { bundledIds, bundledScenario, bundledText } from '../../../support/bundled.js';
+import { generateScenarioYaml } from '../../../../src/simulator/scenario/generate/scenario-yaml.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { bundledIds, bundledScenario, bundledText } from '../../../support/bundled.ts';
 
 /** The setup of a bundled scenario without its steps, written out and loaded again. */
 function free(id: string, branch: string | null, processes: number) {

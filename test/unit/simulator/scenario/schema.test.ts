@@ -1,9 +1,9 @@
 import { Ajv } from 'ajv';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { scenarioSchema } from '../../../../src/simulator/scenario/schema.js';
-import { bundledIds, bundledText } from '../../../support/bundled.js';
-import { loadValidScenario, smallWorld } from '../../../support/play.js';
+import { scenarioSchema } from '../../../../src/simulator/scenario/schema.ts';
+import { bundledIds, bundledText } from '../../../support/bundled.ts';
+import { loadValidScenario, smallWorld } from '../../../support/play.ts';
 
 const ajv = new Ajv({ allErrors: true, strict: false });
 const schema = scenarioSchema();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listDiagnostics } from './diagnose.js';
+import { listDiagnostics } from './diagnose.ts';
 
 const send = (word: string, times: number) =>
   `{ P: { ${word}: { topic: t, value: { event_id: e }, count: 100000 } }, times: ${times} }`;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listDiagnostics } from './diagnose.js';
+import { listDiagnostics } from './diagnose.ts';
 
 const listErrors = (text: string) => listDiagnostics(`id: s\n${text}`).filter((line) => line.includes('wrong-value'));
 const topics = (count: number) =>

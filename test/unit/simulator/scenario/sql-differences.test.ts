@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
 
 /** The subject of each warning about a difference from the user's server. */
 function listWarnings(schema: string, sql: string, where: 'alone' | 'with another' | 'on a server'): string[] {

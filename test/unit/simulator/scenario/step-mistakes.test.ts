@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { stepMistakes, stepMistakesSetup } from '../../../support/step-mistakes.js';
+import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { stepMistakes, stepMistakesSetup } from '../../../support/step-mistakes.ts';
 
 test.each(stepMistakes)('%j', (step, english, russian) => {
   const text = `${stepMistakesSetup}  - ${step}\n`;

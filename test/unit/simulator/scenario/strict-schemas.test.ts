@@ -1,7 +1,7 @@
 import { Ajv } from 'ajv';
 import { expect, test, vi } from 'vitest';
-import { traceSchema } from '../../../../src/simulator/json-trace/document-schema.js';
-import { scenarioSchema } from '../../../../src/simulator/scenario/schema.js';
+import { traceSchema } from '../../../../src/simulator/json-trace/document-schema.ts';
+import { scenarioSchema } from '../../../../src/simulator/scenario/schema.ts';
 
 test.each([
   ['scenario', scenarioSchema()],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { FAULT_KINDS } from '../../../../src/common/model/fault.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { scenarioAround } from '../../../support/example.js';
+import { FAULT_KINDS } from '../../../../src/common/model/fault.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { scenarioAround } from '../../../support/example.ts';
 
 const forms = [
   'timeout',

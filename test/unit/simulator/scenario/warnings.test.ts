@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { SERVICE_CODES, WARNING_CODES } from '../../../../src/common/model/diagnostic.js';
-import { diagnosticExamples } from '../../../../src/explain/diagnostic-examples.js';
-import { programs } from '../../../../src/simulator/programs/registry.js';
-import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { maxSendsInUnit } from '../../../../src/simulator/scenario/max-sends.js';
-import { bundledIds, bundledText } from '../../../support/bundled.js';
-import { exampleFiles, scenarioAround } from '../../../support/example.js';
+import { SERVICE_CODES, WARNING_CODES } from '../../../../src/common/model/diagnostic.ts';
+import { diagnosticExamples } from '../../../../src/explain/diagnostic-examples.ts';
+import { programs } from '../../../../src/simulator/programs/registry.ts';
+import { renderDiagnostics } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { maxSendsInUnit } from '../../../../src/simulator/scenario/max-sends.ts';
+import { bundledIds, bundledText } from '../../../support/bundled.ts';
+import { exampleFiles, scenarioAround } from '../../../support/example.ts';
 
 function warningsOf(text: string): string[] {
   const loaded = loadScenario(text, exampleFiles);

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
 import { afterAll, expect, test } from 'vitest';
-import { type Run, runBranch } from '../../../../src/simulator/engine/run.js';
-import { traceSchema } from '../../../../src/simulator/json-trace/document-schema.js';
-import { renderSnapshot } from '../../../../src/simulator/stored/snapshot/snapshot.js';
-import { branchDocument } from '../../../../src/simulator/stored/trace-document.js';
-import { loadValidScenario } from '../../../support/play.js';
-import { openServer } from '../../../support/server.js';
+import { type Run, runBranch } from '../../../../src/simulator/engine/run.ts';
+import { traceSchema } from '../../../../src/simulator/json-trace/document-schema.ts';
+import { renderSnapshot } from '../../../../src/simulator/stored/snapshot/snapshot.ts';
+import { branchDocument } from '../../../../src/simulator/stored/trace-document.ts';
+import { loadValidScenario } from '../../../support/play.ts';
+import { openServer } from '../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { memberNames } from '../../../../src/simulator/stored/words/background.js';
-import type { GroupChanged } from '../../../../src/simulator/trace/group-event.js';
+import { memberNames } from '../../../../src/simulator/stored/words/background.ts';
+import type { GroupChanged } from '../../../../src/simulator/trace/group-event.ts';
 
 function group(state: string, ...members: [memberId: string, process: string | null, partitions: number[]][]) {
   return {

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { INVARIANTS } from '../../../../src/common/model/names.js';
-import { customEvidence } from '../../../../src/simulator/invariants/custom-invariant.js';
-import { dataEvidence } from '../../../../src/simulator/invariants/data/registry.js';
-import { matchEvidence } from '../../../../src/simulator/invariants/matches-built-in.js';
-import { invariantTexts } from '../../../../src/simulator/invariants/registry.js';
-import { programs } from '../../../../src/simulator/programs/registry.js';
-import { storedLimits } from '../../../../src/simulator/stored/limits.js';
-import { stopText } from '../../../../src/simulator/stored/problems/stop.js';
-import { backgroundText } from '../../../../src/simulator/stored/words/background.js';
-import { storedWords } from '../../../../src/simulator/stored/words/en.js';
-import { serverHas } from '../../../../src/simulator/stored/words/reply.js';
-import { storedSummaries } from '../../../../src/simulator/stored/words/summaries.js';
-import { traceEn } from '../../../../src/simulator/stored/words/trace-en.js';
-import { traceRu } from '../../../../src/simulator/stored/words/trace-ru.js';
-import { WorldState } from '../../../../src/simulator/trace/world-state.js';
+import { INVARIANTS } from '../../../../src/common/model/names.ts';
+import { customEvidence } from '../../../../src/simulator/invariants/custom-invariant.ts';
+import { dataEvidence } from '../../../../src/simulator/invariants/data/registry.ts';
+import { matchEvidence } from '../../../../src/simulator/invariants/matches-built-in.ts';
+import { invariantTexts } from '../../../../src/simulator/invariants/registry.ts';
+import { programs } from '../../../../src/simulator/programs/registry.ts';
+import { storedLimits } from '../../../../src/simulator/stored/limits.ts';
+import { stopText } from '../../../../src/simulator/stored/problems/stop.ts';
+import { backgroundText } from '../../../../src/simulator/stored/words/background.ts';
+import { storedWords } from '../../../../src/simulator/stored/words/en.ts';
+import { serverHas } from '../../../../src/simulator/stored/words/reply.ts';
+import { storedSummaries } from '../../../../src/simulator/stored/words/summaries.ts';
+import { traceEn } from '../../../../src/simulator/stored/words/trace-en.ts';
+import { traceRu } from '../../../../src/simulator/stored/words/trace-ru.ts';
+import { WorldState } from '../../../../src/simulator/trace/world-state.ts';
 
 test('every variant of a program has a sentence in snapshots', () => {
   const missing = programs.flatMap(({ name: program, variants }) =>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { declaredCases, findVariantCase } from '../../../../src/simulator/suite/cases.js';
-import { bundledScenarios } from '../../../support/bundled.js';
-import { loadValidScenario, smallWorld } from '../../../support/play.js';
+import { declaredCases, findVariantCase } from '../../../../src/simulator/suite/cases.ts';
+import { bundledScenarios } from '../../../support/bundled.ts';
+import { loadValidScenario, smallWorld } from '../../../support/play.ts';
 
 const names = (text: string) => declaredCases(loadValidScenario(text)).map(({ name, variant }) => [name, variant]);
 const run = '  - publisher: {produce: e1}\n  - run: p';

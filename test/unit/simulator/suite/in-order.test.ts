@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runInOrder } from '../../../../src/simulator/suite/in-order.js';
+import { runInOrder } from '../../../../src/simulator/suite/in-order.ts';
 
 /** Jobs that finish in the order that the test chooses. */
 class Bench {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { createCase } from '../../../../src/simulator/suite/cases.js';
-import { runInOrder } from '../../../../src/simulator/suite/in-order.js';
-import { usesServerWideState } from '../../../../src/simulator/suite/server-wide.js';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { createCase } from '../../../../src/simulator/suite/cases.ts';
+import { runInOrder } from '../../../../src/simulator/suite/in-order.ts';
+import { usesServerWideState } from '../../../../src/simulator/suite/server-wide.ts';
 
 const relay = (keys: string) => `topics: {t: {partitions: 1}}
 processes: {relay: {program: relay, database: shop, topic: t, ${keys}}}

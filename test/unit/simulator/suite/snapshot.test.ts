@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { compareSnapshot, type SnapshotFile } from '../../../../src/simulator/suite/snapshot.js';
+import { compareSnapshot, type SnapshotFile } from '../../../../src/simulator/suite/snapshot.ts';
 
 /** A snapshot file that holds `text`. Writing to it fails with `reason`. */
 function place(found: ReturnType<SnapshotFile['read']>, reason: string | null = null) {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Row, RowChange, TableInfo } from '../../../../src/common/model/sql.js';
-import { type StoredRow, TableRows } from '../../../../src/simulator/trace/table-rows.js';
+import type { Row, RowChange, TableInfo } from '../../../../src/common/model/sql.ts';
+import { type StoredRow, TableRows } from '../../../../src/simulator/trace/table-rows.ts';
 
 const bound: TableInfo = {
   name: 'history_events',

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { scenarioStart } from '../../../../src/common/base/time.js';
-import type { ResetPolicy } from '../../../../src/common/model/names.js';
-import { restartPosition } from '../../../../src/simulator/trace/restart-position.js';
-import { WorldState } from '../../../../src/simulator/trace/world-state.js';
-import { consumer, group, TraceBuilder, topic } from '../../../support/trace-builder.js';
+import { scenarioStart } from '../../../../src/common/base/time.ts';
+import type { ResetPolicy } from '../../../../src/common/model/names.ts';
+import { restartPosition } from '../../../../src/simulator/trace/restart-position.ts';
+import { WorldState } from '../../../../src/simulator/trace/world-state.ts';
+import { consumer, group, TraceBuilder, topic } from '../../../support/trace-builder.ts';
 
 function worldAfter(trace: TraceBuilder): WorldState {
   const world = new WorldState();

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { findBaselineWarnings, neverIdleError } from '../../../../src/verify/baseline/baseline-checks.js';
-import type { StateChecker } from '../../../../src/verify/compare/state-checker.js';
-import type { BaselineRun } from '../../../../src/verify/model/checkpoint.js';
-import { differs } from '../../../support/verify/result-fixtures.js';
-import { record, shop } from '../../../support/verify/shop.js';
+import { findBaselineWarnings, neverIdleError } from '../../../../src/verify/baseline/baseline-checks.ts';
+import type { StateChecker } from '../../../../src/verify/compare/state-checker.ts';
+import type { BaselineRun } from '../../../../src/verify/model/checkpoint.ts';
+import { differs } from '../../../support/verify/result-fixtures.ts';
+import { record, shop } from '../../../support/verify/shop.ts';
 
 test('repeated work is attributed to the first input that it belongs to, whichever input was awaited', () => {
   const service = shop('right', { input: [record('e1', 100), record('e2', 200)] });

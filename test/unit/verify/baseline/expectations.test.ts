@@ -1,19 +1,19 @@
 import { afterAll, assert, beforeAll, expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { checkExpectations } from '../../../../src/verify/baseline/expectations.js';
-import { DatabaseGroup } from '../../../../src/verify/database/database-group.js';
-import { type Databases, openDatabases } from '../../../../src/verify/database/databases.js';
-import { runReadOnlyQuery } from '../../../../src/verify/database/read-only-query.js';
-import { emptyComparisonSummary } from '../../../../src/verify/model/result.js';
-import { CannotVerify } from '../../../../src/verify/model/setup-error.js';
-import { toSuiteSummary } from '../../../../src/verify/report/cases.js';
-import { TextReport } from '../../../../src/verify/report/text-report.js';
-import { verificationStatus } from '../../../../src/verify/report/verdict.js';
-import { ReportView } from '../../../../src/verify/report/view.js';
-import { sharedServer } from '../../../support/embedded-server.js';
-import { ofFile } from '../../../support/verify/result-fixtures.js';
-import { loadAmong, serviceAround } from '../../../support/verify/service-file.js';
-import { call, event, state } from '../compare/states.js';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import { checkExpectations } from '../../../../src/verify/baseline/expectations.ts';
+import { DatabaseGroup } from '../../../../src/verify/database/database-group.ts';
+import { type Databases, openDatabases } from '../../../../src/verify/database/databases.ts';
+import { runReadOnlyQuery } from '../../../../src/verify/database/read-only-query.ts';
+import { emptyComparisonSummary } from '../../../../src/verify/model/result.ts';
+import { CannotVerify } from '../../../../src/verify/model/setup-error.ts';
+import { toSuiteSummary } from '../../../../src/verify/report/cases.ts';
+import { TextReport } from '../../../../src/verify/report/text-report.ts';
+import { verificationStatus } from '../../../../src/verify/report/verdict.ts';
+import { ReportView } from '../../../../src/verify/report/view.ts';
+import { sharedServer } from '../../../support/embedded-server.ts';
+import { ofFile } from '../../../support/verify/result-fixtures.ts';
+import { loadAmong, serviceAround } from '../../../support/verify/service-file.ts';
+import { call, event, state } from '../compare/states.ts';
 
 const schema = "CREATE TABLE orders (id text, paid bool); INSERT INTO orders VALUES ('o1', true), ('o2', NULL)";
 

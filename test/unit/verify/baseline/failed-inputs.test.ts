@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { findDeadLetteredInputs, requireProcessedInput } from '../../../../src/verify/baseline/failed-inputs.js';
-import type { BaselineRun, Checkpoint } from '../../../../src/verify/model/checkpoint.js';
-import type { Failure } from '../../../../src/verify/model/failure.js';
-import { CannotVerify } from '../../../../src/verify/model/setup-error.js';
-import type { State } from '../../../../src/verify/model/state.js';
-import { call, createChecker, event, state, table } from '../compare/states.js';
+import { findDeadLetteredInputs, requireProcessedInput } from '../../../../src/verify/baseline/failed-inputs.ts';
+import type { BaselineRun, Checkpoint } from '../../../../src/verify/model/checkpoint.ts';
+import type { Failure } from '../../../../src/verify/model/failure.ts';
+import { CannotVerify } from '../../../../src/verify/model/setup-error.ts';
+import type { State } from '../../../../src/verify/model/state.ts';
+import { call, createChecker, event, state, table } from '../compare/states.ts';
 
 const given = ['{"id":"e1","user":"anna"}', '{"id":"e2","user":"boris"}'];
 const [first = '', second = ''] = given;

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { BaselineRecorder } from '../../../../src/verify/baseline/baseline.js';
-import { findFailingWork, type IdlePeriod } from '../../../../src/verify/baseline/failing-work.js';
-import type { SharedResources } from '../../../../src/verify/harness/servers.js';
-import type { BaselineRun } from '../../../../src/verify/model/checkpoint.js';
-import type { Failure, RecordedFailure } from '../../../../src/verify/model/failure.js';
-import type { Service } from '../../../../src/verify/service-file/service.js';
-import { record, shop } from '../../../support/verify/shop.js';
-import { commit, createChecker, state, table } from '../compare/states.js';
+import { BaselineRecorder } from '../../../../src/verify/baseline/baseline.ts';
+import { findFailingWork, type IdlePeriod } from '../../../../src/verify/baseline/failing-work.ts';
+import type { SharedResources } from '../../../../src/verify/harness/servers.ts';
+import type { BaselineRun } from '../../../../src/verify/model/checkpoint.ts';
+import type { Failure, RecordedFailure } from '../../../../src/verify/model/failure.ts';
+import type { Service } from '../../../../src/verify/service-file/service.ts';
+import { record, shop } from '../../../support/verify/shop.ts';
+import { commit, createChecker, state, table } from '../compare/states.ts';
 
 const outbox = (...rows: (string | number)[][]) => table('outbox: id serial key, event, status', ...rows);
 const orders = (...rows: string[][]) => table('orders: event', ...rows);

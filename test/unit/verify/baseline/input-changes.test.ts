@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { countEffects, findInputChanges } from '../../../../src/verify/baseline/input-changes.js';
-import { call, createChecker, event, state, table } from '../compare/states.js';
+import { countEffects, findInputChanges } from '../../../../src/verify/baseline/input-changes.ts';
+import { call, createChecker, event, state, table } from '../compare/states.ts';
 
 test('counts the net changes of each input, with or without a primary key', () => {
   const orders = 'orders: id key, status';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { LogRecord } from '../../../../src/common/model/record.js';
-import { findInputChanges } from '../../../../src/verify/baseline/input-changes.js';
-import { checkKeys } from '../../../../src/verify/baseline/key-check.js';
-import type { Table } from '../../../../src/verify/model/state.js';
-import { createChecker, emptied, event, stamp, state, table } from '../compare/states.js';
+import type { LogRecord } from '../../../../src/common/model/record.ts';
+import { findInputChanges } from '../../../../src/verify/baseline/input-changes.ts';
+import { checkKeys } from '../../../../src/verify/baseline/key-check.ts';
+import type { Table } from '../../../../src/verify/model/state.ts';
+import { createChecker, emptied, event, stamp, state, table } from '../compare/states.ts';
 
 /** The table after an input, and the events of that input. */
 type Step = [Table, ...LogRecord[]];

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { BaselineRecorder } from '../../../../src/verify/baseline/baseline.js';
-import type { SharedResources } from '../../../../src/verify/harness/servers.js';
-import type { BaselineRun } from '../../../../src/verify/model/checkpoint.js';
-import { toCommitEffect } from '../../../../src/verify/model/side-effect.js';
-import { findDeferredWork } from '../../../../src/verify/plan/deferred-work.js';
-import { fitToSpeed } from '../../../../src/verify/stress/choices.js';
-import type { StressPlan } from '../../../../src/verify/stress/plan.js';
-import { listInputs } from '../../../../src/verify/stress/plan-parts.js';
-import { record, shop } from '../../../support/verify/shop.js';
-import { commit, state, table } from '../compare/states.js';
-import { job } from '../stress/fixtures.js';
+import { BaselineRecorder } from '../../../../src/verify/baseline/baseline.ts';
+import type { SharedResources } from '../../../../src/verify/harness/servers.ts';
+import type { BaselineRun } from '../../../../src/verify/model/checkpoint.ts';
+import { toCommitEffect } from '../../../../src/verify/model/side-effect.ts';
+import { findDeferredWork } from '../../../../src/verify/plan/deferred-work.ts';
+import { fitToSpeed } from '../../../../src/verify/stress/choices.ts';
+import type { StressPlan } from '../../../../src/verify/stress/plan.ts';
+import { listInputs } from '../../../../src/verify/stress/plan-parts.ts';
+import { record, shop } from '../../../support/verify/shop.ts';
+import { commit, state, table } from '../compare/states.ts';
+import { job } from '../stress/fixtures.ts';
 
 const jobs = (...rows: string[][]) => table('jobs: id key, status', ...rows);
 const enqueue = commit([jobs()], [jobs(['e1', 'new'])]);

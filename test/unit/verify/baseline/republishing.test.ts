@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { createBatch } from '../../../../src/servers/kafka/protocol/record-text.js';
-import { findRepublishingRounds } from '../../../../src/verify/baseline/republishing.js';
-import type { TimelineEvent, UntimedEvent } from '../../../../src/verify/model/timeline.js';
-import { table } from '../compare/states.js';
+import { createBatch } from '../../../../src/servers/kafka/protocol/record-text.ts';
+import { findRepublishingRounds } from '../../../../src/verify/baseline/republishing.ts';
+import type { TimelineEvent, UntimedEvent } from '../../../../src/verify/model/timeline.ts';
+import { table } from '../compare/states.ts';
 
 type Row = (string | null)[];
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { isTableRead, summarizeStatements } from '../../../../src/verify/baseline/statement-summary.js';
-import { Journal } from '../../../../src/verify/harness/journal.js';
-import type { Checkpoint } from '../../../../src/verify/model/checkpoint.js';
-import type { Clock } from '../../../../src/verify/model/clock.js';
+import { isTableRead, summarizeStatements } from '../../../../src/verify/baseline/statement-summary.ts';
+import { Journal } from '../../../../src/verify/harness/journal.ts';
+import type { Checkpoint } from '../../../../src/verify/model/checkpoint.ts';
+import type { Clock } from '../../../../src/verify/model/clock.ts';
 
 const update = { kind: 'commit', writes: [{ table: 'tasks', kind: 'update' }] } as const;
 

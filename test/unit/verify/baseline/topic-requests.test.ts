@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { TopicRequests } from '../../../../src/verify/harness/topic-requests.js';
+import { TopicRequests } from '../../../../src/verify/harness/topic-requests.ts';
 
 /** `ask` is a metadata request without automatic creation, and `auto` is one with it. `idle` ends the wait for retries. */
 function findMissing(history: string) {

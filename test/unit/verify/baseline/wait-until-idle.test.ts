@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { watchTail } from '../../../../src/verify/baseline/wait-until-idle.js';
-import type { Harness } from '../../../../src/verify/harness/harness.js';
-import { Journal } from '../../../../src/verify/harness/journal.js';
-import { state, table } from '../compare/states.js';
+import { watchTail } from '../../../../src/verify/baseline/wait-until-idle.ts';
+import type { Harness } from '../../../../src/verify/harness/harness.ts';
+import { Journal } from '../../../../src/verify/harness/journal.ts';
+import { state, table } from '../compare/states.ts';
 
 const tailStart = 20_000;
 const idleState = state(table('outbox: id key'), table('leader: id key'));

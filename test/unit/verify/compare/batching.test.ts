@@ -1,9 +1,9 @@
 // What a backlog may change without a failure. `given` has the inputs of anna with 30 and of boris with 50.
 
 import { expect, test } from 'vitest';
-import { batchingQuestions } from '../../../../src/verify/compare/batching.js';
-import type { State } from '../../../../src/verify/model/state.js';
-import { call, event, state, table, trainChecker } from './states.js';
+import { batchingQuestions } from '../../../../src/verify/compare/batching.ts';
+import type { State } from '../../../../src/verify/model/state.ts';
+import { call, event, state, table, trainChecker } from './states.ts';
 
 const given = ['{"id":"e1","user":"anna","amount":30}', '{"id":"e2","user":"boris","amount":50}'];
 const values = ['e1', 'anna', '30', 'e2', 'boris', '50'];

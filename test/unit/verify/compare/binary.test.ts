@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { bytesToText } from '../../../../src/servers/kafka/protocol/record-text.js';
-import type { Baseline } from '../../../../src/verify/baseline/baseline.js';
-import { decodeBytes } from '../../../../src/verify/compare/binary.js';
-import { opaqueTopicHints } from '../../../../src/verify/plan/hints.js';
-import { event, hex, NOW, state, trainChecker, uuid } from './states.js';
+import { bytesToText } from '../../../../src/servers/kafka/protocol/record-text.ts';
+import type { Baseline } from '../../../../src/verify/baseline/baseline.ts';
+import { decodeBytes } from '../../../../src/verify/compare/binary.ts';
+import { opaqueTopicHints } from '../../../../src/verify/plan/hints.ts';
+import { event, hex, NOW, state, trainChecker, uuid } from './states.ts';
 
 beforeAll(() => vi.useFakeTimers({ now: NOW, toFake: ['Date'] }));
 afterAll(() => vi.useRealTimers());

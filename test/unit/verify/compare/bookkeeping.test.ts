@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { countEffects, findInputChanges } from '../../../../src/verify/baseline/input-changes.js';
-import { rowEntry } from '../../../../src/verify/compare/entries.js';
-import { leftoverQuestions } from '../../../../src/verify/compare/roles/leftovers.js';
-import type { State } from '../../../../src/verify/model/state.js';
-import { commit, event, type Options, stamp, state, table, trainChecker, uuid } from './states.js';
+import { countEffects, findInputChanges } from '../../../../src/verify/baseline/input-changes.ts';
+import { rowEntry } from '../../../../src/verify/compare/entries.ts';
+import { leftoverQuestions } from '../../../../src/verify/compare/roles/leftovers.ts';
+import type { State } from '../../../../src/verify/model/state.ts';
+import { commit, event, type Options, stamp, state, table, trainChecker, uuid } from './states.ts';
 
 const order = { customer: 'anna', amount: 30 };
 const given = [JSON.stringify(order)];

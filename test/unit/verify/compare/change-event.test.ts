@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { event, NOW, state, trainChecker, uuid } from './states.js';
+import { event, NOW, state, trainChecker, uuid } from './states.ts';
 
 function change(run: number, { op = 'c', amount = 70, connector = 'connector' } = {}) {
   const isRead = op === 'r';

@@ -1,8 +1,8 @@
 // When one service consumes another's events, its tables get the same roles as if it ran alone.
 
 import { expect, test } from 'vitest';
-import type { Table } from '../../../../src/verify/model/state.js';
-import { commit, emptied, event, state, table, trainChecker, uuid } from './states.js';
+import type { Table } from '../../../../src/verify/model/state.ts';
+import { commit, emptied, event, state, table, trainChecker, uuid } from './states.ts';
 
 const idsOf = (run: number) => ({ order: uuid(10 * run), event: uuid(10 * run + 1), own: uuid(10 * run + 2) });
 const messageOf = (run: number) => ({ event_id: idsOf(run).event, order_id: idsOf(run).order, amount: 30 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { LogRecord } from '../../../../src/common/model/record.js';
-import type { State } from '../../../../src/verify/model/state.js';
-import { call, commit, createChecker, emptied, event, stamp, state, table, trainChecker, uuid } from './states.js';
+import type { LogRecord } from '../../../../src/common/model/record.ts';
+import type { State } from '../../../../src/verify/model/state.ts';
+import { call, commit, createChecker, emptied, event, stamp, state, table, trainChecker, uuid } from './states.ts';
 
 describe('a consumer that reserves stock', () => {
   const stock = (marks: string[], reserved: number | null, run = 3) =>

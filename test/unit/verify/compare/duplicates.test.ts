@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Call } from '../../../../src/verify/model/state.js';
-import { call, event, hex, iso, lineOf, state, table, trainChecker, uuid } from './states.js';
+import type { Call } from '../../../../src/verify/model/state.ts';
+import { call, event, hex, iso, lineOf, state, table, trainChecker, uuid } from './states.ts';
 
 describe('a resent event', () => {
   type Send = (order: string, send: number) => ReturnType<typeof event>;

@@ -1,7 +1,7 @@
 // Calls and rows that a correct service adds after a fault: at a restart, or to undo its own work.
 
 import { describe, expect, test } from 'vitest';
-import { call, commit, state, table, trainChecker, uuid } from './states.js';
+import { call, commit, state, table, trainChecker, uuid } from './states.ts';
 
 const given = ['{"id":"t1","user":"anna"}'];
 const charge = call('POST /charges', { order: 't1' });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { commit, event, state, table, trainChecker } from './states.js';
+import { commit, event, state, table, trainChecker } from './states.ts';
 
 const given = ['{"item":"tea","amount":30}'];
 

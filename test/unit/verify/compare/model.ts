@@ -1,6 +1,6 @@
-import { seededRandom } from '../../../../src/common/base/random.js';
-import type { State } from '../../../../src/verify/model/state.js';
-import { call, commit, event, hex, iso, NOW, shifting, stamp, state, table, uuid } from './states.js';
+import { seededRandom } from '../../../../src/common/base/random.ts';
+import type { State } from '../../../../src/verify/model/state.ts';
+import { call, commit, event, hex, iso, NOW, shifting, stamp, state, table, uuid } from './states.ts';
 
 export const FAULTS = [
   'twice',

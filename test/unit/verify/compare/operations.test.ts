@@ -1,8 +1,8 @@
 // Calls whose operation a header names, as in AWS JSON and SOAP.
 
 import { expect, test } from 'vitest';
-import { findOperation } from '../../../../src/verify/model/call-operation.js';
-import { call, state, trainChecker } from './states.js';
+import { findOperation } from '../../../../src/verify/model/call-operation.ts';
+import { call, state, trainChecker } from './states.ts';
 
 const given = ['{"id":"t1","user":"anna"}'];
 const operation = (name: string) => call('POST /', { id: 't1' }, { 'x-amz-target': `DynamoDB_20120810.${name}` });

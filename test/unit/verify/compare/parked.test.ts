@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Call, Table } from '../../../../src/verify/model/state.js';
-import { call, commit, event, state, table, trainChecker, uuid } from './states.js';
+import type { Call, Table } from '../../../../src/verify/model/state.ts';
+import { call, commit, event, state, table, trainChecker, uuid } from './states.ts';
 
 describe('a consumer that dead-letters a payment', () => {
   const anna = { id: 'e1', type: 'charge', account: 'anna' };

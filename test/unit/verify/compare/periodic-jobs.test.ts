@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { learnPeriodicRules } from '../../../../src/verify/compare/roles/periodic-jobs.js';
-import { PeriodicRows } from '../../../../src/verify/model/periodic-rows.js';
-import { commit, createChecker, state, table, uuid } from './states.js';
+import { learnPeriodicRules } from '../../../../src/verify/compare/roles/periodic-jobs.ts';
+import { PeriodicRows } from '../../../../src/verify/model/periodic-rows.ts';
+import { commit, createChecker, state, table, uuid } from './states.ts';
 
 const { knownValues } = createChecker({ given: ['{"customer":"anna","amount":30}'] }).roles.evidence.observed;
 const jobs = 'jobs: id serial key, task, args jsonb, status';

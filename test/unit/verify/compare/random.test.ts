@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { withSlowRows } from '../../../support/slow.js';
-import { FAULTS, type Fault, shop } from './model.js';
-import { createChecker, event, lineOf, stamp, state, table, uuid } from './states.js';
+import { withSlowRows } from '../../../support/slow.ts';
+import { FAULTS, type Fault, shop } from './model.ts';
+import { createChecker, event, lineOf, stamp, state, table, uuid } from './states.ts';
 
 const SEEDS = 25;
 const seeds = Array.from({ length: SEEDS }, (_, seed) => seed);

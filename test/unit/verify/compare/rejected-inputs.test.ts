@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { withoutDeadLetters } from '../../../../src/verify/run/poison.js';
-import { event, iso, lineOf, type Options, shifting, stamp, state, table, trainChecker, uuid } from './states.js';
+import { withoutDeadLetters } from '../../../../src/verify/run/poison.ts';
+import { event, iso, lineOf, type Options, shifting, stamp, state, table, trainChecker, uuid } from './states.ts';
 
 const invalid = JSON.stringify({ eventId: 'evt-1', amount: -50 });
 const valid = JSON.stringify({ eventId: 'evt-2', amount: 700 });

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { State } from '../../../../src/verify/model/state.js';
-import { event, hex, iso, NOW, shifting, stamp, state, table, trainChecker, uuid } from './states.js';
+import type { State } from '../../../../src/verify/model/state.ts';
+import { event, hex, iso, NOW, shifting, stamp, state, table, trainChecker, uuid } from './states.ts';
 
 const DAY = 86_400;
 const spell = (seed: number, alphabet: string, length: number) =>

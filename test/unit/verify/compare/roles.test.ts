@@ -1,8 +1,8 @@
 // Tests role inference. A line with a question mark is a question; empty output means a pass.
 
 import { describe, expect, it } from 'vitest';
-import { ignoreEntriesFor } from '../../../../src/verify/compare/roles/comparison-rules.js';
-import type { State, Table } from '../../../../src/verify/model/state.js';
+import { ignoreEntriesFor } from '../../../../src/verify/compare/roles/comparison-rules.ts';
+import type { State, Table } from '../../../../src/verify/model/state.ts';
 import {
   call,
   commit,
@@ -16,7 +16,7 @@ import {
   table,
   trainChecker,
   uuid,
-} from './states.js';
+} from './states.ts';
 
 type Value = string | number | object | null;
 

@@ -1,9 +1,9 @@
-import type { LogRecord } from '../../../../src/common/model/record.js';
-import type { RowChange } from '../../../../src/common/model/sql.js';
-import type { Difference } from '../../../../src/verify/compare/difference.js';
-import { StateChecker, type StateCheckerOptions } from '../../../../src/verify/compare/state-checker.js';
-import type { Call, Column, Shift, State, Table } from '../../../../src/verify/model/state.js';
-import type { Input } from '../../../../src/verify/service-file/service.js';
+import type { LogRecord } from '../../../../src/common/model/record.ts';
+import type { RowChange } from '../../../../src/common/model/sql.ts';
+import type { Difference } from '../../../../src/verify/compare/difference.ts';
+import { StateChecker, type StateCheckerOptions } from '../../../../src/verify/compare/state-checker.ts';
+import type { Call, Column, Shift, State, Table } from '../../../../src/verify/model/state.ts';
+import type { Input } from '../../../../src/verify/service-file/service.ts';
 
 export const NOW = Date.UTC(2026, 9, 15, 15, 0, 0);
 

@@ -1,13 +1,13 @@
 // Events that were decoded with their schema.
 
 import { expect, test } from 'vitest';
-import { RecordCodec } from '../../../../src/servers/wire/registry/record-codec.js';
-import { SchemaStore } from '../../../../src/servers/wire/registry/store.js';
-import { flattenValue } from '../../../../src/verify/compare/entries.js';
-import { withDecodedProtobuf } from '../../../../src/verify/service-file/link-schemas.js';
-import type { SendInput } from '../../../../src/verify/service-file/service.js';
-import { protobufCodec } from '../../../support/verify/protobuf.js';
-import { event, NOW, type Options, state, table, trainChecker, uuid } from './states.js';
+import { RecordCodec } from '../../../../src/servers/wire/registry/record-codec.ts';
+import { SchemaStore } from '../../../../src/servers/wire/registry/store.ts';
+import { flattenValue } from '../../../../src/verify/compare/entries.ts';
+import { withDecodedProtobuf } from '../../../../src/verify/service-file/link-schemas.ts';
+import type { SendInput } from '../../../../src/verify/service-file/service.ts';
+import { protobufCodec } from '../../../support/verify/protobuf.ts';
+import { event, NOW, type Options, state, table, trainChecker, uuid } from './states.ts';
 
 const { text, encode, toJson } = protobufCodec(`
   message Event {

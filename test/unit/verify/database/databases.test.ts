@@ -1,12 +1,12 @@
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { openPostgresProxy } from '../../../../src/servers/wire/postgres-proxy/proxy.js';
-import type { Database } from '../../../../src/verify/database/database.js';
-import { type Databases, openDatabases } from '../../../../src/verify/database/databases.js';
-import { maxRows } from '../../../../src/verify/database/table-reader.js';
-import type { CannotVerify } from '../../../../src/verify/model/setup-error.js';
-import type { Column } from '../../../../src/verify/model/state.js';
-import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.js';
+import { openPostgresProxy } from '../../../../src/servers/wire/postgres-proxy/proxy.ts';
+import type { Database } from '../../../../src/verify/database/database.ts';
+import { type Databases, openDatabases } from '../../../../src/verify/database/databases.ts';
+import { maxRows } from '../../../../src/verify/database/table-reader.ts';
+import type { CannotVerify } from '../../../../src/verify/model/setup-error.ts';
+import type { Column } from '../../../../src/verify/model/state.ts';
+import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.ts';
 
 let server: EmbeddedServer;
 let databases: Databases;

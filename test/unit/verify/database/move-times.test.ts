@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type Databases, openDatabases } from '../../../../src/verify/database/databases.js';
-import { sharedServer } from '../../../support/embedded-server.js';
+import { type Databases, openDatabases } from '../../../../src/verify/database/databases.ts';
+import { sharedServer } from '../../../support/embedded-server.ts';
 
 let databases: Databases;
 beforeAll(async () => {

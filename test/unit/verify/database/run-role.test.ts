@@ -1,9 +1,9 @@
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openPostgresProxy } from '../../../../src/servers/wire/postgres-proxy/proxy.js';
-import type { Database } from '../../../../src/verify/database/database.js';
-import { type Databases, openDatabases } from '../../../../src/verify/database/databases.js';
-import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.js';
+import { openPostgresProxy } from '../../../../src/servers/wire/postgres-proxy/proxy.ts';
+import type { Database } from '../../../../src/verify/database/database.ts';
+import { type Databases, openDatabases } from '../../../../src/verify/database/databases.ts';
+import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.ts';
 
 let server: EmbeddedServer;
 /** A session of the server's owner, in a database of the owner. */

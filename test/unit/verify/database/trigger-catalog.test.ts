@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { triggersReadBy } from '../../../../src/verify/database/trigger-catalog.js';
-import { useProxy } from '../../../support/proxied.js';
+import { triggersReadBy } from '../../../../src/verify/database/trigger-catalog.ts';
+import { useProxy } from '../../../support/proxied.ts';
 
 const bench = useProxy('CREATE TABLE payments (id int)', 'DROP TABLE IF EXISTS notes, parts; DELETE FROM payments');
 

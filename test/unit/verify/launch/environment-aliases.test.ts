@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildEnvironment } from '../../../../src/verify/launch/environment.js';
+import { buildEnvironment } from '../../../../src/verify/launch/environment.ts';
 
 test('a variable in env may stand for an address that verify provides', () => {
   const overrides = { DSN: '$DATABASE_URL', REGISTRY: '$SCHEMA_REGISTRY_URL', PRICE: '$HOME', TEXT: 'a $DATABASE_URL' };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { matchesCall, toPathPattern } from '../../../../src/verify/model/call-paths.js';
-import { call } from '../compare/states.js';
+import { matchesCall, toPathPattern } from '../../../../src/verify/model/call-paths.ts';
+import { call } from '../compare/states.ts';
 
 test.each([
   ['/charges', '/charges', '/charges'],

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { usesOnePartition, validOrders } from '../../../../src/verify/model/inputs.js';
-import { containsValue, normalizeStatement } from '../../../../src/verify/model/statement.js';
-import { splitIntoBacklogs } from '../../../../src/verify/plan/backlogs.js';
-import type { Input } from '../../../../src/verify/service-file/service.js';
-import { record, request, shop } from '../../../support/verify/shop.js';
+import { usesOnePartition, validOrders } from '../../../../src/verify/model/inputs.ts';
+import { containsValue, normalizeStatement } from '../../../../src/verify/model/statement.ts';
+import { splitIntoBacklogs } from '../../../../src/verify/plan/backlogs.ts';
+import type { Input } from '../../../../src/verify/service-file/service.ts';
+import { record, request, shop } from '../../../support/verify/shop.ts';
 
 const to = (partition: number) => ({ ...record('e', 2), partition }) as Input;
 const serviceOf = (...input: Input[]) => shop('', { input, topics: [{ name: 'orders', partitions: 2 }] });

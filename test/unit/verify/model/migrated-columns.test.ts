@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { withMigratedColumns } from '../../../../src/verify/model/migrated-columns.js';
-import type { Table } from '../../../../src/verify/model/state.js';
+import { withMigratedColumns } from '../../../../src/verify/model/migrated-columns.ts';
+import type { Table } from '../../../../src/verify/model/state.ts';
 
 const tableOf = (names: string, rows: Table['rows'] = []): Table => ({
   name: 'events',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { writesTable } from '../../../../src/verify/model/statement.js';
+import { writesTable } from '../../../../src/verify/model/statement.ts';
 
 test.each([
   ['INSERT INTO orders (id, updated_at) VALUES ($1, now())', ['insert']],

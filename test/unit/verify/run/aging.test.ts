@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { findHeartbeatTables } from '../../../../src/verify/baseline/heartbeats.js';
-import type { Checkpoint } from '../../../../src/verify/model/checkpoint.js';
-import type { Table } from '../../../../src/verify/model/state.js';
-import { checksExpiry, isCheckStillExpected } from '../../../../src/verify/run/aging/expiry-checks.js';
-import { findClockTimes, planMoves } from '../../../../src/verify/run/aging/stored-times.js';
-import { findWaitingTimes } from '../../../../src/verify/run/aging/waiting-times.js';
-import { commit, event, NOW, stamp, state, table, trainChecker, uuid } from '../compare/states.js';
+import { findHeartbeatTables } from '../../../../src/verify/baseline/heartbeats.ts';
+import type { Checkpoint } from '../../../../src/verify/model/checkpoint.ts';
+import type { Table } from '../../../../src/verify/model/state.ts';
+import { checksExpiry, isCheckStillExpected } from '../../../../src/verify/run/aging/expiry-checks.ts';
+import { findClockTimes, planMoves } from '../../../../src/verify/run/aging/stored-times.ts';
+import { findWaitingTimes } from '../../../../src/verify/run/aging/waiting-times.ts';
+import { commit, event, NOW, stamp, state, table, trainChecker, uuid } from '../compare/states.ts';
 
 const hour = 3600;
 

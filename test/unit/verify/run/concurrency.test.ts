@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Baseline } from '../../../../src/verify/baseline/baseline.js';
-import { type Schedule, serialWorkload } from '../../../../src/verify/model/schedule.js';
-import { computeConcurrencyLimits } from '../../../../src/verify/run/concurrency.js';
-import { orderByWait } from '../../../../src/verify/run/durations.js';
-import { shop } from '../../../support/verify/shop.js';
+import type { Baseline } from '../../../../src/verify/baseline/baseline.ts';
+import { type Schedule, serialWorkload } from '../../../../src/verify/model/schedule.ts';
+import { computeConcurrencyLimits } from '../../../../src/verify/run/concurrency.ts';
+import { orderByWait } from '../../../../src/verify/run/durations.ts';
+import { shop } from '../../../support/verify/shop.ts';
 
 const mebibyte = 1024 * 1024;
 

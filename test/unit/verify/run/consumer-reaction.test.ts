@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { kindDefinitions } from '../../../../src/verify/kinds/kinds.js';
-import { cannotApply } from '../../../../src/verify/kinds/requirements.js';
-import type { ConsumerFault } from '../../../../src/verify/model/consumer-fault.js';
-import { type Evidence, notTested, tested } from '../../../../src/verify/model/evidence.js';
-import type { Observations } from '../../../../src/verify/model/observations.js';
-import { serialWorkload } from '../../../../src/verify/model/schedule.js';
-import type { TimelineEvent } from '../../../../src/verify/model/timeline.js';
+import { kindDefinitions } from '../../../../src/verify/kinds/kinds.ts';
+import { cannotApply } from '../../../../src/verify/kinds/requirements.ts';
+import type { ConsumerFault } from '../../../../src/verify/model/consumer-fault.ts';
+import { type Evidence, notTested, tested } from '../../../../src/verify/model/evidence.ts';
+import type { Observations } from '../../../../src/verify/model/observations.ts';
+import { serialWorkload } from '../../../../src/verify/model/schedule.ts';
+import type { TimelineEvent } from '../../../../src/verify/model/timeline.ts';
 import {
   type ConsumerReaction,
   classifyReaction,
   differsOnlyInValues,
   type StalledConsumer,
-} from '../../../../src/verify/run/consumer-reaction.js';
-import { createChecker, state, table } from '../compare/states.js';
+} from '../../../../src/verify/run/consumer-reaction.ts';
+import { createChecker, state, table } from '../compare/states.ts';
 
 const fetch: ConsumerFault = { kind: 'fetch', input: 1, topic: 'in', code: null };
 const retention: ConsumerFault = { kind: 'retention', input: 1, topic: 'in' };

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Baseline } from '../../../../src/verify/baseline/baseline.js';
-import { diagnoseInterleaving } from '../../../../src/verify/run/interleaving.js';
-import type { UnconfirmedFinding } from '../../../../src/verify/run/recovery.js';
-import { made } from '../../../support/verify/result-fixtures.js';
-import { sketches } from '../../../support/verify/sketches.js';
+import type { Baseline } from '../../../../src/verify/baseline/baseline.ts';
+import { diagnoseInterleaving } from '../../../../src/verify/run/interleaving.ts';
+import type { UnconfirmedFinding } from '../../../../src/verify/run/recovery.ts';
+import { made } from '../../../support/verify/result-fixtures.ts';
+import { sketches } from '../../../support/verify/sketches.ts';
 
 test('interleaving may explain a missing row whose event went through an outbox, but not an unsent event', () => {
   const baseline = { checker: { roles: { tablesWithRole: () => ['outbox'] } } } as unknown as Baseline;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { SideEffect } from '../../../../src/verify/model/schedule.js';
-import { planRerun } from '../../../../src/verify/run/reruns.js';
-import type { ScheduleRun } from '../../../../src/verify/run/run-schedule.js';
-import { changes, made } from '../../../support/verify/result-fixtures.js';
-import { sketches } from '../../../support/verify/sketches.js';
+import type { SideEffect } from '../../../../src/verify/model/schedule.ts';
+import { planRerun } from '../../../../src/verify/run/reruns.ts';
+import type { ScheduleRun } from '../../../../src/verify/run/run-schedule.ts';
+import { changes, made } from '../../../support/verify/result-fixtures.ts';
+import { sketches } from '../../../support/verify/sketches.ts';
 
 const raceHolding = (effect: SideEffect) =>
   made({ ...sketches['no-inbox'], kind: 'race', usual: [effect], at: 0 }).result.schedule;

@@ -6,7 +6,7 @@ import {
   type QueueOptions,
   type RunPermit,
   RunQueue,
-} from '../../../../src/verify/run/run-queue.js';
+} from '../../../../src/verify/run/run-queue.ts';
 
 function turnsWith(limits: Partial<ConcurrencyLimits>) {
   const turns = new RunQueue({ live: 9, working: 9, starting: 9, ...limits });

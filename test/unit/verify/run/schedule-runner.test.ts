@@ -1,22 +1,22 @@
 // Tests how the runner classifies its runs. No service is started: the queue returns prepared runs.
 
 import { expect, test } from 'vitest';
-import type { Baseline } from '../../../../src/verify/baseline/baseline.js';
-import type { Finding } from '../../../../src/verify/model/result.js';
-import type { Schedule } from '../../../../src/verify/model/schedule.js';
-import { CannotVerify } from '../../../../src/verify/model/setup-error.js';
-import type { State } from '../../../../src/verify/model/state.js';
-import { InstancePool } from '../../../../src/verify/run/instance-pool.js';
-import type { UnconfirmedFinding } from '../../../../src/verify/run/recovery.js';
-import { RunExecutor } from '../../../../src/verify/run/run-executor.js';
-import type { Priority, RunQueue } from '../../../../src/verify/run/run-queue.js';
-import type { ScheduleRun } from '../../../../src/verify/run/run-schedule.js';
-import { outOfTimeResult, type RecoveryPlan, ScheduleRunner } from '../../../../src/verify/run/schedule-runner.js';
-import type { KnownBug, Service } from '../../../../src/verify/service-file/service.js';
-import { createStressSchedule } from '../../../../src/verify/stress/selection.js';
-import { scheduleSeverity } from '../../../../src/verify/verdict/severity.js';
-import { shop } from '../../../support/verify/shop.js';
-import { createChecker, state, table } from '../compare/states.js';
+import type { Baseline } from '../../../../src/verify/baseline/baseline.ts';
+import type { Finding } from '../../../../src/verify/model/result.ts';
+import type { Schedule } from '../../../../src/verify/model/schedule.ts';
+import { CannotVerify } from '../../../../src/verify/model/setup-error.ts';
+import type { State } from '../../../../src/verify/model/state.ts';
+import { InstancePool } from '../../../../src/verify/run/instance-pool.ts';
+import type { UnconfirmedFinding } from '../../../../src/verify/run/recovery.ts';
+import { RunExecutor } from '../../../../src/verify/run/run-executor.ts';
+import type { Priority, RunQueue } from '../../../../src/verify/run/run-queue.ts';
+import type { ScheduleRun } from '../../../../src/verify/run/run-schedule.ts';
+import { outOfTimeResult, type RecoveryPlan, ScheduleRunner } from '../../../../src/verify/run/schedule-runner.ts';
+import type { KnownBug, Service } from '../../../../src/verify/service-file/service.ts';
+import { createStressSchedule } from '../../../../src/verify/stress/selection.ts';
+import { scheduleSeverity } from '../../../../src/verify/verdict/severity.ts';
+import { shop } from '../../../support/verify/shop.ts';
+import { createChecker, state, table } from '../compare/states.ts';
 
 const stock = (reserved: number) => state(table('stock: product key, reserved int4', ['tea', reserved]));
 const start = stock(0);

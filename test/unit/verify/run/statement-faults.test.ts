@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Statement, StatementWatcher } from '../../../../src/servers/wire/postgres-proxy/statements.js';
-import { StatementInjection } from '../../../../src/verify/run/faults/at-statement.js';
-import type { InjectionContext } from '../../../../src/verify/run/faults/injection.js';
+import type { Statement, StatementWatcher } from '../../../../src/servers/wire/postgres-proxy/statements.ts';
+import { StatementInjection } from '../../../../src/verify/run/faults/at-statement.ts';
+import type { InjectionContext } from '../../../../src/verify/run/faults/injection.ts';
 
 const statement = (kind: Statement['kind'], text: string): Statement => ({
   kind,

@@ -1,10 +1,10 @@
 // Tests how commands, binary values, helpers and routes are loaded.
 
 import { expect, test } from 'vitest';
-import { routeFor } from '../../../../src/verify/harness/stub-routes.js';
-import { choosePartition, inputValues, mustKeepOrder, validOrders } from '../../../../src/verify/model/inputs.js';
-import type { SendInput } from '../../../../src/verify/service-file/service.js';
-import { loadAmong, serviceAround } from '../../../support/verify/service-file.js';
+import { routeFor } from '../../../../src/verify/harness/stub-routes.ts';
+import { choosePartition, inputValues, mustKeepOrder, validOrders } from '../../../../src/verify/model/inputs.ts';
+import type { SendInput } from '../../../../src/verify/service-file/service.ts';
+import { loadAmong, serviceAround } from '../../../support/verify/service-file.ts';
 
 async function serviceOf(part: string, files: Parameters<typeof loadAmong>[1] = {}) {
   const loaded = await loadAmong(serviceAround(part), files);

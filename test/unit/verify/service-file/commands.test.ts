@@ -1,13 +1,13 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { UsageError } from '../../../../src/common/model/errors.js';
-import { loadServiceOrFail, type ServiceArguments } from '../../../../src/verify/api/load-service.js';
-import { serviceSchema } from '../../../../src/verify/service-file/schema.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { smallWorld } from '../../../support/play.js';
-import { replaceRoot, serviceAround } from '../../../support/verify/service-file.js';
-import { writeFiles } from '../../../support/write-files.js';
+import { UsageError } from '../../../../src/common/model/errors.ts';
+import { loadServiceOrFail, type ServiceArguments } from '../../../../src/verify/api/load-service.ts';
+import { serviceSchema } from '../../../../src/verify/service-file/schema.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { smallWorld } from '../../../support/play.ts';
+import { replaceRoot, serviceAround } from '../../../support/verify/service-file.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 const scenario = smallWorld('  - publisher: {produce: e1}\n    expect: {offsets: {g: {t: {0: 0}}}}');
 const files = {

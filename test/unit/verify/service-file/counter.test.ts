@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createCopy } from '../../../../src/verify/service-file/counter.js';
-import type { HttpInput, SendInput } from '../../../../src/verify/service-file/service.js';
-import { loadAmong, serviceAround } from '../../../support/verify/service-file.js';
+import { createCopy } from '../../../../src/verify/service-file/counter.ts';
+import type { HttpInput, SendInput } from '../../../../src/verify/service-file/service.ts';
+import { loadAmong, serviceAround } from '../../../support/verify/service-file.ts';
 
 async function loadInput(text: string) {
   const loaded = await loadAmong(serviceAround(`input: [{http: {get: /, save: {id: body}}}, ${text}]`));

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { diagnosticBlocks } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { perRunSetupSteps } from '../../../../src/verify/database/database-group.js';
-import { addressValues, valueFor } from '../../../../src/verify/launch/addresses.js';
-import { referencedTables } from '../../../../src/verify/model/statement.js';
-import { addresses } from '../../../support/verify/launch.js';
-import { loadAmong, serviceAround } from '../../../support/verify/service-file.js';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import { diagnosticBlocks } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { perRunSetupSteps } from '../../../../src/verify/database/database-group.ts';
+import { addressValues, valueFor } from '../../../../src/verify/launch/addresses.ts';
+import { referencedTables } from '../../../../src/verify/model/statement.ts';
+import { addresses } from '../../../support/verify/launch.ts';
+import { loadAmong, serviceAround } from '../../../support/verify/service-file.ts';
 
 const files = { 'shop/a.sql': 'SELECT 1' };
 const two = 'databases: {shop: {}, billing: {}}';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { diagnosticBlocks } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { loadAmong, serviceAround } from '../../../support/verify/service-file.js';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import { diagnosticBlocks } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { loadAmong, serviceAround } from '../../../support/verify/service-file.ts';
 
 const files = {
   'shop/migrate.sh': '#!/bin/sh\n',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { draft } from './draft-support.js';
+import { draft } from './draft-support.ts';
 
 const inputMark = 'Add two or three records or requests to "input".';
 const buildMark = 'Build api in the folder ".".';

@@ -1,7 +1,7 @@
 // The expected values are those of `docker compose config`.
 
 import { expect, test } from 'vitest';
-import { draft, draftAndResolve } from './draft-support.js';
+import { draft, draftAndResolve } from './draft-support.ts';
 
 const api = (keys: string) => `services:\n  api: {build: ., ${keys}}\n`;
 

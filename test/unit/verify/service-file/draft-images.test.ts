@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { draft } from './draft-support.js';
+import { draft } from './draft-support.ts';
 
 const builder = 'FROM golang AS build\nWORKDIR /src\nCOPY . .\n';
 const buildAll = 'go build -o /out/ ./cmd/...';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/common/base/random.js';
-import { inFolder } from '../../../support/cli.js';
-import { draft, draftAndResolve, draftIn } from './draft-support.js';
+import { seededRandom } from '../../../../src/common/base/random.ts';
+import { inFolder } from '../../../support/cli.ts';
+import { draft, draftAndResolve, draftIn } from './draft-support.ts';
 
 test('private values become templates or references, and literals are copied', async () => {
   const compose = `services:

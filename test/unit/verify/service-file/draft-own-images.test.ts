@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { draft } from './draft-support.js';
+import { draft } from './draft-support.ts';
 
 const servers = { db: { image: 'postgres' }, broker: { image: 'apache/kafka', container_name: 'kafka-1' } };
 const both = { DB_URL: 'postgresql://db/postgres', BROKERS: 'kafka-1:9092' };

@@ -1,14 +1,14 @@
 import { join, relative } from 'node:path';
 import { expect } from 'vitest';
 import { parse, stringify } from 'yaml';
-import type { Language } from '../../../../src/common/model/text.js';
-import { createFileReader } from '../../../../src/simulator/load/scenario-files.js';
-import { draftService } from '../../../../src/verify/service-file/draft/draft.js';
-import { loadService } from '../../../../src/verify/service-file/load.js';
-import { fillTemplate } from '../../../../src/verify/service-file/template.js';
-import { inFolder } from '../../../support/cli.js';
-import { toForwardSlashes } from '../../../support/paths.js';
-import { writeFiles } from '../../../support/write-files.js';
+import type { Language } from '../../../../src/common/model/text.ts';
+import { createFileReader } from '../../../../src/simulator/load/scenario-files.ts';
+import { draftService } from '../../../../src/verify/service-file/draft/draft.ts';
+import { loadService } from '../../../../src/verify/service-file/load.ts';
+import { fillTemplate } from '../../../../src/verify/service-file/template.ts';
+import { inFolder } from '../../../support/cli.ts';
+import { toForwardSlashes } from '../../../support/paths.ts';
+import { writeFiles } from '../../../support/write-files.ts';
 
 type Texts = Record<string, string>;
 

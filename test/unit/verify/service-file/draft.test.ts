@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { interpolate, parseEnvFile } from '../../../../src/verify/service-file/env-file.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { writeFiles } from '../../../support/write-files.js';
-import { draft, draftAndResolve } from './draft-support.js';
+import { interpolate, parseEnvFile } from '../../../../src/verify/service-file/env-file.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { writeFiles } from '../../../support/write-files.ts';
+import { draft, draftAndResolve } from './draft-support.ts';
 
 const servers = `services:
   db: {image: 'postgres:16', environment: {POSTGRES_DB: shop}, ports: ['5433:5432']}

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { createSecretMask } from '../../../../src/verify/api/secret-mask.js';
-import { cli, inFolder, program } from '../../../support/cli.js';
-import { writeFiles } from '../../../support/write-files.js';
-import { loadIn } from './draft-support.js';
+import { createSecretMask } from '../../../../src/verify/api/secret-mask.ts';
+import { cli, inFolder, program } from '../../../support/cli.ts';
+import { writeFiles } from '../../../support/write-files.ts';
+import { loadIn } from './draft-support.ts';
 
 const service = (path: string, run: string) => `env-files: {app: '${path}'}
 postgres: none

@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { knownText } from '../../../../src/verify/report/known.js';
-import { cli, inFolder } from '../../../support/cli.js';
-import { loadAmong, serviceAround } from '../../../support/verify/service-file.js';
+import { loadScenario } from '../../../../src/simulator/scenario/load.ts';
+import { knownText } from '../../../../src/verify/report/known.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
+import { loadAmong, serviceAround } from '../../../support/verify/service-file.ts';
 
 function validate(text: string) {
   return inFolder((cwd) => {

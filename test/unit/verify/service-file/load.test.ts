@@ -2,13 +2,13 @@ import { Ajv } from 'ajv';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { loadService } from '../../../../src/verify/service-file/load.js';
-import { serviceSchema } from '../../../../src/verify/service-file/schema.js';
-import { fillCommand, fillTemplate } from '../../../../src/verify/service-file/template.js';
-import { exampleSurroundings } from '../../../support/example.js';
-import { codeBlocks, readText } from '../../../support/pages.js';
-import { loadAmong, serviceAround } from '../../../support/verify/service-file.js';
-import { anyCall } from '../../../support/verify/shop.js';
+import { loadService } from '../../../../src/verify/service-file/load.ts';
+import { serviceSchema } from '../../../../src/verify/service-file/schema.ts';
+import { fillCommand, fillTemplate } from '../../../../src/verify/service-file/template.ts';
+import { exampleSurroundings } from '../../../support/example.ts';
+import { codeBlocks, readText } from '../../../support/pages.ts';
+import { loadAmong, serviceAround } from '../../../support/verify/service-file.ts';
+import { anyCall } from '../../../support/verify/shop.ts';
 
 const everyKey = `setup: [../migrations, seed.sql, {run: ./api migrate, cwd: .., env: {A: 1}}]
 topics: {orders: {partitions: 3}, paid: {ordered: true}}

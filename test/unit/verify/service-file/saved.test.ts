@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { extractSavedValue, fillSavedValues, type SavedValue } from '../../../../src/verify/service-file/saved.js';
-import { loadAmong, serviceAround } from '../../../support/verify/service-file.js';
+import { extractSavedValue, fillSavedValues, type SavedValue } from '../../../../src/verify/service-file/saved.ts';
+import { loadAmong, serviceAround } from '../../../support/verify/service-file.ts';
 
 const body =
   '{"id": 9007199254740993, "price": 1.50, "ok": true, "items": [{"sku": "tea"}], "none": null, "empty": ""}';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { diagnosticBlocks } from '../../../../src/simulator/report/errors/diagnostics.js';
-import { loadAmong, serviceAround } from '../../../support/verify/service-file.js';
-import { draft } from './draft-support.js';
+import { LANGUAGES } from '../../../../src/common/model/text.ts';
+import { diagnosticBlocks } from '../../../../src/simulator/report/errors/diagnostics.ts';
+import { loadAmong, serviceAround } from '../../../support/verify/service-file.ts';
+import { draft } from './draft-support.ts';
 
 const order = {
   type: 'record',

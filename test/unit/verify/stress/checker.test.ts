@@ -1,17 +1,17 @@
 // Tests the verdict on a stress run against models of services, whose control runs are computed.
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/common/base/random.js';
-import type { Baseline } from '../../../../src/verify/baseline/baseline.js';
-import { toCommitEffect } from '../../../../src/verify/model/side-effect.js';
-import type { State } from '../../../../src/verify/model/state.js';
-import type { TimelineEvent } from '../../../../src/verify/model/timeline.js';
-import { checkStressState } from '../../../../src/verify/stress/checker.js';
-import type { StressInput } from '../../../../src/verify/stress/input-source.js';
-import { ObservedCommits, type SentInput } from '../../../../src/verify/stress/observed-order.js';
-import { shop } from '../../../support/verify/shop.js';
-import { commit, createChecker, state, table } from '../compare/states.js';
-import { job, nameOf } from './fixtures.js';
+import { seededRandom } from '../../../../src/common/base/random.ts';
+import type { Baseline } from '../../../../src/verify/baseline/baseline.ts';
+import { toCommitEffect } from '../../../../src/verify/model/side-effect.ts';
+import type { State } from '../../../../src/verify/model/state.ts';
+import type { TimelineEvent } from '../../../../src/verify/model/timeline.ts';
+import { checkStressState } from '../../../../src/verify/stress/checker.ts';
+import type { StressInput } from '../../../../src/verify/stress/input-source.ts';
+import { ObservedCommits, type SentInput } from '../../../../src/verify/stress/observed-order.ts';
+import { shop } from '../../../support/verify/shop.ts';
+import { commit, createChecker, state, table } from '../compare/states.ts';
+import { job, nameOf } from './fixtures.ts';
 
 type Model = (order: readonly StressInput[]) => State;
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { FaultPoint } from '../../../../src/verify/model/schedule.js';
-import type { InjectionContext } from '../../../../src/verify/run/faults/injection.js';
-import { StressFaults } from '../../../../src/verify/stress/faults.js';
+import type { FaultPoint } from '../../../../src/verify/model/schedule.ts';
+import type { InjectionContext } from '../../../../src/verify/run/faults/injection.ts';
+import { StressFaults } from '../../../../src/verify/stress/faults.ts';
 
 const faultPoint: FaultPoint = { change: { kind: 'produce', topic: 'out' }, input: 0, occurrence: 1, next: null };
 

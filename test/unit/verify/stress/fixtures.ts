@@ -1,5 +1,5 @@
-import type { StressInput } from '../../../../src/verify/stress/input-source.js';
-import { request } from '../../../support/verify/shop.js';
+import type { StressInput } from '../../../../src/verify/stress/input-source.ts';
+import { request } from '../../../support/verify/shop.ts';
 
 /** A request whose id, such as `a1`, is its marker. */
 export function job(source: number, round: number, changed: Partial<StressInput> = {}): StressInput {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Baseline } from '../../../../src/verify/baseline/baseline.js';
-import type { Table } from '../../../../src/verify/model/state.js';
-import type { HttpInput, Input } from '../../../../src/verify/service-file/service.js';
-import { freshId } from '../../../../src/verify/stress/input-ids.js';
-import { InputSource } from '../../../../src/verify/stress/input-source.js';
-import { record, request, shop } from '../../../support/verify/shop.js';
-import { commit, createChecker, state, table } from '../compare/states.js';
+import type { Baseline } from '../../../../src/verify/baseline/baseline.ts';
+import type { Table } from '../../../../src/verify/model/state.ts';
+import type { HttpInput, Input } from '../../../../src/verify/service-file/service.ts';
+import { freshId } from '../../../../src/verify/stress/input-ids.ts';
+import { InputSource } from '../../../../src/verify/stress/input-source.ts';
+import { record, request, shop } from '../../../support/verify/shop.ts';
+import { commit, createChecker, state, table } from '../compare/states.ts';
 
 const post = (body: object, path = '/jobs'): HttpInput => ({
   ...(request('', path) as HttpInput),

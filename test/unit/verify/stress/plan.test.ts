@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import type { PipelineOptions, ScheduleResult } from '../../../../src/verify/model/result.js';
-import { type FaultPoint, faultTrigger } from '../../../../src/verify/model/schedule.js';
-import type { SendInput } from '../../../../src/verify/service-file/service.js';
-import { findExposingTriggers } from '../../../../src/verify/stress/choices.js';
+import type { PipelineOptions, ScheduleResult } from '../../../../src/verify/model/result.ts';
+import { type FaultPoint, faultTrigger } from '../../../../src/verify/model/schedule.ts';
+import type { SendInput } from '../../../../src/verify/service-file/service.ts';
+import { findExposingTriggers } from '../../../../src/verify/stress/choices.ts';
 import {
   planStress,
   type StressChoices,
   type StressPlan,
   withoutTriggers,
-} from '../../../../src/verify/stress/plan.js';
-import { decodeParts, encodeParts, listInputs } from '../../../../src/verify/stress/plan-parts.js';
-import { nextSeed, selectStressSchedules } from '../../../../src/verify/stress/selection.js';
-import { shrinkPlan } from '../../../../src/verify/stress/shrink.js';
-import { record, shop } from '../../../support/verify/shop.js';
-import { job, nameOf } from './fixtures.js';
+} from '../../../../src/verify/stress/plan.ts';
+import { decodeParts, encodeParts, listInputs } from '../../../../src/verify/stress/plan-parts.ts';
+import { nextSeed, selectStressSchedules } from '../../../../src/verify/stress/selection.ts';
+import { shrinkPlan } from '../../../../src/verify/stress/shrink.ts';
+import { record, shop } from '../../../support/verify/shop.ts';
+import { job, nameOf } from './fixtures.ts';
 
 const faultPoint: FaultPoint = { change: { kind: 'produce', topic: 'out' }, input: 0, occurrence: 1, next: null };
 const choices: StressChoices = {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Fault } from '../../../../src/verify/model/schedule.js';
-import type { StressPlan } from '../../../../src/verify/stress/plan.js';
-import { createStressSchedule } from '../../../../src/verify/stress/selection.js';
-import { toStressResult } from '../../../../src/verify/stress/stress-runner.js';
-import { outcomeName } from '../../../../src/verify/verdict/severity.js';
+import type { Fault } from '../../../../src/verify/model/schedule.ts';
+import type { StressPlan } from '../../../../src/verify/stress/plan.ts';
+import { createStressSchedule } from '../../../../src/verify/stress/selection.ts';
+import { toStressResult } from '../../../../src/verify/stress/stress-runner.ts';
+import { outcomeName } from '../../../../src/verify/verdict/severity.ts';
 
 const plan = { steps: [], maxFetchBytes: null } as unknown as StressPlan;
 const restart: Fault = { kind: 'server-restart', input: 0, server: 'kafka' };

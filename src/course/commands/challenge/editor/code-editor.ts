@@ -1,15 +1,15 @@
 import type { Key } from 'node:readline';
-import { type Frame, FullScreen } from '../../../../cli/terminal/full-screen.js';
-import { takeHeldPaste } from '../../../../cli/terminal/key-reader.js';
-import { limits } from '../../../../common/base/limits.js';
-import { packItems } from '../../../../common/text/layout.js';
-import type { ChallengePart } from '../../../../simulator/scenario/challenge.js';
-import { normalizeTypography } from '../../../challenge/edited-challenge.js';
-import { partTitle, splitLines } from '../../../report/challenge/parts.js';
-import type { GameContext } from '../game.js';
-import { renderCode, splitIntoPages } from './editor-view.js';
-import { reindent } from './indentation.js';
-import { TextBuffer } from './text-buffer.js';
+import { type Frame, FullScreen } from '../../../../cli/terminal/full-screen.ts';
+import { takeHeldPaste } from '../../../../cli/terminal/key-reader.ts';
+import { limits } from '../../../../common/base/limits.ts';
+import { packItems } from '../../../../common/text/layout.ts';
+import type { ChallengePart } from '../../../../simulator/scenario/challenge.ts';
+import { normalizeTypography } from '../../../challenge/edited-challenge.ts';
+import { partTitle, splitLines } from '../../../report/challenge/parts.ts';
+import type { GameContext } from '../game.ts';
+import { renderCode, splitIntoPages } from './editor-view.ts';
+import { reindent } from './indentation.ts';
+import { TextBuffer } from './text-buffer.ts';
 
 export interface EditTask {
   readonly part: ChallengePart;

@@ -1,10 +1,10 @@
 // What the editor repeats of the last grading search, once the student has changed the code.
 
-import type { ChallengePart } from '../../../../simulator/scenario/challenge.js';
-import type { PartTexts } from '../../../challenge/edited-challenge.js';
-import type { GradingResult } from '../../../challenge/grade-code.js';
-import { splitLines } from '../../../report/challenge/parts.js';
-import type { Screen } from '../screen.js';
+import type { ChallengePart } from '../../../../simulator/scenario/challenge.ts';
+import type { PartTexts } from '../../../challenge/edited-challenge.ts';
+import type { GradingResult } from '../../../challenge/grade-code.ts';
+import { splitLines } from '../../../report/challenge/parts.ts';
+import type { Screen } from '../screen.ts';
 
 export interface LastGrading {
   readonly result: GradingResult;

@@ -1,9 +1,9 @@
-import { splitGraphemes, widthOf } from '../../../../common/text/layout.js';
-import { escapeControlChars } from '../../../../common/text/visible.js';
-import type { Formatter } from '../../../../simulator/report/formatter.js';
-import { highlight } from '../../../report/challenge/highlight.js';
-import { lineMargin, paintSpans } from '../../../report/challenge/parts.js';
-import type { TextState } from './text-buffer.js';
+import { splitGraphemes, widthOf } from '../../../../common/text/layout.ts';
+import { escapeControlChars } from '../../../../common/text/visible.ts';
+import type { Formatter } from '../../../../simulator/report/formatter.ts';
+import { highlight } from '../../../report/challenge/highlight.ts';
+import { lineMargin, paintSpans } from '../../../report/challenge/parts.ts';
+import type { TextState } from './text-buffer.ts';
 
 export interface CodeView {
   readonly rows: readonly string[];

@@ -4,9 +4,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { decodeText } from '../../../../common/base/encoding.js';
-import { quoteForPosix } from '../../../../common/text/visible.js';
-import { normalizeTypography, type PartTexts } from '../../../challenge/edited-challenge.js';
+import { decodeText } from '../../../../common/base/encoding.ts';
+import { quoteForPosix } from '../../../../common/text/visible.ts';
+import { normalizeTypography, type PartTexts } from '../../../challenge/edited-challenge.ts';
 
 const notePrefix = '--|';
 const partHeading = (id: string) => `-- == ${id} ==`;

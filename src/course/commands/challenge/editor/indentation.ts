@@ -1,6 +1,6 @@
-import { tokenize } from '../../../../servers/postgres/sql/lexer.js';
-import { findBlockRole } from '../../../../simulator/programs/inline/commands.js';
-import { splitInstructions } from '../../../../simulator/programs/inline/split.js';
+import { tokenize } from '../../../../servers/postgres/sql/lexer.ts';
+import { findBlockRole } from '../../../../simulator/programs/inline/commands.ts';
+import { splitInstructions } from '../../../../simulator/programs/inline/split.ts';
 
 /** Indents code by its blocks, so that a line that is inserted or moved shows where it now belongs. */
 export function reindent(lines: readonly string[]): string[] {

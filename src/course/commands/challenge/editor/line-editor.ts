@@ -1,11 +1,11 @@
-import { unlessDismissed } from '../../../../cli/terminal/prompt-cancelled.js';
-import { normalizeTypography } from '../../../challenge/edited-challenge.js';
-import { describeVocabulary } from '../../../challenge/fields.js';
-import { meaningLines, reminderLines } from '../../../report/challenge/keywords.js';
-import { partLines, splitLines } from '../../../report/challenge/parts.js';
-import type { GameContext } from '../game.js';
-import type { EditTask } from './code-editor.js';
-import { reindent } from './indentation.js';
+import { unlessDismissed } from '../../../../cli/terminal/prompt-cancelled.ts';
+import { normalizeTypography } from '../../../challenge/edited-challenge.ts';
+import { describeVocabulary } from '../../../challenge/fields.ts';
+import { meaningLines, reminderLines } from '../../../report/challenge/keywords.ts';
+import { partLines, splitLines } from '../../../report/challenge/parts.ts';
+import type { GameContext } from '../game.ts';
+import type { EditTask } from './code-editor.ts';
+import { reindent } from './indentation.ts';
 
 type LineChoice = number | 'append' | 'done' | 'explain';
 

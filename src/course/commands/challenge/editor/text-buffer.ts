@@ -1,5 +1,5 @@
-import { limits } from '../../../../common/base/limits.js';
-import { splitGraphemes } from '../../../../common/text/layout.js';
+import { limits } from '../../../../common/base/limits.ts';
+import { splitGraphemes } from '../../../../common/text/layout.ts';
 
 /** A text and its cursor. `row` and `column` are 0-based, and `column` counts UTF-16 code units. */
 export interface TextState {

@@ -1,10 +1,10 @@
 // Decides when a log is compacted, and up to which offset (rule R7, `LogCleanerManager`).
 
-import { earliest, type Instant } from '../../../../common/base/time.js';
-import type { BrokerState } from '../broker-state.js';
-import type { PartitionLog } from '../partition-log.js';
-import { PeriodicCheck } from '../periodic-check.js';
-import { compact } from './compact.js';
+import { earliest, type Instant } from '../../../../common/base/time.ts';
+import type { BrokerState } from '../broker-state.ts';
+import type { PartitionLog } from '../partition-log.ts';
+import { PeriodicCheck } from '../periodic-check.ts';
+import { compact } from './compact.ts';
 
 /** A candidate compaction round, which cleans the log up to the end of one dirty segment. */
 interface CandidateRound {

@@ -1,16 +1,16 @@
 // One round of compaction (rules R7, R8, R11, `Cleaner.cleanInto`).
 
-import type { Instant } from '../../../../common/base/time.js';
+import type { Instant } from '../../../../common/base/time.ts';
 import {
   type BatchRecord,
   isControl,
   lastOffsetOf,
   maxTimestampOf,
   type RecordBatch,
-} from '../../protocol/record-batch.js';
-import type { StoredBatch } from '../batch-log.js';
-import type { CompactionCause } from '../broker-event.js';
-import type { PartitionLog } from '../partition-log.js';
+} from '../../protocol/record-batch.ts';
+import type { StoredBatch } from '../batch-log.ts';
+import type { CompactionCause } from '../broker-event.ts';
+import type { PartitionLog } from '../partition-log.ts';
 
 interface Removal {
   readonly offset: number;

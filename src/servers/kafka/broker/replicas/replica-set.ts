@@ -1,8 +1,8 @@
-import type { Instant } from '../../../../common/base/time.js';
-import type { TopicConfig } from '../../config/broker-config.js';
-import type { StoredBatch } from '../batch-log.js';
-import type { ReplicationView, ReplicaView } from '../broker-event.js';
-import type { LeaderEpochs } from '../leader-epochs.js';
+import type { Instant } from '../../../../common/base/time.ts';
+import type { TopicConfig } from '../../config/broker-config.ts';
+import type { StoredBatch } from '../batch-log.ts';
+import type { ReplicationView, ReplicaView } from '../broker-event.ts';
+import type { LeaderEpochs } from '../leader-epochs.ts';
 
 export type NodeState = ReplicaView['state'];
 

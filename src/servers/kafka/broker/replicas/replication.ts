@@ -1,11 +1,11 @@
 // Applies replica changes and emits the resulting events.
 
-import { earliest, type Instant } from '../../../../common/base/time.js';
-import type { EmitEvent } from '../broker-event.js';
-import type { BrokerState } from '../broker-state.js';
-import type { PartitionLog } from '../partition-log.js';
-import { PeriodicCheck } from '../periodic-check.js';
-import type { Election, ReplicaSet } from './replica-set.js';
+import { earliest, type Instant } from '../../../../common/base/time.ts';
+import type { EmitEvent } from '../broker-event.ts';
+import type { BrokerState } from '../broker-state.ts';
+import type { PartitionLog } from '../partition-log.ts';
+import { PeriodicCheck } from '../periodic-check.ts';
+import type { Election, ReplicaSet } from './replica-set.ts';
 
 export function changeReplicas(
   { topics, emit, transactions }: BrokerState,

@@ -1,9 +1,9 @@
 // The requests with which a producer adds partitions and groups to a transaction before transaction version 2 (rule
 // X3).
 
-import type { Reply, Request } from '../../protocol/api.js';
-import type { BrokerState } from '../broker-state.js';
-import { downgradeFencedError } from '../transactions/transaction-metadata.js';
+import type { Reply, Request } from '../../protocol/api.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { downgradeFencedError } from '../transactions/transaction-metadata.ts';
 
 /** If any partition is unknown, none is added. */
 export function addPartitionsToTxn(

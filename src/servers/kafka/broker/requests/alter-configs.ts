@@ -4,23 +4,23 @@ import {
   requestedSetup,
   splitList,
   type TopicSetup,
-} from '../../config/topic-setup.js';
-import { type ErrorCode, KafkaRejection } from '../../errors.js';
+} from '../../config/topic-setup.ts';
+import { type ErrorCode, KafkaRejection } from '../../errors.ts';
 import {
   type AlterConfigsReply,
   type AlterConfigsRequest,
   type AlteredResource,
   configOperations,
   type SettingChange,
-} from '../../protocol/alter-configs.js';
-import type { Request } from '../../protocol/api.js';
-import { type Resource, resourceTypes } from '../../protocol/describe-configs.js';
-import { topicNamePattern } from '../../protocol/topic-name.js';
-import type { BrokerState } from '../broker-state.js';
-import { memoryMessage, memoryOfEmptyTopic } from '../memory.js';
-import { changeReplicas } from '../replicas/replication.js';
-import type { Topic } from '../topics.js';
-import { distinct } from './distinct.js';
+} from '../../protocol/alter-configs.ts';
+import type { Request } from '../../protocol/api.ts';
+import { type Resource, resourceTypes } from '../../protocol/describe-configs.ts';
+import { topicNamePattern } from '../../protocol/topic-name.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { memoryMessage, memoryOfEmptyTopic } from '../memory.ts';
+import { changeReplicas } from '../replicas/replication.ts';
+import type { Topic } from '../topics.ts';
+import { distinct } from './distinct.ts';
 
 type AlterRequest = Request<'AlterConfigs' | 'IncrementalAlterConfigs'>;
 type ResourceChanges = AlterConfigsRequest['resources'][number];

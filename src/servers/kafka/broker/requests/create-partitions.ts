@@ -1,9 +1,9 @@
-import type { BrokerErrorName } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import type { BrokerState } from '../broker-state.js';
-import { memoryMessage, memoryOfTopic } from '../memory.js';
-import { maxPartitionsPerRequest, tooManyPartitionsMessage } from './create-topics.js';
-import { distinct } from './distinct.js';
+import type { BrokerErrorName } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { memoryMessage, memoryOfTopic } from '../memory.ts';
+import { maxPartitionsPerRequest, tooManyPartitionsMessage } from './create-topics.ts';
+import { distinct } from './distinct.ts';
 
 const maxTopicNameLength = 249;
 

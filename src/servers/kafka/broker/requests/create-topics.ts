@@ -1,12 +1,12 @@
-import { limits } from '../../../../common/base/limits.js';
-import { describeSetup, findUnsimulatedSetting, requestedSetup } from '../../config/topic-setup.js';
-import { type ErrorCode, KafkaRejection } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import type { CreatedTopic, NewTopic } from '../../protocol/create-topics.js';
-import { topicNamePattern } from '../../protocol/topic-name.js';
-import type { BrokerState } from '../broker-state.js';
-import { memoryMessage, memoryOfTopic } from '../memory.js';
-import { distinct } from './distinct.js';
+import { limits } from '../../../../common/base/limits.ts';
+import { describeSetup, findUnsimulatedSetting, requestedSetup } from '../../config/topic-setup.ts';
+import { type ErrorCode, KafkaRejection } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import type { CreatedTopic, NewTopic } from '../../protocol/create-topics.ts';
+import { topicNamePattern } from '../../protocol/topic-name.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { memoryMessage, memoryOfTopic } from '../memory.ts';
+import { distinct } from './distinct.ts';
 
 /** `ReplicationControlManager.MAX_PARTITIONS_PER_BATCH`. */
 export const maxPartitionsPerRequest = 10_000;

@@ -1,6 +1,6 @@
-import type { ErrorCode } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import type { BrokerState } from '../broker-state.js';
+import type { ErrorCode } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import type { BrokerState } from '../broker-state.ts';
 
 /** Deletes empty groups with their offsets (rule G12, `GroupCoordinatorShard.deleteGroups`). */
 export function deleteGroups(

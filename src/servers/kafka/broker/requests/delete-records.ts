@@ -1,7 +1,7 @@
-import type { ErrorCode } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import { mapPartitions } from '../../protocol/by-topic.js';
-import type { BrokerState } from '../broker-state.js';
+import type { ErrorCode } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import { mapPartitions } from '../../protocol/by-topic.ts';
+import type { BrokerState } from '../broker-state.ts';
 
 /** The offset that stands for the high watermark. */
 const upToHighWatermark = -1;

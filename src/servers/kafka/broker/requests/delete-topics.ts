@@ -1,7 +1,7 @@
-import type { ErrorCode } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import type { BrokerState } from '../broker-state.js';
-import { distinct } from './distinct.js';
+import type { ErrorCode } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { distinct } from './distinct.ts';
 
 /** Deletes topics with their records and committed offsets (rule T3, `ControllerApis.deleteTopics`). */
 export function deleteTopics(

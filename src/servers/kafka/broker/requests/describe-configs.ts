@@ -1,11 +1,11 @@
-import { type BrokerConfig, brokerSettings } from '../../config/broker-config.js';
-import { defaultBatchBytes, describeSetup } from '../../config/topic-setup.js';
-import type { ErrorCode } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import { configSources, configTypes, type DescribedSetting, resourceTypes } from '../../protocol/describe-configs.js';
-import { topicNamePattern } from '../../protocol/topic-name.js';
-import type { BrokerState } from '../broker-state.js';
-import { distinct } from './distinct.js';
+import { type BrokerConfig, brokerSettings } from '../../config/broker-config.ts';
+import { defaultBatchBytes, describeSetup } from '../../config/topic-setup.ts';
+import type { ErrorCode } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import { configSources, configTypes, type DescribedSetting, resourceTypes } from '../../protocol/describe-configs.ts';
+import { topicNamePattern } from '../../protocol/topic-name.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { distinct } from './distinct.ts';
 
 const maxInt32 = 2 ** 31 - 1;
 

@@ -1,8 +1,8 @@
-import type { Reply, Request } from '../../protocol/api.js';
-import type { DescribedGroup } from '../../protocol/describe-groups.js';
-import type { BrokerState } from '../broker-state.js';
-import { type Group, noBytes } from '../group.js';
-import { metadataOf } from '../group-protocols.js';
+import type { Reply, Request } from '../../protocol/api.ts';
+import type { DescribedGroup } from '../../protocol/describe-groups.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { type Group, noBytes } from '../group.ts';
+import { metadataOf } from '../group-protocols.ts';
 
 /** From this version on, an unknown group is an error and not only `Dead` (KIP-1043). */
 const unknownGroupErrorVersion = 6;

@@ -1,12 +1,12 @@
-import type { BrokerErrorName } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import { type EndTxnRequest, usesTransactionV2 } from '../../protocol/transactions.js';
-import type { BrokerState } from '../broker-state.js';
+import type { BrokerErrorName } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import { type EndTxnRequest, usesTransactionV2 } from '../../protocol/transactions.ts';
+import type { BrokerState } from '../broker-state.ts';
 import {
   downgradeFencedError,
   lastUsableEpoch,
   type TransactionMetadata,
-} from '../transactions/transaction-metadata.js';
+} from '../transactions/transaction-metadata.ts';
 
 /** `repeat` means a retry of a request whose reply was lost. */
 type EndTxnDecision = 'end' | 'repeat' | BrokerErrorName;

@@ -1,9 +1,9 @@
-import type { BrokerErrorName } from '../../errors.js';
-import type { Request, Respond } from '../../protocol/api.js';
-import { type FetchedPartition, type FetchPartition, type FetchReply, isolationLevels } from '../../protocol/fetch.js';
-import { lastOffsetOf } from '../../protocol/record-batch.js';
-import type { BrokerState } from '../broker-state.js';
-import type { PartitionLog } from '../partition-log.js';
+import type { BrokerErrorName } from '../../errors.ts';
+import type { Request, Respond } from '../../protocol/api.ts';
+import { type FetchedPartition, type FetchPartition, type FetchReply, isolationLevels } from '../../protocol/fetch.ts';
+import { lastOffsetOf } from '../../protocol/record-batch.ts';
+import type { BrokerState } from '../broker-state.ts';
+import type { PartitionLog } from '../partition-log.ts';
 
 /** A requested partition, with its log as resolved when the request arrived. */
 interface FetchSource {

@@ -1,6 +1,6 @@
-import type { Reply, Request } from '../../protocol/api.js';
-import type { BrokerState } from '../broker-state.js';
-import { findHeartbeatError } from '../group.js';
+import type { Reply, Request } from '../../protocol/api.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { findHeartbeatError } from '../group.ts';
 
 /** Renews a member's session, and notifies it of a rebalance (rules G3, G4). */
 export function heartbeat({ coordinator }: BrokerState, { body, now }: Request<'Heartbeat'>): Reply<'Heartbeat'> {

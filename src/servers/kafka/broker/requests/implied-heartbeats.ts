@@ -1,6 +1,6 @@
-import type { Reply, Request } from '../../protocol/api.js';
-import type { BrokerState } from '../broker-state.js';
-import { findHeartbeatError } from '../group.js';
+import type { Reply, Request } from '../../protocol/api.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { findHeartbeatError } from '../group.ts';
 
 /**
  * While a member has a heartbeat schedule, its session never expires. After that, the timeout counts from the last

@@ -1,11 +1,11 @@
-import type { BrokerErrorName } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import type { BrokerState } from '../broker-state.js';
+import type { BrokerErrorName } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import type { BrokerState } from '../broker-state.ts';
 import {
   downgradeFencedError,
   lastUsableEpoch,
   type TransactionMetadata,
-} from '../transactions/transaction-metadata.js';
+} from '../transactions/transaction-metadata.ts';
 
 /**
  * Each session of an idempotent producer gets a new id (rule P7), even if it requests an epoch bump for its old id. A

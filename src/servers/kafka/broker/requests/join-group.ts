@@ -1,10 +1,10 @@
-import type { BrokerErrorName } from '../../errors.js';
-import type { Request, Respond } from '../../protocol/api.js';
-import type { BrokerState } from '../broker-state.js';
-import { type Member, noBytes } from '../group.js';
-import { supportsProtocols } from '../group-protocols.js';
-import { memoryOfMember, memoryOfProtocols, memoryOfText, overhead } from '../memory.js';
-import { joinErrorReply } from '../rebalancer.js';
+import type { BrokerErrorName } from '../../errors.ts';
+import type { Request, Respond } from '../../protocol/api.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { type Member, noBytes } from '../group.ts';
+import { supportsProtocols } from '../group-protocols.ts';
+import { memoryOfMember, memoryOfProtocols, memoryOfText, overhead } from '../memory.ts';
+import { joinErrorReply } from '../rebalancer.ts';
 
 /** From this version on, a new dynamic member first gets its id and then joins with it (KIP-394). */
 const memberIdRequiredVersion = 4;

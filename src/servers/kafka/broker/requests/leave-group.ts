@@ -1,6 +1,6 @@
-import type { ErrorCode } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import type { BrokerState } from '../broker-state.js';
+import type { ErrorCode } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import type { BrokerState } from '../broker-state.ts';
 
 /** Removes members, which starts a rebalance. An administrator may name a static member by its instance id alone. */
 export function leaveGroup({ coordinator }: BrokerState, { body, now }: Request<'LeaveGroup'>): Reply<'LeaveGroup'> {

@@ -1,12 +1,12 @@
-import type { ErrorCode } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import { mapPartitions } from '../../protocol/by-topic.js';
-import { isolationLevels } from '../../protocol/fetch.js';
-import { specialTimestamps } from '../../protocol/list-offsets.js';
-import type { OffsetAndTimestamp } from '../batch-log.js';
-import type { BrokerState } from '../broker-state.js';
-import type { PartitionLog } from '../partition-log.js';
-import { distinct } from './distinct.js';
+import type { ErrorCode } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import { mapPartitions } from '../../protocol/by-topic.ts';
+import { isolationLevels } from '../../protocol/fetch.ts';
+import { specialTimestamps } from '../../protocol/list-offsets.ts';
+import type { OffsetAndTimestamp } from '../batch-log.ts';
+import type { BrokerState } from '../broker-state.ts';
+import type { PartitionLog } from '../partition-log.ts';
+import { distinct } from './distinct.ts';
 
 /** The version from which a request may use each special timestamp. */
 const firstVersionByTimestamp = new Map<number, number>([

@@ -1,11 +1,11 @@
-import type { ErrorCode } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import type { ReplicaNodes, TopicMetadata } from '../../protocol/metadata.js';
-import { topicNamePattern } from '../../protocol/topic-name.js';
-import type { ReplicationView } from '../broker-event.js';
-import type { BrokerState } from '../broker-state.js';
-import type { Topic } from '../topics.js';
-import { createTopics } from './create-topics.js';
+import type { ErrorCode } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import type { ReplicaNodes, TopicMetadata } from '../../protocol/metadata.ts';
+import { topicNamePattern } from '../../protocol/topic-name.ts';
+import type { ReplicationView } from '../broker-event.ts';
+import type { BrokerState } from '../broker-state.ts';
+import type { Topic } from '../topics.ts';
+import { createTopics } from './create-topics.ts';
 
 /** Lists topic partitions. An auto-created topic appears only in subsequent requests (rule T4). */
 export function metadata(state: BrokerState, request: Request<'Metadata'>): Reply<'Metadata'> {

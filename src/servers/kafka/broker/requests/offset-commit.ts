@@ -1,11 +1,11 @@
-import { limits } from '../../../../common/base/limits.js';
-import type { ErrorCode } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import { mapPartitions } from '../../protocol/by-topic.js';
-import type { MemberIdentity } from '../../protocol/heartbeat.js';
-import type { BrokerState } from '../broker-state.js';
-import type { Group } from '../group.js';
-import { memoryOfOffset, memoryOfText, overhead } from '../memory.js';
+import { limits } from '../../../../common/base/limits.ts';
+import type { ErrorCode } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import { mapPartitions } from '../../protocol/by-topic.ts';
+import type { MemberIdentity } from '../../protocol/heartbeat.ts';
+import type { BrokerState } from '../broker-state.ts';
+import type { Group } from '../group.ts';
+import { memoryOfOffset, memoryOfText, overhead } from '../memory.ts';
 
 /** Overwrites offsets, ignoring their old values, the bounds of the logs and ownership (rules C8, C9). */
 export function offsetCommit(state: BrokerState, request: Request<'OffsetCommit'>): Reply<'OffsetCommit'> {

@@ -1,7 +1,7 @@
-import type { Reply, Request } from '../../protocol/api.js';
-import type { BrokerState } from '../broker-state.js';
-import type { CommittedOffset } from '../committed-offset.js';
-import { distinct } from './distinct.js';
+import type { Reply, Request } from '../../protocol/api.ts';
+import type { BrokerState } from '../broker-state.ts';
+import type { CommittedOffset } from '../committed-offset.ts';
+import { distinct } from './distinct.ts';
 
 /** Reads committed offsets. An unknown group, topic or partition has none, which is not an error. */
 export function offsetFetch({ offsets }: BrokerState, { body }: Request<'OffsetFetch'>): Reply<'OffsetFetch'> {

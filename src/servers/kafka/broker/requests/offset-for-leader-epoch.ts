@@ -1,7 +1,7 @@
-import type { ErrorCode } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import type { BrokerState } from '../broker-state.js';
-import { unknownEpoch } from '../leader-epochs.js';
+import type { ErrorCode } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { unknownEpoch } from '../leader-epochs.ts';
 
 /** Returns an epoch's end offset, so that a client can detect log truncation after a failover (rule L12). */
 export function offsetForLeaderEpoch(

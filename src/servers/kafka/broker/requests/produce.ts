@@ -1,13 +1,13 @@
-import type { Instant } from '../../../../common/base/time.js';
-import type { TopicSetup } from '../../config/topic-setup.js';
-import { type ErrorCode, injectedMessage, KafkaRejection } from '../../errors.js';
-import type { Request, Respond } from '../../protocol/api.js';
-import { batchBytes } from '../../protocol/batch-size.js';
-import type { ProducedPartition } from '../../protocol/produce.js';
-import type { BatchRecord, RecordBatch } from '../../protocol/record-batch.js';
-import type { BrokerState } from '../broker-state.js';
-import { memoryMessage, memoryOfText, overhead } from '../memory.js';
-import { checkFirstSequence, verifyBatch } from '../transactions/admission.js';
+import type { Instant } from '../../../../common/base/time.ts';
+import type { TopicSetup } from '../../config/topic-setup.ts';
+import { type ErrorCode, injectedMessage, KafkaRejection } from '../../errors.ts';
+import type { Request, Respond } from '../../protocol/api.ts';
+import { batchBytes } from '../../protocol/batch-size.ts';
+import type { ProducedPartition } from '../../protocol/produce.ts';
+import type { BatchRecord, RecordBatch } from '../../protocol/record-batch.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { memoryMessage, memoryOfText, overhead } from '../memory.ts';
+import { checkFirstSequence, verifyBatch } from '../transactions/admission.ts';
 
 /** `acks=all` on the wire. */
 const allReplicas = -1;

@@ -1,9 +1,9 @@
-import type { ErrorCode } from '../../errors.js';
-import type { Request, Respond } from '../../protocol/api.js';
-import type { SyncGroupRequest } from '../../protocol/sync-group.js';
-import type { BrokerState } from '../broker-state.js';
-import { findHeartbeatError, type Group, noBytes } from '../group.js';
-import { syncErrorReply } from '../rebalancer.js';
+import type { ErrorCode } from '../../errors.ts';
+import type { Request, Respond } from '../../protocol/api.ts';
+import type { SyncGroupRequest } from '../../protocol/sync-group.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { findHeartbeatError, type Group, noBytes } from '../group.ts';
+import { syncErrorReply } from '../rebalancer.ts';
 
 /** The leader's request carries the assignments, and the followers' requests wait for it. */
 export function syncGroup(

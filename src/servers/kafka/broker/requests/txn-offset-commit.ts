@@ -1,13 +1,13 @@
-import { limits } from '../../../../common/base/limits.js';
-import type { ErrorCode } from '../../errors.js';
-import type { Reply, Request } from '../../protocol/api.js';
-import { mapPartitions } from '../../protocol/by-topic.js';
-import type { MemberIdentity } from '../../protocol/heartbeat.js';
-import type { BrokerState } from '../broker-state.js';
-import type { Group } from '../group.js';
-import { memoryOfPendingOffset, memoryOfText, overhead } from '../memory.js';
-import { verifyWithCoordinator } from '../transactions/admission.js';
-import type { PendingOffset } from '../transactions/pending-offsets.js';
+import { limits } from '../../../../common/base/limits.ts';
+import type { ErrorCode } from '../../errors.ts';
+import type { Reply, Request } from '../../protocol/api.ts';
+import { mapPartitions } from '../../protocol/by-topic.ts';
+import type { MemberIdentity } from '../../protocol/heartbeat.ts';
+import type { BrokerState } from '../broker-state.ts';
+import type { Group } from '../group.ts';
+import { memoryOfPendingOffset, memoryOfText, overhead } from '../memory.ts';
+import { verifyWithCoordinator } from '../transactions/admission.ts';
+import type { PendingOffset } from '../transactions/pending-offsets.ts';
 
 /** Adds offsets to a transaction. They take effect only when it commits (rule X6). */
 export function txnOffsetCommit(state: BrokerState, request: Request<'TxnOffsetCommit'>): Reply<'TxnOffsetCommit'> {

@@ -1,14 +1,14 @@
 // Before a transactional write, the broker verifies it with the coordinator (rule X3, `AddPartitionsToTxnManager`).
 
-import { type BrokerErrorName, KafkaRejection } from '../../errors.js';
-import type { Request } from '../../protocol/api.js';
-import type { RecordBatch } from '../../protocol/record-batch.js';
-import { type TransactionalProducer, usesTransactionV2 } from '../../protocol/transactions.js';
-import type { TransactionName } from '../broker-event.js';
-import type { BrokerState } from '../broker-state.js';
-import { overhead } from '../memory.js';
-import type { PartitionLog } from '../partition-log.js';
-import type { TxnTargets } from './transaction-coordinator.js';
+import { type BrokerErrorName, KafkaRejection } from '../../errors.ts';
+import type { Request } from '../../protocol/api.ts';
+import type { RecordBatch } from '../../protocol/record-batch.ts';
+import { type TransactionalProducer, usesTransactionV2 } from '../../protocol/transactions.ts';
+import type { TransactionName } from '../broker-event.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { overhead } from '../memory.ts';
+import type { PartitionLog } from '../partition-log.ts';
+import type { TxnTargets } from './transaction-coordinator.ts';
 
 /** The first API versions that support TRANSACTION_ABORTABLE. */
 const abortableErrorVersions = { Produce: 11, TxnOffsetCommit: 4 };

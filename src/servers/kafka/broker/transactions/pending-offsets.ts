@@ -1,4 +1,4 @@
-import type { CommittedOffset } from '../committed-offset.js';
+import type { CommittedOffset } from '../committed-offset.ts';
 
 export interface PendingOffset extends CommittedOffset {
   readonly group: string;

@@ -1,9 +1,9 @@
 // The periodic checks that abort slow transactions (rule X5) and forget unused transactional ids (rule X5).
 
-import { earliest, type Instant } from '../../../../common/base/time.js';
-import type { BrokerState } from '../broker-state.js';
-import { PeriodicCheck } from '../periodic-check.js';
-import type { TransactionMetadata } from './transaction-metadata.js';
+import { earliest, type Instant } from '../../../../common/base/time.ts';
+import type { BrokerState } from '../broker-state.ts';
+import { PeriodicCheck } from '../periodic-check.ts';
+import type { TransactionMetadata } from './transaction-metadata.ts';
 
 export function createTransactionChecks({ config, transactions }: BrokerState, startedAt: Instant): PeriodicCheck[] {
   const createCheck = (

@@ -1,12 +1,12 @@
-import type { Instant } from '../../../../common/base/time.js';
-import type { BrokerErrorName } from '../../errors.js';
-import type { RecordBatch } from '../../protocol/record-batch.js';
-import type { TransactionalProducer, TransactionOutcome } from '../../protocol/transactions.js';
-import type { EmitEvent, TransactionEndCause } from '../broker-event.js';
-import { type MemoryBudget, memoryOfText, overhead } from '../memory.js';
-import type { OffsetStore } from '../offset-store.js';
-import type { PartitionLog } from '../partition-log.js';
-import { lastUsableEpoch, TransactionMetadata, type WrittenMarker } from './transaction-metadata.js';
+import type { Instant } from '../../../../common/base/time.ts';
+import type { BrokerErrorName } from '../../errors.ts';
+import type { RecordBatch } from '../../protocol/record-batch.ts';
+import type { TransactionalProducer, TransactionOutcome } from '../../protocol/transactions.ts';
+import type { EmitEvent, TransactionEndCause } from '../broker-event.ts';
+import { type MemoryBudget, memoryOfText, overhead } from '../memory.ts';
+import type { OffsetStore } from '../offset-store.ts';
+import type { PartitionLog } from '../partition-log.ts';
+import { lastUsableEpoch, TransactionMetadata, type WrittenMarker } from './transaction-metadata.ts';
 
 /** The partitions and group that a transaction writes to. */
 export interface TxnTargets {

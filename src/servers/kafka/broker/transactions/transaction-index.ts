@@ -1,5 +1,5 @@
-import type { AbortedTransaction } from '../../protocol/fetch.js';
-import { isControl, type RecordBatch } from '../../protocol/record-batch.js';
+import type { AbortedTransaction } from '../../protocol/fetch.ts';
+import { isControl, type RecordBatch } from '../../protocol/record-batch.ts';
 
 interface EndedTransaction extends AbortedTransaction {
   readonly markerOffset: number;

@@ -1,7 +1,7 @@
-import type { Instant } from '../../../../common/base/time.js';
-import type { BrokerErrorName } from '../../errors.js';
-import type { TransactionName } from '../broker-event.js';
-import type { PartitionLog } from '../partition-log.js';
+import type { Instant } from '../../../../common/base/time.ts';
+import type { BrokerErrorName } from '../../errors.ts';
+import type { TransactionName } from '../broker-event.ts';
+import type { PartitionLog } from '../partition-log.ts';
 
 /** Mirrors Kafka's `TransactionState`. In a `Prepare` state the outcome is decided, but a marker is not replicated. */
 export type TransactionState =

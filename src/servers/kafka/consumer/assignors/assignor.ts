@@ -1,5 +1,5 @@
-import { compareStrings } from '../../../../common/base/compare.js';
-import type { TopicPartition } from '../../client/topic-partition.js';
+import { compareStrings } from '../../../../common/base/compare.ts';
+import type { TopicPartition } from '../../client/topic-partition.ts';
 
 /** A member's subscription, as seen by the group leader. */
 export interface Subscriber {

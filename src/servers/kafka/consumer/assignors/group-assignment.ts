@@ -1,16 +1,16 @@
 // Encodes member subscriptions, and computes the leader's assignment from them.
 
-import { assertDefined } from '../../../../common/base/assert.js';
-import { partitionNumbers } from '../../client/topic-partition.js';
-import { decodeSubscription, encodeAssignment, encodeSubscription } from '../../protocol/consumer-protocol.js';
-import type { JoinedMember, JoinGroupReply } from '../../protocol/join-group.js';
-import { bytesToText, textToBytes } from '../../protocol/record-text.js';
-import type { SyncGroupRequest } from '../../protocol/sync-group.js';
-import type { Assignor, Claim, Subscriber } from './assignor.js';
-import type { AssignorName } from './names.js';
-import { range } from './range.js';
-import { roundRobin } from './round-robin.js';
-import { cooperativeSticky, sticky } from './sticky.js';
+import { assertDefined } from '../../../../common/base/assert.ts';
+import { partitionNumbers } from '../../client/topic-partition.ts';
+import { decodeSubscription, encodeAssignment, encodeSubscription } from '../../protocol/consumer-protocol.ts';
+import type { JoinedMember, JoinGroupReply } from '../../protocol/join-group.ts';
+import { bytesToText, textToBytes } from '../../protocol/record-text.ts';
+import type { SyncGroupRequest } from '../../protocol/sync-group.ts';
+import type { Assignor, Claim, Subscriber } from './assignor.ts';
+import type { AssignorName } from './names.ts';
+import { range } from './range.ts';
+import { roundRobin } from './round-robin.ts';
+import { cooperativeSticky, sticky } from './sticky.ts';
 
 export const assignors: Readonly<Record<string, Assignor>> = {
   range,

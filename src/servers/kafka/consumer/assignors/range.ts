@@ -1,5 +1,5 @@
-import type { TopicPartition } from '../../client/topic-partition.js';
-import { type Assignor, compareMembers, type MemberName } from './assignor.js';
+import type { TopicPartition } from '../../client/topic-partition.ts';
+import { type Assignor, compareMembers, type MemberName } from './assignor.ts';
 
 /**
  * Divides one topic: each member gets consecutive partitions. If they do not divide evenly, the first members get one

@@ -1,4 +1,4 @@
-import { type Assignor, allPartitions, compareMembers } from './assignor.js';
+import { type Assignor, allPartitions, compareMembers } from './assignor.ts';
 
 /** Kafka's RoundRobinAssignor, for members that subscribe to the same topics (rule G14). */
 export const roundRobin: Assignor = (members, partitionCounts) => {

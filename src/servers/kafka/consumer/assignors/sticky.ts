@@ -1,9 +1,9 @@
 // Kafka's StickyAssignor and CooperativeStickyAssignor, for members that read the same topics (rules G14, G15).
 
-import { assertDefined } from '../../../../common/base/assert.js';
-import { compareStrings } from '../../../../common/base/compare.js';
-import { partitionName, type TopicPartition } from '../../client/topic-partition.js';
-import { type Assignor, allPartitions, type Subscriber } from './assignor.js';
+import { assertDefined } from '../../../../common/base/assert.ts';
+import { compareStrings } from '../../../../common/base/compare.ts';
+import { partitionName, type TopicPartition } from '../../client/topic-partition.ts';
+import { type Assignor, allPartitions, type Subscriber } from './assignor.ts';
 
 export const sticky: Assignor = (members, partitionCounts) => balance(members, partitionCounts).assignment;
 

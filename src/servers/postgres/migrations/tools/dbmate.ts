@@ -1,8 +1,8 @@
-import { splitStatements } from '../../sql/split.js';
-import { migrationProblems } from '../texts.js';
-import { anyOwnFileHas, InvalidMigration, listLines, listOwnSql, type Tool } from '../tool.js';
-import { joinParts, type Part } from '../transactions.js';
-import { sortByVersion } from '../versions.js';
+import { splitStatements } from '../../sql/split.ts';
+import { migrationProblems } from '../texts.ts';
+import { anyOwnFileHas, InvalidMigration, listLines, listOwnSql, type Tool } from '../tool.ts';
+import { joinParts, type Part } from '../transactions.ts';
+import { sortByVersion } from '../versions.ts';
 
 const name = 'dbmate';
 const marker = /^--\s*migrate:(up|down)(?:\s|$)/;

@@ -1,10 +1,10 @@
-import { blankOut } from '../../sql/blank-out.js';
-import { isCopyData, tokenize } from '../../sql/lexer.js';
-import { isWord, splitStatements } from '../../sql/split.js';
-import { migrationProblems } from '../texts.js';
-import { baseName, type Folder, InvalidMigration, listLines, padNumbers, sortBy, type Tool } from '../tool.js';
-import { joinWholeFile } from '../transactions.js';
-import { sortByVersion } from '../versions.js';
+import { blankOut } from '../../sql/blank-out.ts';
+import { isCopyData, tokenize } from '../../sql/lexer.ts';
+import { isWord, splitStatements } from '../../sql/split.ts';
+import { migrationProblems } from '../texts.ts';
+import { baseName, type Folder, InvalidMigration, listLines, padNumbers, sortBy, type Tool } from '../tool.ts';
+import { joinWholeFile } from '../transactions.ts';
+import { sortByVersion } from '../versions.ts';
 
 const name = 'Flyway';
 

@@ -1,10 +1,10 @@
 // goose and sql-migrate end a statement at a semicolon that ends a line, except between StatementBegin and StatementEnd.
 
-import { tokenize } from '../../sql/lexer.js';
-import { migrationProblems } from '../texts.js';
-import { anyOwnFileHas, InvalidMigration, type Line, listLines, listOwnSql, sortBy, type Tool } from '../tool.js';
-import { joinParts, type Part } from '../transactions.js';
-import { readLeadingNumber, sortByVersion } from '../versions.js';
+import { tokenize } from '../../sql/lexer.ts';
+import { migrationProblems } from '../texts.ts';
+import { anyOwnFileHas, InvalidMigration, type Line, listLines, listOwnSql, sortBy, type Tool } from '../tool.ts';
+import { joinParts, type Part } from '../transactions.ts';
+import { readLeadingNumber, sortByVersion } from '../versions.ts';
 
 interface Dialect {
   readonly name: string;

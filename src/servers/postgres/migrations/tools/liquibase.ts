@@ -1,11 +1,11 @@
 // Liquibase's formatted SQL, as `update` runs it without a context or label filter.
 
-import { blankOut } from '../../sql/blank-out.js';
-import { type Span, tokenize } from '../../sql/lexer.js';
-import { planByName } from '../plain.js';
-import { migrationProblems } from '../texts.js';
-import { downName, type Folder, InvalidMigration, isSql, type Line, listLines, type Tool } from '../tool.js';
-import { joinParts, joinWholeFile, type Part } from '../transactions.js';
+import { blankOut } from '../../sql/blank-out.ts';
+import { type Span, tokenize } from '../../sql/lexer.ts';
+import { planByName } from '../plain.ts';
+import { migrationProblems } from '../texts.ts';
+import { downName, type Folder, InvalidMigration, isSql, type Line, listLines, type Tool } from '../tool.ts';
+import { joinParts, joinWholeFile, type Part } from '../transactions.ts';
 
 const name = 'Liquibase';
 const header = /^\s*--\s*liquibase\s*formatted/i;

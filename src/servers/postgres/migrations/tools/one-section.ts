@@ -1,9 +1,9 @@
 // The tools whose files have an up section, and may have a down section.
 
-import { migrationProblems } from '../texts.js';
-import { anyOwnFileHas, type Folder, InvalidMigration, type Line, listLines, listOwnSql, type Tool } from '../tool.js';
-import { joinParts } from '../transactions.js';
-import { sortByVersion } from '../versions.js';
+import { migrationProblems } from '../texts.ts';
+import { anyOwnFileHas, type Folder, InvalidMigration, type Line, listLines, listOwnSql, type Tool } from '../tool.ts';
+import { joinParts } from '../transactions.ts';
+import { sortByVersion } from '../versions.ts';
 
 const listNumbered = (folder: Folder) => listOwnSql(folder).filter((path) => /^\d+_/.test(path));
 

@@ -1,11 +1,11 @@
 // The tools that tell an up migration by its name, and run all of it.
 
-import { compareStrings } from '../../../../common/base/compare.js';
-import { isWord, splitStatements } from '../../sql/split.js';
-import { asksForNoTransaction } from '../plain.js';
-import { type Folder, listOwnSql, type Tool } from '../tool.js';
-import { joinWholeFile } from '../transactions.js';
-import { sortByVersion } from '../versions.js';
+import { compareStrings } from '../../../../common/base/compare.ts';
+import { isWord, splitStatements } from '../../sql/split.ts';
+import { asksForNoTransaction } from '../plain.ts';
+import { type Folder, listOwnSql, type Tool } from '../tool.ts';
+import { joinWholeFile } from '../transactions.ts';
+import { sortByVersion } from '../versions.ts';
 
 /** One such name among many numbered files is a coincidence. */
 function isMostlyNamed(folder: Folder, upName: RegExp, downName: RegExp): boolean {

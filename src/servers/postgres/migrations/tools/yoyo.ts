@@ -1,6 +1,6 @@
-import { migrationProblems } from '../texts.js';
-import { type Folder, InvalidMigration, listOwnSql, listOwnUpSql, type Tool } from '../tool.js';
-import { joinWholeFile } from '../transactions.js';
+import { migrationProblems } from '../texts.ts';
+import { type Folder, InvalidMigration, listOwnSql, listOwnUpSql, type Tool } from '../tool.ts';
+import { joinWholeFile } from '../transactions.ts';
 
 const rollbackSuffix = '.rollback.sql';
 

@@ -1,7 +1,7 @@
 // Batches of message format v2 (`DefaultRecordBatch`).
 
 import { gzipSync } from 'node:zlib';
-import { batchHeaderBytes } from '../../../kafka/protocol/batch-size.js';
+import { batchHeaderBytes } from '../../../kafka/protocol/batch-size.ts';
 import {
   type BatchRecord,
   baseTimestampOf,
@@ -9,13 +9,13 @@ import {
   maxTimestampOf,
   type RecordBatch,
   toWireRecords,
-} from '../../../kafka/protocol/record-batch.js';
-import { ByteReader } from './byte-reader.js';
-import { ByteWriter } from './byte-writer.js';
-import { BrokenBatch, BrokenMessage } from './codec-errors.js';
-import { unpack } from './compression/unpack.js';
-import { crc32c } from './crc32c.js';
-import { decodeRecords, encodeRecords, type ItemBudget } from './records.js';
+} from '../../../kafka/protocol/record-batch.ts';
+import { ByteReader } from './byte-reader.ts';
+import { ByteWriter } from './byte-writer.ts';
+import { BrokenBatch, BrokenMessage } from './codec-errors.ts';
+import { unpack } from './compression/unpack.ts';
+import { crc32c } from './crc32c.ts';
+import { decodeRecords, encodeRecords, type ItemBudget } from './records.ts';
 
 /**
  * The maximum number of records and headers per `decodeBatches` call. A seven-byte record can use hundreds of bytes of

@@ -1,4 +1,4 @@
-import { BrokenMessage } from './codec-errors.js';
+import { BrokenMessage } from './codec-errors.ts';
 
 const maxVarintBytes = 5;
 

@@ -1,4 +1,4 @@
-import type { ErrorName } from './error-codes.js';
+import type { ErrorName } from './error-codes.ts';
 
 /** The bytes cannot be decoded as the expected message. */
 export class BrokenMessage extends Error {

@@ -1,4 +1,4 @@
-import { errorNumbers } from './generated/errors.js';
+import { errorNumbers } from './generated/errors.ts';
 
 export type ErrorName = keyof typeof errorNumbers;
 

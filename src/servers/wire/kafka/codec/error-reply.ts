@@ -1,6 +1,6 @@
-import { type ErrorName, errorNumber } from './error-codes.js';
-import type { WireRequest } from './frames.js';
-import type { ApiName, Draft, ReplyBody, RequestBody } from './messages.js';
+import { type ErrorName, errorNumber } from './error-codes.ts';
+import type { WireRequest } from './frames.ts';
+import type { ApiName, Draft, ReplyBody, RequestBody } from './messages.ts';
 
 interface Failure {
   readonly errorCode: number;

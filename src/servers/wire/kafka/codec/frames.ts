@@ -1,14 +1,14 @@
 // Decoders expect a frame without its four-byte size prefix; encoders include the prefix. Byte fields in a decoded body
 // are views of the frame.
 
-import { BrokenMessage, UnsupportedRequest } from './codec-errors.js';
-import { errorNumber } from './error-codes.js';
-import { keyNames } from './generated/keys.js';
-import { tables } from './generated/tables.js';
-import { buildLayout, type Layout, type Struct } from './layout.js';
-import { type ApiName, apiNames, apis, type Draft, type ReplyBody, type RequestBody } from './messages.js';
-import { StructReader } from './struct-reader.js';
-import { StructWriter } from './struct-writer.js';
+import { BrokenMessage, UnsupportedRequest } from './codec-errors.ts';
+import { errorNumber } from './error-codes.ts';
+import { keyNames } from './generated/keys.ts';
+import { tables } from './generated/tables.ts';
+import { buildLayout, type Layout, type Struct } from './layout.ts';
+import { type ApiName, apiNames, apis, type Draft, type ReplyBody, type RequestBody } from './messages.ts';
+import { StructReader } from './struct-reader.ts';
+import { StructWriter } from './struct-writer.ts';
 
 /** The request header fields needed to encode or decode the reply. */
 export interface RequestHead<A extends ApiName = ApiName> {

@@ -1,5 +1,5 @@
-import { noUuid } from './messages.js';
-import { type Field, hasVersion, type ItemType, type ScalarType } from './table.js';
+import { noUuid } from './messages.ts';
+import { type Field, hasVersion, type ItemType, type ScalarType } from './table.ts';
 
 export type Struct = Readonly<Record<string, unknown>>;
 

@@ -1,5 +1,5 @@
-import type { Replies, Requests } from './generated/bodies.js';
-import { tables } from './generated/tables.js';
+import type { Replies, Requests } from './generated/bodies.ts';
+import { tables } from './generated/tables.ts';
 
 export type ApiName = keyof Requests;
 

@@ -1,16 +1,16 @@
 // A broker stores a batch exactly as the producer encoded it, compressed or not, and changes only the header.
 
-import { batchHeaderBytes } from '../../../kafka/protocol/batch-size.js';
+import { batchHeaderBytes } from '../../../kafka/protocol/batch-size.ts';
 import {
   type BatchRecord,
   type EncodedBatch,
   maxTimestampOf,
   type RecordBatch,
-} from '../../../kafka/protocol/record-batch.js';
-import { decodeBatches, encodeBatches, flags, headerOffsets, splitBatches } from './batches.js';
-import { unpackSync } from './compression/unpack.js';
-import { crc32c } from './crc32c.js';
-import { decodeRecords } from './records.js';
+} from '../../../kafka/protocol/record-batch.ts';
+import { decodeBatches, encodeBatches, flags, headerOffsets, splitBatches } from './batches.ts';
+import { unpackSync } from './compression/unpack.ts';
+import { crc32c } from './crc32c.ts';
+import { decodeRecords } from './records.ts';
 
 /** The raw bytes of a batch that `decodeBatches` accepted. */
 class RawBatch implements EncodedBatch {

@@ -1,9 +1,9 @@
 // The records inside a batch of message format v2 (`DefaultRecord`).
 
-import type { BatchRecord } from '../../../kafka/protocol/record-batch.js';
-import { ByteReader } from './byte-reader.js';
-import { ByteWriter } from './byte-writer.js';
-import { BrokenBatch, BrokenMessage } from './codec-errors.js';
+import type { BatchRecord } from '../../../kafka/protocol/record-batch.ts';
+import { ByteReader } from './byte-reader.ts';
+import { ByteWriter } from './byte-writer.ts';
+import { BrokenBatch, BrokenMessage } from './codec-errors.ts';
 
 /** How many more records and headers may be read. */
 export interface ItemBudget {

@@ -1,6 +1,6 @@
-import { ByteReader } from './byte-reader.js';
-import { BrokenMessage } from './codec-errors.js';
-import { type FieldLayout, type Layout, maxStringBytes, type Struct } from './layout.js';
+import { ByteReader } from './byte-reader.ts';
+import { BrokenMessage } from './codec-errors.ts';
+import { type FieldLayout, type Layout, maxStringBytes, type Struct } from './layout.ts';
 
 const uuidBytes = 16;
 

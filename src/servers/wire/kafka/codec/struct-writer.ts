@@ -1,6 +1,6 @@
-import { ByteWriter } from './byte-writer.js';
-import { BrokenMessage } from './codec-errors.js';
-import { type FieldLayout, type Layout, maxStringBytes, type Struct } from './layout.js';
+import { ByteWriter } from './byte-writer.ts';
+import { BrokenMessage } from './codec-errors.ts';
+import { type FieldLayout, type Layout, maxStringBytes, type Struct } from './layout.ts';
 
 const uuidBytes = 16;
 

@@ -1,6 +1,6 @@
-import type { AnyReply } from '../cluster.js';
-import { errorName } from '../codec/error-codes.js';
-import type { BrokerOutcome } from '../port-event.js';
+import type { AnyReply } from '../cluster.ts';
+import { errorName } from '../codec/error-codes.ts';
+import type { BrokerOutcome } from '../port-event.ts';
 
 export function classifyBrokerReply(reply: AnyReply): BrokerOutcome {
   const error = findFirstError(reply);

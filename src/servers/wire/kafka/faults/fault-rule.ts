@@ -1,7 +1,7 @@
-import type { KafkaOperation, TransactionOperation } from '../../../../common/model/names.js';
-import type { LogRecord } from '../../../../common/model/record.js';
-import type { ArmedFaults, WireFault, WireRule } from '../../armed-faults.js';
-import type { ErrorName } from '../codec/error-codes.js';
+import type { KafkaOperation, TransactionOperation } from '../../../../common/model/names.ts';
+import type { LogRecord } from '../../../../common/model/record.ts';
+import type { ArmedFaults, WireFault, WireRule } from '../../armed-faults.ts';
+import type { ErrorName } from '../codec/error-codes.ts';
 
 export type PortOperation = KafkaOperation | TransactionOperation;
 

@@ -1,9 +1,9 @@
 // Splits a produce request for a `partition-error` fault, and joins the replies to its parts.
 
-import type { WireRequest } from '../codec/frames.js';
-import type { Draft, ReplyBody } from '../codec/messages.js';
-import { type FaultRule, matchesPartition } from './fault-rule.js';
-import type { TopicNames } from './request-summary.js';
+import type { WireRequest } from '../codec/frames.ts';
+import type { Draft, ReplyBody } from '../codec/messages.ts';
+import { type FaultRule, matchesPartition } from './fault-rule.ts';
+import type { TopicNames } from './request-summary.ts';
 
 type Produce = WireRequest<'Produce'>;
 export type ProduceReply = Draft<ReplyBody<'Produce'>>;

@@ -1,9 +1,9 @@
-import type { LogRecord } from '../../../../common/model/record.js';
-import { toLogRecord } from '../../../kafka/protocol/record-text.js';
-import { decodeBatches, flags, splitBatches } from '../codec/batches.js';
-import type { WireRequest } from '../codec/frames.js';
-import type { Draft, ReplyBody } from '../codec/messages.js';
-import type { RequestSummary } from './fault-rule.js';
+import type { LogRecord } from '../../../../common/model/record.ts';
+import { toLogRecord } from '../../../kafka/protocol/record-text.ts';
+import { decodeBatches, flags, splitBatches } from '../codec/batches.ts';
+import type { WireRequest } from '../codec/frames.ts';
+import type { Draft, ReplyBody } from '../codec/messages.ts';
+import type { RequestSummary } from './fault-rule.ts';
 
 export type TopicNames = (topicId: string) => string | null;
 

@@ -1,14 +1,14 @@
-import { injectedMessage } from '../../../kafka/errors.js';
-import type { ClientSocket } from '../client-socket.js';
-import { type AnyReply, ConnectionLost } from '../cluster.js';
-import { errorReply } from '../codec/error-reply.js';
-import type { WireRequest } from '../codec/frames.js';
-import type { Draft, ReplyBody } from '../codec/messages.js';
-import type { BrokerOutcome, PortEvent } from '../port-event.js';
-import { classifyBrokerReply } from './broker-side.js';
-import type { FaultRule, KafkaFaults, RequestSummary } from './fault-rule.js';
-import { mergeProduceReplies, type ProduceReply, splitProduce } from './partial-produce.js';
-import { readProducedRecords, summarizeFetch, summarizeRequest, type TopicNames } from './request-summary.js';
+import { injectedMessage } from '../../../kafka/errors.ts';
+import type { ClientSocket } from '../client-socket.ts';
+import { type AnyReply, ConnectionLost } from '../cluster.ts';
+import { errorReply } from '../codec/error-reply.ts';
+import type { WireRequest } from '../codec/frames.ts';
+import type { Draft, ReplyBody } from '../codec/messages.ts';
+import type { BrokerOutcome, PortEvent } from '../port-event.ts';
+import { classifyBrokerReply } from './broker-side.ts';
+import type { FaultRule, KafkaFaults, RequestSummary } from './fault-rule.ts';
+import { mergeProduceReplies, type ProduceReply, splitProduce } from './partial-produce.ts';
+import { readProducedRecords, summarizeFetch, summarizeRequest, type TopicNames } from './request-summary.ts';
 
 /** The link between one client and the cluster. */
 export interface Link {

@@ -1,8 +1,8 @@
-import type { EmitEvent } from '../../../kafka/broker/broker-event.js';
-import type { ErrorName } from '../codec/error-codes.js';
-import { errorReply } from '../codec/error-reply.js';
-import type { WireRequest } from '../codec/frames.js';
-import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.js';
+import type { EmitEvent } from '../../../kafka/broker/broker-event.ts';
+import type { ErrorName } from '../codec/error-codes.ts';
+import { errorReply } from '../codec/error-reply.ts';
+import type { WireRequest } from '../codec/frames.ts';
+import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.ts';
 
 /** Reports a change in the cluster. */
 export type EmitChange = (change: Parameters<EmitEvent>[0]) => void;

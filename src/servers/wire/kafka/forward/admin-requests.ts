@@ -1,10 +1,10 @@
-import { type ErrorName, errorName, errorNumber } from '../codec/error-codes.js';
-import type { WireRequest } from '../codec/frames.js';
-import { noUuid, type ReplyBody, type RequestBody } from '../codec/messages.js';
-import { type AccessDecision, sendAllowed } from './access-decision.js';
-import { internalVersions } from './brokers.js';
-import { type ForwardContext, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
-import { byName, type TopicName } from './owned-topics.js';
+import { type ErrorName, errorName, errorNumber } from '../codec/error-codes.ts';
+import type { WireRequest } from '../codec/frames.ts';
+import { noUuid, type ReplyBody, type RequestBody } from '../codec/messages.ts';
+import { type AccessDecision, sendAllowed } from './access-decision.ts';
+import { internalVersions } from './brokers.ts';
+import { type ForwardContext, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.ts';
+import { byName, type TopicName } from './owned-topics.ts';
 
 const topicResourceType = 2;
 const groupResourceType = 32;

@@ -1,11 +1,11 @@
 import { connect, type Socket } from 'node:net';
-import { maxTimerMilliseconds } from '../../armed-faults.js';
-import { type Address, ConnectionLost } from '../cluster.js';
-import { BrokenMessage } from '../codec/codec-errors.js';
-import { type DraftRequest, decodeReply, encodeRequest } from '../codec/frames.js';
-import type { ApiName, ReplyBody } from '../codec/messages.js';
-import { FrameSplitter } from '../frame-splitter.js';
-import { forwardLimits } from './forward-limits.js';
+import { maxTimerMilliseconds } from '../../armed-faults.ts';
+import { type Address, ConnectionLost } from '../cluster.ts';
+import { BrokenMessage } from '../codec/codec-errors.ts';
+import { type DraftRequest, decodeReply, encodeRequest } from '../codec/frames.ts';
+import type { ApiName, ReplyBody } from '../codec/messages.ts';
+import { FrameSplitter } from '../frame-splitter.ts';
+import { forwardLimits } from './forward-limits.ts';
 
 export function addressText({ host, port }: Address): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;

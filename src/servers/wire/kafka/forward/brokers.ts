@@ -1,7 +1,7 @@
-import type { Address, Cluster } from '../cluster.js';
-import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.js';
-import { addressText, BrokerSocket, SocketFailure } from './broker-socket.js';
-import { forwardLimits } from './forward-limits.js';
+import type { Address, Cluster } from '../cluster.ts';
+import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.ts';
+import { addressText, BrokerSocket, SocketFailure } from './broker-socket.ts';
+import { forwardLimits } from './forward-limits.ts';
 
 /** The API versions supported by the requests that the port itself sends. */
 export const internalVersions = {

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type CleanupResult, ConnectionLost } from '../cluster.js';
-import { errorName } from '../codec/error-codes.js';
-import type { ForwardingState } from './exchange.js';
-import { forwardLimits } from './forward-limits.js';
-import { byName } from './owned-topics.js';
+import { type CleanupResult, ConnectionLost } from '../cluster.ts';
+import { errorName } from '../codec/error-codes.ts';
+import type { ForwardingState } from './exchange.ts';
+import { forwardLimits } from './forward-limits.ts';
+import { byName } from './owned-topics.ts';
 
 const maxAttempts = 5;
 const backoffStepMilliseconds = 50;

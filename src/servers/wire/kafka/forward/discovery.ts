@@ -1,11 +1,11 @@
 import { connect } from 'node:tls';
-import type { Address, Cluster } from '../cluster.js';
-import { errorName } from '../codec/error-codes.js';
-import { type ApiName, apiNames, apis, type ReplyBody } from '../codec/messages.js';
-import { isClusterApi, transactionFeature } from '../versions.js';
-import { addressText, SocketFailure } from './broker-socket.js';
-import { type Brokers, type InternalApi, internalVersions } from './brokers.js';
-import { ClusterUnavailable } from './cluster-unavailable.js';
+import type { Address, Cluster } from '../cluster.ts';
+import { errorName } from '../codec/error-codes.ts';
+import { type ApiName, apiNames, apis, type ReplyBody } from '../codec/messages.ts';
+import { isClusterApi, transactionFeature } from '../versions.ts';
+import { addressText, SocketFailure } from './broker-socket.ts';
+import { type Brokers, type InternalApi, internalVersions } from './brokers.ts';
+import { ClusterUnavailable } from './cluster-unavailable.ts';
 
 /** The topics and groups that existed before the run. */
 export interface ClusterInventory {

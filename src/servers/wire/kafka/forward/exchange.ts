@@ -1,14 +1,14 @@
-import type { Address, PortHost } from '../cluster.js';
-import type { WireRequest } from '../codec/frames.js';
-import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.js';
-import type { PortRejection } from '../port-event.js';
-import type { AccessDecision, EmitChange } from './access-decision.js';
-import type { Brokers } from './brokers.js';
-import type { GroupEvents } from './group-events.js';
-import type { LogEvents } from './log-events.js';
-import type { OwnedGroups } from './owned-groups.js';
-import type { OwnedTopics } from './owned-topics.js';
-import type { OwnedTransactions } from './owned-transactions.js';
+import type { Address, PortHost } from '../cluster.ts';
+import type { WireRequest } from '../codec/frames.ts';
+import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.ts';
+import type { PortRejection } from '../port-event.ts';
+import type { AccessDecision, EmitChange } from './access-decision.ts';
+import type { Brokers } from './brokers.ts';
+import type { GroupEvents } from './group-events.ts';
+import type { LogEvents } from './log-events.ts';
+import type { OwnedGroups } from './owned-groups.ts';
+import type { OwnedTopics } from './owned-topics.ts';
+import type { OwnedTransactions } from './owned-transactions.ts';
 
 /** The state shared by all connections to one real cluster. */
 export interface ForwardingState {

@@ -1,18 +1,18 @@
-import { assertDefined } from '../../../../common/base/assert.js';
-import { type Address, type Cluster, ConnectionLost, type GroupMember, type PortHost } from '../cluster.js';
-import { errorName } from '../codec/error-codes.js';
-import type { EmitChange } from './access-decision.js';
-import { addressText } from './broker-socket.js';
-import { Brokers } from './brokers.js';
-import { cleanUp } from './cleanup.js';
-import { discoverCluster } from './discovery.js';
-import type { ForwardingState } from './exchange.js';
-import { ForwardedConnection } from './forwarded-connection.js';
-import { GroupEvents } from './group-events.js';
-import { LogEvents } from './log-events.js';
-import { OwnedGroups } from './owned-groups.js';
-import { OwnedTopics } from './owned-topics.js';
-import { OwnedTransactions } from './owned-transactions.js';
+import { assertDefined } from '../../../../common/base/assert.ts';
+import { type Address, type Cluster, ConnectionLost, type GroupMember, type PortHost } from '../cluster.ts';
+import { errorName } from '../codec/error-codes.ts';
+import type { EmitChange } from './access-decision.ts';
+import { addressText } from './broker-socket.ts';
+import { Brokers } from './brokers.ts';
+import { cleanUp } from './cleanup.ts';
+import { discoverCluster } from './discovery.ts';
+import type { ForwardingState } from './exchange.ts';
+import { ForwardedConnection } from './forwarded-connection.ts';
+import { GroupEvents } from './group-events.ts';
+import { LogEvents } from './log-events.ts';
+import { OwnedGroups } from './owned-groups.ts';
+import { OwnedTopics } from './owned-topics.ts';
+import { OwnedTransactions } from './owned-transactions.ts';
 
 /**
  * Proxies a real Kafka cluster. Clients can access only the topics and groups that they created through the proxy, and

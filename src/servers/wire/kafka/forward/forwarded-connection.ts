@@ -1,15 +1,15 @@
-import { type ClusterConnection, ConnectionLost, type PortHost } from '../cluster.js';
-import { errorReply } from '../codec/error-reply.js';
-import type { WireRequest } from '../codec/frames.js';
-import type { ApiName, Draft, ReplyBody } from '../codec/messages.js';
-import { type ClusterApi, isClusterApi } from '../versions.js';
-import { adminRequests } from './admin-requests.js';
-import type { BrokerSocket } from './broker-socket.js';
-import type { ForwardingState, Handler, Handlers } from './exchange.js';
-import { forwardLimits } from './forward-limits.js';
-import { groupRequests } from './group-requests.js';
-import { recordRequests } from './record-requests.js';
-import { transactionRequests } from './transaction-requests.js';
+import { type ClusterConnection, ConnectionLost, type PortHost } from '../cluster.ts';
+import { errorReply } from '../codec/error-reply.ts';
+import type { WireRequest } from '../codec/frames.ts';
+import type { ApiName, Draft, ReplyBody } from '../codec/messages.ts';
+import { type ClusterApi, isClusterApi } from '../versions.ts';
+import { adminRequests } from './admin-requests.ts';
+import type { BrokerSocket } from './broker-socket.ts';
+import type { ForwardingState, Handler, Handlers } from './exchange.ts';
+import { forwardLimits } from './forward-limits.ts';
+import { groupRequests } from './group-requests.ts';
+import { recordRequests } from './record-requests.ts';
+import { transactionRequests } from './transaction-requests.ts';
 
 /** There is no default: a new API reaches a real cluster only when it has a handler that guards it. */
 const handlers: Handlers<ClusterApi> = {

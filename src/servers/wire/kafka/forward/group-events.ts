@@ -1,9 +1,9 @@
-import type { GroupState, GroupView, RemovalCause, TransactionName } from '../../../kafka/broker/broker-event.js';
-import type { GroupMember } from '../cluster.js';
-import { errorName } from '../codec/error-codes.js';
-import type { WireRequest } from '../codec/frames.js';
-import type { ReplyBody, RequestBody } from '../codec/messages.js';
-import type { EmitChange } from './access-decision.js';
+import type { GroupState, GroupView, RemovalCause, TransactionName } from '../../../kafka/broker/broker-event.ts';
+import type { GroupMember } from '../cluster.ts';
+import { errorName } from '../codec/error-codes.ts';
+import type { WireRequest } from '../codec/frames.ts';
+import type { ReplyBody, RequestBody } from '../codec/messages.ts';
+import type { EmitChange } from './access-decision.ts';
 
 type Member = GroupView['members'][number];
 

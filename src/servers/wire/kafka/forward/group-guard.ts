@@ -1,10 +1,10 @@
 // Ownership checks shared by the requests that reference a group.
 
-import type { ErrorName } from '../codec/error-codes.js';
-import type { ApiName, ReplyBody, RequestBody } from '../codec/messages.js';
-import type { AccessDecision } from './access-decision.js';
-import { type ForwardContext, reportForeignAccess } from './exchange.js';
-import type { OwnedGroups } from './owned-groups.js';
+import type { ErrorName } from '../codec/error-codes.ts';
+import type { ApiName, ReplyBody, RequestBody } from '../codec/messages.ts';
+import type { AccessDecision } from './access-decision.ts';
+import { type ForwardContext, reportForeignAccess } from './exchange.ts';
+import type { OwnedGroups } from './owned-groups.ts';
 
 export type AuthorizationContext = Pick<ForwardContext<ApiName>, 'groups' | 'topics' | 'refuse'>;
 type Options = Parameters<OwnedGroups['authorize']>[2];

@@ -1,8 +1,8 @@
-import { errorNumber } from '../codec/error-codes.js';
-import { errorReply } from '../codec/error-reply.js';
-import { coordinatorTypes, noUuid, type RequestBody } from '../codec/messages.js';
-import { sendAllowed } from './access-decision.js';
-import { type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
+import { errorNumber } from '../codec/error-codes.ts';
+import { errorReply } from '../codec/error-reply.ts';
+import { coordinatorTypes, noUuid, type RequestBody } from '../codec/messages.ts';
+import { sendAllowed } from './access-decision.ts';
+import { type Handlers, reportForeignAccess, withProxyAddress } from './exchange.ts';
 import {
   type AuthorizationContext,
   acceptedOffsets,
@@ -10,8 +10,8 @@ import {
   authorizeGroups,
   checkCommitAccess,
   checkGroupAccess,
-} from './group-guard.js';
-import { batchedCoordinatorVersion, findTransactionCoordinator } from './transaction-requests.js';
+} from './group-guard.ts';
+import { batchedCoordinatorVersion, findTransactionCoordinator } from './transaction-requests.ts';
 
 /** Before this version, an OffsetFetch asks about one group. */
 const batchedOffsetFetchVersion = 8;

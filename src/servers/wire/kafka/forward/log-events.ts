@@ -1,7 +1,7 @@
-import type { TransactionName } from '../../../kafka/broker/broker-event.js';
-import type { RecordBatch } from '../../../kafka/protocol/record-batch.js';
-import type { ReplyBody } from '../codec/messages.js';
-import type { EmitChange } from './access-decision.js';
+import type { TransactionName } from '../../../kafka/broker/broker-event.ts';
+import type { RecordBatch } from '../../../kafka/protocol/record-batch.ts';
+import type { ReplyBody } from '../codec/messages.ts';
+import type { EmitChange } from './access-decision.ts';
 
 interface Topic {
   readonly name: string;

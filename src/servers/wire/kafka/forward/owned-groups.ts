@@ -1,10 +1,10 @@
-import type { Address } from '../cluster.js';
-import { type ErrorName, errorName } from '../codec/error-codes.js';
-import type { ReplyBody } from '../codec/messages.js';
-import type { AccessDecision } from './access-decision.js';
-import type { Brokers } from './brokers.js';
-import { forwardLimits } from './forward-limits.js';
-import type { OwnedTopics } from './owned-topics.js';
+import type { Address } from '../cluster.ts';
+import { type ErrorName, errorName } from '../codec/error-codes.ts';
+import type { ReplyBody } from '../codec/messages.ts';
+import type { AccessDecision } from './access-decision.ts';
+import type { Brokers } from './brokers.ts';
+import { forwardLimits } from './forward-limits.ts';
+import type { OwnedTopics } from './owned-topics.ts';
 
 interface OwnedGroup {
   /** False until the cluster confirms that this run's request created the group. */

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type ErrorName, errorName, errorNumber } from '../codec/error-codes.js';
-import { type Draft, noUuid, type ReplyBody, type RequestBody } from '../codec/messages.js';
-import type { AccessDecision, EmitChange } from './access-decision.js';
-import type { Brokers } from './brokers.js';
-import { forwardLimits } from './forward-limits.js';
+import { type ErrorName, errorName, errorNumber } from '../codec/error-codes.ts';
+import { type Draft, noUuid, type ReplyBody, type RequestBody } from '../codec/messages.ts';
+import type { AccessDecision, EmitChange } from './access-decision.ts';
+import type { Brokers } from './brokers.ts';
+import { forwardLimits } from './forward-limits.ts';
 
 /** A topic reference. As in Kafka, the id takes precedence unless it is `noUuid`. */
 export interface TopicName {

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import type { TransactionEndCause, TransactionName } from '../../../kafka/broker/broker-event.js';
-import type { TransactionOutcome } from '../../../kafka/protocol/transactions.js';
-import { ConnectionLost } from '../cluster.js';
-import { type ErrorName, errorName } from '../codec/error-codes.js';
-import { coordinatorTypes } from '../codec/messages.js';
-import type { EmitChange } from './access-decision.js';
-import type { Brokers } from './brokers.js';
-import { forwardLimits } from './forward-limits.js';
+import type { TransactionEndCause, TransactionName } from '../../../kafka/broker/broker-event.ts';
+import type { TransactionOutcome } from '../../../kafka/protocol/transactions.ts';
+import { ConnectionLost } from '../cluster.ts';
+import { type ErrorName, errorName } from '../codec/error-codes.ts';
+import { coordinatorTypes } from '../codec/messages.ts';
+import type { EmitChange } from './access-decision.ts';
+import type { Brokers } from './brokers.ts';
+import { forwardLimits } from './forward-limits.ts';
 
 interface Identity {
   readonly producerId: number;

@@ -1,14 +1,14 @@
-import { batchBytes } from '../../../kafka/protocol/batch-size.js';
-import type { RecordBatch } from '../../../kafka/protocol/record-batch.js';
-import { decodeBatches } from '../codec/batches.js';
-import { BrokenBatch } from '../codec/codec-errors.js';
-import { errorName, errorNumber } from '../codec/error-codes.js';
-import { errorReply } from '../codec/error-reply.js';
-import type { WireRequest } from '../codec/frames.js';
-import type { Draft, ReplyBody, RequestBody } from '../codec/messages.js';
-import { sendAllowed } from './access-decision.js';
-import { type ForwardContext, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
-import { byName } from './owned-topics.js';
+import { batchBytes } from '../../../kafka/protocol/batch-size.ts';
+import type { RecordBatch } from '../../../kafka/protocol/record-batch.ts';
+import { decodeBatches } from '../codec/batches.ts';
+import { BrokenBatch } from '../codec/codec-errors.ts';
+import { errorName, errorNumber } from '../codec/error-codes.ts';
+import { errorReply } from '../codec/error-reply.ts';
+import type { WireRequest } from '../codec/frames.ts';
+import type { Draft, ReplyBody, RequestBody } from '../codec/messages.ts';
+import { sendAllowed } from './access-decision.ts';
+import { type ForwardContext, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.ts';
+import { byName } from './owned-topics.ts';
 
 type ProducedTopics = RequestBody<'Produce'>['topicData'];
 

@@ -1,11 +1,11 @@
-import { type ErrorName, errorName } from '../codec/error-codes.js';
-import { errorReply } from '../codec/error-reply.js';
-import type { WireRequest } from '../codec/frames.js';
-import type { Draft, ReplyBody } from '../codec/messages.js';
-import { sendAllowed } from './access-decision.js';
-import { type ForwardContext, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
-import { acceptedOffsets, allowIfAbsent, checkCommitAccess, checkGroupAccess } from './group-guard.js';
-import { byName } from './owned-topics.js';
+import { type ErrorName, errorName } from '../codec/error-codes.ts';
+import { errorReply } from '../codec/error-reply.ts';
+import type { WireRequest } from '../codec/frames.ts';
+import type { Draft, ReplyBody } from '../codec/messages.ts';
+import { sendAllowed } from './access-decision.ts';
+import { type ForwardContext, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.ts';
+import { acceptedOffsets, allowIfAbsent, checkCommitAccess, checkGroupAccess } from './group-guard.ts';
+import { byName } from './owned-topics.ts';
 
 /** Before this version, a FindCoordinator has a single key. */
 export const batchedCoordinatorVersion = 4;

@@ -1,12 +1,12 @@
 // https://kafka.apache.org/protocol#sasl_handshake
 
-import { assertDefined } from '../../../../common/base/assert.js';
-import type { AnyReply } from '../cluster.js';
-import { errorNumber } from '../codec/error-codes.js';
-import { errorReply } from '../codec/error-reply.js';
-import { encodeReply, type WireRequest } from '../codec/frames.js';
-import type { Credentials } from './credentials.js';
-import { type Mechanism, plain, type SaslRejection, type SaslStep } from './mechanism.js';
+import { assertDefined } from '../../../../common/base/assert.ts';
+import type { AnyReply } from '../cluster.ts';
+import { errorNumber } from '../codec/error-codes.ts';
+import { errorReply } from '../codec/error-reply.ts';
+import { encodeReply, type WireRequest } from '../codec/frames.ts';
+import type { Credentials } from './credentials.ts';
+import { type Mechanism, plain, type SaslRejection, type SaslStep } from './mechanism.ts';
 
 /** With a `rejection`, the connection must close after the reply. */
 export interface SaslAnswer {
@@ -62,7 +62,7 @@ export class SaslSession {
         return { body, rejection: { reason: 'sasl-mechanism', mechanism: name } };
       }
       const hash = scramHashes.get(name);
-      const mechanism = hash ? (await import('./scram.js')).scram(hash, this.credentials) : plain;
+      const mechanism = hash ? (await import('./scram.ts')).scram(hash, this.credentials) : plain;
       this.#exchange = { name, isBare: request.version === 0, mechanism };
       return { body: { mechanisms } };
     }

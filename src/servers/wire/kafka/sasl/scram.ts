@@ -1,8 +1,8 @@
 // The server's side of SCRAM (RFC 5802). Like Kafka, it has no channel binding, and does not normalize passwords.
 
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
-import type { Credentials } from './credentials.js';
-import { brokenExchange, type Mechanism } from './mechanism.js';
+import type { Credentials } from './credentials.ts';
+import { brokenExchange, type Mechanism } from './mechanism.ts';
 
 export type ScramHash = 'sha256' | 'sha512';
 

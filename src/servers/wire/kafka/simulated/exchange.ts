@@ -1,11 +1,11 @@
-import type { Broker } from '../../../kafka/broker/broker.js';
-import type { ErrorCode } from '../../../kafka/errors.js';
-import type { Api, Body, Reply } from '../../../kafka/protocol/api.js';
-import type { ByTopic } from '../../../kafka/protocol/by-topic.js';
-import type { PortHost } from '../cluster.js';
-import { errorNumber } from '../codec/error-codes.js';
-import { type ApiName, type Draft, noUuid, type ReplyBody, type RequestBody } from '../codec/messages.js';
-import type { PortRejection } from '../port-event.js';
+import type { Broker } from '../../../kafka/broker/broker.ts';
+import type { ErrorCode } from '../../../kafka/errors.ts';
+import type { Api, Body, Reply } from '../../../kafka/protocol/api.ts';
+import type { ByTopic } from '../../../kafka/protocol/by-topic.ts';
+import type { PortHost } from '../cluster.ts';
+import { errorNumber } from '../codec/error-codes.ts';
+import { type ApiName, type Draft, noUuid, type ReplyBody, type RequestBody } from '../codec/messages.ts';
+import type { PortRejection } from '../port-event.ts';
 
 /** The context for converting one request. */
 export interface RequestContext {

@@ -1,8 +1,8 @@
 // Converters for group membership and group administration requests.
 
-import { errorNumber } from '../codec/error-codes.js';
-import { type Converter, copyBytes, withErrorNumber } from './exchange.js';
-import { authorizedOperations } from './nodes.js';
+import { errorNumber } from '../codec/error-codes.ts';
+import { type Converter, copyBytes, withErrorNumber } from './exchange.ts';
+import { authorizedOperations } from './nodes.ts';
 
 /** Before this version, LeaveGroup has a single member, whose error is returned at the top level. */
 const batchedLeaveVersion = 3;

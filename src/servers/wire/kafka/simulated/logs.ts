@@ -1,16 +1,16 @@
 // Converters for the requests that read and trim logs.
 
-import { assertDefined } from '../../../../common/base/assert.js';
-import { isolationLevels } from '../../../kafka/protocol/fetch.js';
-import { errorNumber } from '../codec/error-codes.js';
-import { encodeStoredBatches } from '../codec/raw-batches.js';
+import { assertDefined } from '../../../../common/base/assert.ts';
+import { isolationLevels } from '../../../kafka/protocol/fetch.ts';
+import { errorNumber } from '../codec/error-codes.ts';
+import { encodeStoredBatches } from '../codec/raw-batches.ts';
 import {
   type Converter,
   resolveTopicName,
   toPartitionErrorCode,
   withErrorNumber,
   withErrorNumbersByTopic,
-} from './exchange.js';
+} from './exchange.ts';
 
 /** The session id 0 in the reply declines a fetch session, so each request names all its partitions (KIP-227). */
 export const fetch: Converter<'Fetch'> = async (body, context) => {

@@ -1,9 +1,9 @@
 // The first node is the coordinator for everything, and the leader of unreplicated topics. Every node answers every
 // request, and stopped nodes are still listed, so clients never lose a connection.
 
-import { errorNumber } from '../codec/error-codes.js';
-import { coordinatorTypes, noUuid } from '../codec/messages.js';
-import { type Converter, type RequestContext, withErrorNumber } from './exchange.js';
+import { errorNumber } from '../codec/error-codes.ts';
+import { coordinatorTypes, noUuid } from '../codec/messages.ts';
+import { type Converter, type RequestContext, withErrorNumber } from './exchange.ts';
 
 const clusterId = 'inbox-sim-kafka-brokeQ';
 const endpointTypes = { broker: 1, controller: 2 };

@@ -1,8 +1,8 @@
 // Converters for the requests that commit and fetch offsets.
 
-import { assertDefined } from '../../../../common/base/assert.js';
-import { errorNumber } from '../codec/error-codes.js';
-import { noUuid, type RequestBody } from '../codec/messages.js';
+import { assertDefined } from '../../../../common/base/assert.ts';
+import { errorNumber } from '../codec/error-codes.ts';
+import { noUuid, type RequestBody } from '../codec/messages.ts';
 import {
   type Converter,
   type RequestContext,
@@ -10,7 +10,7 @@ import {
   toPartitionErrorCode,
   withErrorNumber,
   withErrorNumbersByTopic,
-} from './exchange.js';
+} from './exchange.ts';
 
 /**
  * Before this version, clients do not expect GROUP_ID_NOT_FOUND in a commit reply, and get ILLEGAL_GENERATION instead.

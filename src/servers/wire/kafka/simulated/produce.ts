@@ -1,10 +1,10 @@
-import { assertDefined } from '../../../../common/base/assert.js';
-import type { RecordBatch } from '../../../kafka/protocol/record-batch.js';
-import { maxBatchItems } from '../codec/batches.js';
-import { BrokenBatch } from '../codec/codec-errors.js';
-import { errorNumber } from '../codec/error-codes.js';
-import { decodeForStorage } from '../codec/raw-batches.js';
-import { type Converter, type RequestContext, resolveTopicName, toPartitionErrorCode } from './exchange.js';
+import { assertDefined } from '../../../../common/base/assert.ts';
+import type { RecordBatch } from '../../../kafka/protocol/record-batch.ts';
+import { maxBatchItems } from '../codec/batches.ts';
+import { BrokenBatch } from '../codec/codec-errors.ts';
+import { errorNumber } from '../codec/error-codes.ts';
+import { decodeForStorage } from '../codec/raw-batches.ts';
+import { type Converter, type RequestContext, resolveTopicName, toPartitionErrorCode } from './exchange.ts';
 
 /** The remaining budget for decompressing and parsing one request's records. */
 interface Budget {

@@ -1,5 +1,5 @@
-import type { Instant } from '../../../../common/base/time.js';
-import type { Broker } from '../../../kafka/broker/broker.js';
+import type { Instant } from '../../../../common/base/time.ts';
+import type { Broker } from '../../../kafka/broker/broker.ts';
 
 /** Caps the sleep, because Node fires very long timers immediately, and the system clock may be changed. */
 const maxSleepMilliseconds = 60_000;

@@ -1,6 +1,6 @@
-import { assertDefined } from '../../../../common/base/assert.js';
-import type { Broker } from '../../../kafka/broker/broker.js';
-import type { Api, Body, Reply, Respond } from '../../../kafka/protocol/api.js';
+import { assertDefined } from '../../../../common/base/assert.ts';
+import type { Broker } from '../../../kafka/broker/broker.ts';
+import type { Api, Body, Reply, Respond } from '../../../kafka/protocol/api.ts';
 import {
   type AnyReply,
   type Cluster,
@@ -10,19 +10,19 @@ import {
   type Nodes,
   type OpenTransaction,
   type PortHost,
-} from '../cluster.js';
-import type { WireRequest } from '../codec/frames.js';
-import { type ApiName, apiNames, apis } from '../codec/messages.js';
-import type { PortRejection } from '../port-event.js';
-import { type Converter, type RequestContext, withErrorNumber } from './exchange.js';
-import { deleteGroups, describeGroups, joinGroup, leaveGroup, syncGroup } from './groups.js';
-import { deleteRecords, fetch, listOffsets, offsetForLeaderEpoch } from './logs.js';
-import { describeCluster, findCoordinator, metadata } from './nodes.js';
-import { offsetCommit, offsetFetch } from './offsets.js';
-import { produce } from './produce.js';
-import { RealTimeTicker } from './real-time.js';
-import { alterConfigs, createPartitions, createTopics, deleteTopics, describeConfigs } from './topics.js';
-import { addPartitionsToTxn, txnOffsetCommit } from './transactions.js';
+} from '../cluster.ts';
+import type { WireRequest } from '../codec/frames.ts';
+import { type ApiName, apiNames, apis } from '../codec/messages.ts';
+import type { PortRejection } from '../port-event.ts';
+import { type Converter, type RequestContext, withErrorNumber } from './exchange.ts';
+import { deleteGroups, describeGroups, joinGroup, leaveGroup, syncGroup } from './groups.ts';
+import { deleteRecords, fetch, listOffsets, offsetForLeaderEpoch } from './logs.ts';
+import { describeCluster, findCoordinator, metadata } from './nodes.ts';
+import { offsetCommit, offsetFetch } from './offsets.ts';
+import { produce } from './produce.ts';
+import { RealTimeTicker } from './real-time.ts';
+import { alterConfigs, createPartitions, createTopics, deleteTopics, describeConfigs } from './topics.ts';
+import { addPartitionsToTxn, txnOffsetCommit } from './transactions.ts';
 
 const converters: { readonly [A in ApiName]?: Converter<A> } = {
   AddOffsetsToTxn: async (body, { callBroker }) => withErrorNumber(await callBroker('AddOffsetsToTxn', body)),

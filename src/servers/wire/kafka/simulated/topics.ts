@@ -1,9 +1,9 @@
 // Converters for topic administration requests.
 
-import type { AlterConfigsRequest } from '../../../kafka/protocol/alter-configs.js';
-import { resourceTypes } from '../../../kafka/protocol/describe-configs.js';
-import { noUuid } from '../codec/messages.js';
-import { type Converter, type RequestContext, withErrorNumber } from './exchange.js';
+import type { AlterConfigsRequest } from '../../../kafka/protocol/alter-configs.ts';
+import { resourceTypes } from '../../../kafka/protocol/describe-configs.ts';
+import { noUuid } from '../codec/messages.ts';
+import { type Converter, type RequestContext, withErrorNumber } from './exchange.ts';
 
 export const createTopics: Converter<'CreateTopics'> = async (body, { callBroker, reportRejection }) => {
   const { topics } = await callBroker('CreateTopics', body);

@@ -1,8 +1,8 @@
 // Converters for the transactional requests whose wire format differs from the simulated broker's.
 
-import { assertDefined } from '../../../../common/base/assert.js';
-import { errorNumber } from '../codec/error-codes.js';
-import { type Converter, resolveTopicName, toPartitionErrorCode } from './exchange.js';
+import { assertDefined } from '../../../../common/base/assert.ts';
+import { errorNumber } from '../codec/error-codes.ts';
+import { type Converter, resolveTopicName, toPartitionErrorCode } from './exchange.ts';
 
 /** Before this version, clients do not expect GROUP_ID_NOT_FOUND in this reply, and get ILLEGAL_GENERATION instead. */
 const groupNotFoundVersion = 6;

@@ -1,5 +1,5 @@
-import type { ArmedFaults, WireFault, WireRule } from '../../armed-faults.js';
-import type { SlotState } from './slot.js';
+import type { ArmedFaults, WireFault, WireRule } from '../../armed-faults.ts';
+import type { SlotState } from './slot.ts';
 
 /**
  * Injects a fault into a request that confirms a transaction to a replication slot. An error fault terminates the

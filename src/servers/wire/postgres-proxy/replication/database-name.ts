@@ -2,10 +2,10 @@
 // equals `current_catalog`, so the snapshot would be empty. Debezium is therefore shown the name that it asked for.
 // Other clients read the name from the server, and must keep seeing the real one.
 
-import { tokenize } from '../../../postgres/sql/lexer.js';
-import { literal } from '../../../postgres/sql/quote.js';
-import { isOperator, isWord } from '../../../postgres/sql/split.js';
-import { requestedDatabaseSetting } from './slot-sql.js';
+import { tokenize } from '../../../postgres/sql/lexer.ts';
+import { literal } from '../../../postgres/sql/quote.ts';
+import { isOperator, isWord } from '../../../postgres/sql/split.ts';
+import { requestedDatabaseSetting } from './slot-sql.ts';
 
 /** Returns the database name to show to this session, or null to show the real name. */
 export function chooseShownDatabase(parameters: ReadonlyMap<string, string>): string | null {

@@ -1,13 +1,13 @@
 // Slot names are server-wide, and every schedule uses the same name, so each database gets its own slot name prefix.
 
 import { createHash } from 'node:crypto';
-import { headerBytes, messageType } from '../../../postgres/framing.js';
-import { type Token, tokenize } from '../../../postgres/sql/lexer.js';
-import { isWord } from '../../../postgres/sql/split.js';
-import { replyType } from '../../postgres-framing/message-types.js';
-import { encodeMessage } from '../../postgres-framing/messages.js';
-import { sqlState } from '../../postgres-framing/sql-state.js';
-import { ConnectionRejected } from '../proxy-event.js';
+import { headerBytes, messageType } from '../../../postgres/framing.ts';
+import { type Token, tokenize } from '../../../postgres/sql/lexer.ts';
+import { isWord } from '../../../postgres/sql/split.ts';
+import { replyType } from '../../postgres-framing/message-types.ts';
+import { encodeMessage } from '../../postgres-framing/messages.ts';
+import { sqlState } from '../../postgres-framing/sql-state.ts';
+import { ConnectionRejected } from '../proxy-event.ts';
 
 export const prefixLength = 7;
 

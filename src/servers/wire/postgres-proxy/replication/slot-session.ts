@@ -1,20 +1,20 @@
 // The stream of a replication connection: https://www.postgresql.org/docs/18/protocol-replication.html
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { headerBytes, messageType } from '../../../postgres/framing.js';
-import { replyType, requestType } from '../../postgres-framing/message-types.js';
-import { encodeMessage } from '../../postgres-framing/messages.js';
-import type { CommitSession } from '../commits.js';
-import type { Gatekeeper } from '../gatekeeper.js';
-import type { ProxyEvent } from '../proxy-event.js';
-import { serverErrors } from '../real-errors.js';
-import type { StatementWatcher } from '../statements.js';
-import type { Upstream } from '../upstream.js';
-import type { ConfirmRule } from './confirm-rule.js';
-import { parseLsn, type Slot } from './slot.js';
-import { parseSlotCommand, type SlotCommand, slotPrefix, withoutPrefix } from './slot-names.js';
-import { parseSlotNotice } from './slot-sql.js';
-import type { Slots } from './slots.js';
+import { headerBytes, messageType } from '../../../postgres/framing.ts';
+import { replyType, requestType } from '../../postgres-framing/message-types.ts';
+import { encodeMessage } from '../../postgres-framing/messages.ts';
+import type { CommitSession } from '../commits.ts';
+import type { Gatekeeper } from '../gatekeeper.ts';
+import type { ProxyEvent } from '../proxy-event.ts';
+import { serverErrors } from '../real-errors.ts';
+import type { StatementWatcher } from '../statements.ts';
+import type { Upstream } from '../upstream.ts';
+import type { ConfirmRule } from './confirm-rule.ts';
+import { parseLsn, type Slot } from './slot.ts';
+import { parseSlotCommand, type SlotCommand, slotPrefix, withoutPrefix } from './slot-names.ts';
+import { parseSlotNotice } from './slot-sql.ts';
+import type { Slots } from './slots.ts';
 
 export interface SlotHost {
   readonly upstream: Upstream;

@@ -2,8 +2,8 @@
 // database on a temporary server gets wrappers for PostgreSQL's slot functions and views. They add the prefix, notify
 // the proxy of what the client reads, and wait for its permission before confirming a position.
 
-import { awaitDecisionSql, gateCodes, keySetting } from '../gate-sql.js';
-import { maxSlotNameLength, nameTooLongMessage, prefixLength, slotPrefixSql } from './slot-names.js';
+import { awaitDecisionSql, gateCodes, keySetting } from '../gate-sql.ts';
+import { maxSlotNameLength, nameTooLongMessage, prefixLength, slotPrefixSql } from './slot-names.ts';
 
 /** The startup parameter that carries the database name requested by the client. */
 export const requestedDatabaseSetting = 'inbox_sim.database';

@@ -1,4 +1,4 @@
-import type { RowChange } from '../../../../common/model/sql.js';
+import type { RowChange } from '../../../../common/model/sql.ts';
 
 /** A relay's progress on one logical replication slot. */
 export interface SlotState {

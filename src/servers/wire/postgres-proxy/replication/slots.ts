@@ -1,15 +1,15 @@
-import type { RowChange } from '../../../../common/model/sql.js';
-import { ServerConnection } from '../../../postgres/server/connection.js';
-import { commonSettings } from '../../../postgres/server/settings.js';
-import { tokenize } from '../../../postgres/sql/lexer.js';
-import { literal } from '../../../postgres/sql/quote.js';
-import { tableNameSql } from '../gate-sql.js';
-import type { Gatekeeper } from '../gatekeeper.js';
-import type { ProxyEvent, SlotEvent } from '../proxy-event.js';
-import { reportedName, type Upstream } from '../upstream.js';
-import type { ConfirmFaults } from './confirm-rule.js';
-import { type PublishedChanges, parseLsn, Slot } from './slot.js';
-import { prefixLength, slotPrefix } from './slot-names.js';
+import type { RowChange } from '../../../../common/model/sql.ts';
+import { ServerConnection } from '../../../postgres/server/connection.ts';
+import { commonSettings } from '../../../postgres/server/settings.ts';
+import { tokenize } from '../../../postgres/sql/lexer.ts';
+import { literal } from '../../../postgres/sql/quote.ts';
+import { tableNameSql } from '../gate-sql.ts';
+import type { Gatekeeper } from '../gatekeeper.ts';
+import type { ProxyEvent, SlotEvent } from '../proxy-event.ts';
+import { reportedName, type Upstream } from '../upstream.ts';
+import type { ConfirmFaults } from './confirm-rule.ts';
+import { type PublishedChanges, parseLsn, Slot } from './slot.ts';
+import { prefixLength, slotPrefix } from './slot-names.ts';
 
 const changeKinds = ['insert', 'update', 'delete', 'truncate'] as const;
 

@@ -4,8 +4,8 @@
 // name is generated, an enum is an int, and a map is a list of pairs.
 
 import avsc from 'avsc';
-import { assertDefined } from '../../../../common/base/assert.js';
-import { type AvroType, avroLimits, type Datum } from './types.js';
+import { assertDefined } from '../../../../common/base/assert.ts';
+import { type AvroType, avroLimits, type Datum } from './types.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

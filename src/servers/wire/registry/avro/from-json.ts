@@ -1,10 +1,10 @@
 // Checks JSON against an Avro type, and converts it.
 
-import { isJsonObject, parseJson } from '../../../../common/model/json.js';
-import type { LocalText } from '../../../../common/model/text.js';
-import { losesDigits, readEncodedDecimal, toScalar } from './scalars.js';
-import { expectations, showJson } from './texts.js';
-import { type AvroType, avroLimits, branchName, type Datum, type RecordType } from './types.js';
+import { isJsonObject, parseJson } from '../../../../common/model/json.ts';
+import type { LocalText } from '../../../../common/model/text.ts';
+import { losesDigits, readEncodedDecimal, toScalar } from './scalars.ts';
+import { expectations, showJson } from './texts.ts';
+import { type AvroType, avroLimits, branchName, type Datum, type RecordType } from './types.ts';
 
 /** A value that does not fit its type. */
 export class Mismatch {

@@ -1,10 +1,10 @@
 // Converts between JSON as people write it, and Avro's values that have no parts.
 
-import { isJsonNumber } from '../../../../common/model/json.js';
-import { isWellFormedText } from '../../../../common/model/record.js';
-import { textToAvroBytes } from './byte-strings.js';
-import { formatTime, parseTime } from './times.js';
-import type { AvroType, LogicalType, Scalar, ScalarType } from './types.js';
+import { isJsonNumber } from '../../../../common/model/json.ts';
+import { isWellFormedText } from '../../../../common/model/record.ts';
+import { textToAvroBytes } from './byte-strings.ts';
+import { formatTime, parseTime } from './times.ts';
+import type { AvroType, LogicalType, Scalar, ScalarType } from './types.ts';
 
 type DecimalType = LogicalType & { readonly name: 'decimal' };
 

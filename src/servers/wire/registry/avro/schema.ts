@@ -1,8 +1,8 @@
 // Parses and validates an Avro schema.
 
-import { isJsonObject, parseJson } from '../../../../common/model/json.js';
-import type { LocalText } from '../../../../common/model/text.js';
-import { schemaProblems } from './texts.js';
+import { isJsonObject, parseJson } from '../../../../common/model/json.ts';
+import type { LocalText } from '../../../../common/model/text.ts';
+import { schemaProblems } from './texts.ts';
 import {
   type AvroField,
   type AvroType,
@@ -11,7 +11,7 @@ import {
   type LogicalType,
   primitiveKinds,
   type RecordType,
-} from './types.js';
+} from './types.ts';
 
 type JsonObject = Readonly<Record<string, unknown>>;
 

@@ -1,6 +1,6 @@
-import { isJsonObject } from '../../../../common/model/json.js';
-import type { LocalText } from '../../../../common/model/text.js';
-import { type AvroType, avroLimits, branchName, type LogicalType, type RecordType, type ScalarType } from './types.js';
+import { isJsonObject } from '../../../../common/model/json.ts';
+import type { LocalText } from '../../../../common/model/text.ts';
+import { type AvroType, avroLimits, branchName, type LogicalType, type RecordType, type ScalarType } from './types.ts';
 
 const maxShownChars = 60;
 const maxListedNames = 12;

@@ -1,6 +1,6 @@
 // Converts between dates and times as people write them, and the numbers that Avro stores.
 
-import type { LogicalType } from './types.js';
+import type { LogicalType } from './types.ts';
 
 export type TimeType = Exclude<LogicalType, { name: 'decimal' }>;
 

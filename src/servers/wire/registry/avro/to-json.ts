@@ -1,7 +1,7 @@
-import { assertDefined } from '../../../../common/base/assert.js';
-import { typeMember } from '../../../../common/model/schema-marks.js';
-import { scalarToJson } from './scalars.js';
-import type { AvroField, AvroType, Datum, Scalar } from './types.js';
+import { assertDefined } from '../../../../common/base/assert.ts';
+import { typeMember } from '../../../../common/model/schema-marks.ts';
+import { scalarToJson } from './scalars.ts';
+import type { AvroField, AvroType, Datum, Scalar } from './types.ts';
 
 type UnionType = AvroType & { readonly kind: 'union' };
 

@@ -1,9 +1,9 @@
 // Finds the message type of a record, as its serializer meant it.
 
-import { decodeProblems, Undecodable } from '../undecodable.js';
-import { listMessageIndexes, type Numbering, readIndexes, selectMessage } from './indexes.js';
-import type { ProtobufSchema } from './schema.js';
-import { messageToJson } from './to-json.js';
+import { decodeProblems, Undecodable } from '../undecodable.ts';
+import { listMessageIndexes, type Numbering, readIndexes, selectMessage } from './indexes.ts';
+import type { ProtobufSchema } from './schema.ts';
+import { messageToJson } from './to-json.ts';
 
 /** A tag starts with its field number, which is at least 1, above three bits. */
 const lowestTag = 8;

@@ -1,6 +1,6 @@
 // The parts of a `FileDescriptorProto` that describe messages, and its serialized form.
 
-import { loadFileDescriptorType } from './library.js';
+import { loadFileDescriptorType } from './library.ts';
 
 /** The values of `FieldDescriptorProto.Type` count from 1, in this order. */
 const typeNames = [

@@ -1,14 +1,14 @@
 // Encodes an input that is written in Protobuf's JSON format: https://protobuf.dev/programming-guides/json/
 
 import type { Root } from 'protobufjs';
-import { isJsonObject, JsonNumber, parseJson } from '../../../../common/model/json.js';
-import { typeMember } from '../../../../common/model/schema-marks.js';
-import { Mismatch } from '../avro/from-json.js';
-import { listNames } from '../avro/texts.js';
-import { listMessageIndexes, writeIndexes } from './indexes.js';
-import { loadProtobuf, loadProtoJson } from './library.js';
-import { parseRoot } from './proto-file.js';
-import type { ProtobufSchema } from './schema.js';
+import { isJsonObject, JsonNumber, parseJson } from '../../../../common/model/json.ts';
+import { typeMember } from '../../../../common/model/schema-marks.ts';
+import { Mismatch } from '../avro/from-json.ts';
+import { listNames } from '../avro/texts.ts';
+import { listMessageIndexes, writeIndexes } from './indexes.ts';
+import { loadProtobuf, loadProtoJson } from './library.ts';
+import { parseRoot } from './proto-file.ts';
+import type { ProtobufSchema } from './schema.ts';
 
 const expectations = {
   mapping: { en: 'a mapping with the fields of a message', ru: 'словарь с полями сообщения' },

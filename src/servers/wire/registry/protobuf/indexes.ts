@@ -1,7 +1,7 @@
 // The message indexes after the schema id select a top-level message, then one nested in it, and so on.
 
-import type { FileDescriptor, MessageDescriptor } from './descriptor.js';
-import { loadProtobuf } from './library.js';
+import type { FileDescriptor, MessageDescriptor } from './descriptor.ts';
+import { loadProtobuf } from './library.ts';
 
 /**
  * How a client numbers nested messages. protoc adds an entry type for each map, at the position of its field. Confluent's

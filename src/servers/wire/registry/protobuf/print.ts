@@ -6,8 +6,8 @@ import {
   kindOfField,
   labels,
   type MessageDescriptor,
-} from './descriptor.js';
-import type { ProtobufSchema } from './schema.js';
+} from './descriptor.ts';
+import type { ProtobufSchema } from './schema.ts';
 
 const block = (heading: string, lines: readonly string[]): string[] => [
   `${heading} {`,

@@ -10,8 +10,8 @@ import {
   labels,
   type MessageDescriptor,
   typeNumberOf,
-} from './descriptor.js';
-import { loadProtobuf } from './library.js';
+} from './descriptor.ts';
+import { loadProtobuf } from './library.ts';
 
 /** The name that Confluent's registry gives every file. */
 const fileName = 'default';

@@ -9,9 +9,9 @@ import {
   parseSerialized,
   serializeFile,
   typeNumberOf,
-} from './descriptor.js';
-import { scopeOf } from './indexes.js';
-import { listWellKnownFiles, parseProtoFile } from './proto-file.js';
+} from './descriptor.ts';
+import { scopeOf } from './indexes.ts';
+import { listWellKnownFiles, parseProtoFile } from './proto-file.ts';
 
 export interface MessageType {
   /** With a leading dot. */

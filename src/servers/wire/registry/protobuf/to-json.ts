@@ -1,18 +1,18 @@
 // Converts a Protobuf message to JSON. As in Protobuf's own JSON, a field with its zero value is left out, so the result
 // does not change when a schema gains a field.
 
-import { compareStrings } from '../../../../common/base/compare.js';
+import { compareStrings } from '../../../../common/base/compare.ts';
 import {
   type FieldEncoding,
   formatEncoding,
   numbersMember,
   typeMember,
-} from '../../../../common/model/schema-marks.js';
-import { formatTime } from '../avro/times.js';
-import { avroLimits } from '../avro/types.js';
-import { type FieldDescriptor, kindOfField, labels } from './descriptor.js';
-import type { MessageType, ProtobufSchema } from './schema.js';
-import { numberToJson, readFields, unpack, type WireValue, wireTypeOf, wireTypes } from './wire.js';
+} from '../../../../common/model/schema-marks.ts';
+import { formatTime } from '../avro/times.ts';
+import { avroLimits } from '../avro/types.ts';
+import { type FieldDescriptor, kindOfField, labels } from './descriptor.ts';
+import type { MessageType, ProtobufSchema } from './schema.ts';
+import { numberToJson, readFields, unpack, type WireValue, wireTypeOf, wireTypes } from './wire.ts';
 
 interface Converted {
   readonly json: string;

@@ -2,9 +2,9 @@
 // Every function throws if the bytes are malformed.
 
 import type { Reader } from 'protobufjs';
-import { scalarToJson } from '../avro/scalars.js';
-import type { FieldKind } from './descriptor.js';
-import { loadProtobuf } from './library.js';
+import { scalarToJson } from '../avro/scalars.ts';
+import type { FieldKind } from './descriptor.ts';
+import { loadProtobuf } from './library.ts';
 
 /** The registry's header is a zero byte and the schema id. */
 export const headerSize = 5;

@@ -1,8 +1,8 @@
 // Words that were typed, in part or in full, with a Russian keyboard layout.
 
-import { toLatin } from '../../../../common/yaml/look-alike.js';
-import { type Finding, type Source, spanOfMatch } from './source.js';
-import { commandWords, isKeyword } from './vocabulary.js';
+import { toLatin } from '../../../../common/yaml/look-alike.ts';
+import { type Finding, type Source, spanOfMatch } from './source.ts';
+import { commandWords, isKeyword } from './vocabulary.ts';
 
 const russianKeys = 'йцукенгшщзфывапролдячсмить';
 const latinKeys = 'qwertyuiopasdfghjklzxcvbnm';

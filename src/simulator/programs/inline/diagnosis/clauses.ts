@@ -1,6 +1,6 @@
 // Missing, surplus and misplaced words and commas in a statement.
 
-import { instead, type Pattern } from './patterns.js';
+import { instead, type Pattern } from './patterns.ts';
 
 const missing = (word: string) => (typed: string) => ({
   en: `${word} is missing after ${typed}`,

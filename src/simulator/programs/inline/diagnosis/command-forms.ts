@@ -1,10 +1,10 @@
 // Guesses what a line means that is neither a command nor SQL.
 
-import type { LocalText } from '../../../../common/model/text.js';
-import { findIntended } from '../../../../common/yaml/intended-word.js';
-import { codeTexts, listForms } from '../code-texts.js';
-import { commandList, firstWordOf } from '../commands.js';
-import type { Source } from './source.js';
+import type { LocalText } from '../../../../common/model/text.ts';
+import { findIntended } from '../../../../common/yaml/intended-word.ts';
+import { codeTexts, listForms } from '../code-texts.ts';
+import { commandList, firstWordOf } from '../commands.ts';
+import type { Source } from './source.ts';
 
 export interface Guess {
   readonly cause: LocalText;

@@ -1,15 +1,15 @@
 // Finds the lines that are neither a command nor SQL, including those that the statement above has swallowed.
 
-import { findIntended } from '../../../../common/yaml/intended-word.js';
-import type { Token } from '../../../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord } from '../../../../servers/postgres/sql/split.js';
-import { reservedWords } from '../commands.js';
-import { scanNesting } from '../split.js';
-import { continuesSql, expectsMore } from '../sql-words.js';
-import { describeUnknownWord, isUnknownWord, mayBeAlias } from '../unknown-lines.js';
-import { guessCommand, texts } from './command-forms.js';
-import { type Finding, type Source, type Statement, spanOf, spanOfMatch } from './source.js';
-import { commonKeywords, isKeyword } from './vocabulary.js';
+import { findIntended } from '../../../../common/yaml/intended-word.ts';
+import type { Token } from '../../../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord } from '../../../../servers/postgres/sql/split.ts';
+import { reservedWords } from '../commands.ts';
+import { scanNesting } from '../split.ts';
+import { continuesSql, expectsMore } from '../sql-words.ts';
+import { describeUnknownWord, isUnknownWord, mayBeAlias } from '../unknown-lines.ts';
+import { guessCommand, texts } from './command-forms.ts';
+import { type Finding, type Source, type Statement, spanOf, spanOfMatch } from './source.ts';
+import { commonKeywords, isKeyword } from './vocabulary.ts';
 
 const prose = {
   en: 'this line is neither a command nor SQL; commands are in English, and a comment starts with --',

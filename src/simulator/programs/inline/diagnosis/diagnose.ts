@@ -1,22 +1,22 @@
 // Finds the likely mistakes in inline code or a schema, without PostgreSQL. It never decides a verdict.
 
-import { findCyrillicLetters } from './alphabets.js';
-import { clauseMistakes, definitionMistakes } from './clauses.js';
-import { findJoinedCommands, findWrongCommands } from './command-lines.js';
-import { foreignClauses, foreignDefinitions, foreignSql } from './dialects.js';
-import { findConstantConditions, findParserError, findUnfinishedWork, findUnknownTopics } from './flow.js';
-import type { CodeHint } from './hint.js';
-import { findMisspelledKeywords, findUnknownNames } from './names.js';
-import { matchPatterns } from './patterns.js';
+import { findCyrillicLetters } from './alphabets.ts';
+import { clauseMistakes, definitionMistakes } from './clauses.ts';
+import { findJoinedCommands, findWrongCommands } from './command-lines.ts';
+import { foreignClauses, foreignDefinitions, foreignSql } from './dialects.ts';
+import { findConstantConditions, findParserError, findUnfinishedWork, findUnknownTopics } from './flow.ts';
+import type { CodeHint } from './hint.ts';
+import { findMisspelledKeywords, findUnknownNames } from './names.ts';
+import { matchPatterns } from './patterns.ts';
 import {
   findForeignPlaceholders,
   findMissingColons,
   findMisspelledParameters,
   findQuotedParameters,
-} from './placeholders.js';
-import { findForeignComments, findOpenQuote, findUnbalancedBrackets, findWrappedStatements } from './punctuation.js';
-import { type CodeContext, type Finding, type Rule, readSchema, Source } from './source.js';
-import { findAmbiguousColumns, findMisplacedValues, findMisspelledWords, findMisusedColumns } from './values.js';
+} from './placeholders.ts';
+import { findForeignComments, findOpenQuote, findUnbalancedBrackets, findWrappedStatements } from './punctuation.ts';
+import { type CodeContext, type Finding, type Rule, readSchema, Source } from './source.ts';
+import { findAmbiguousColumns, findMisplacedValues, findMisspelledWords, findMisusedColumns } from './values.ts';
 
 const textRules = [findForeignComments, findOpenQuote, findCyrillicLetters, matchPatterns(foreignClauses, 'text')];
 

@@ -1,6 +1,6 @@
 // The SQL of MySQL, SQLite, SQL Server and Oracle, and the operators of programming languages.
 
-import { instead, type Pattern } from './patterns.js';
+import { instead, type Pattern } from './patterns.ts';
 
 const skipDuplicate = (typed: string) => instead(typed, 'INSERT … ON CONFLICT DO NOTHING');
 const upsert = (typed: string) => instead(typed, 'INSERT … ON CONFLICT (…) DO UPDATE SET …');

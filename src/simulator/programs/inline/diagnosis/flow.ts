@@ -1,12 +1,12 @@
 // Blocks, conditions and transactions that cannot do what their author meant.
 
-import { findIntended } from '../../../../common/yaml/intended-word.js';
-import { isWord } from '../../../../servers/postgres/sql/split.js';
-import { CodeProblem, parseCode } from '../code.js';
-import { codeTexts } from '../code-texts.js';
-import { commands } from '../commands.js';
-import { scanNesting } from '../split.js';
-import type { Finding, Source, Statement } from './source.js';
+import { findIntended } from '../../../../common/yaml/intended-word.ts';
+import { isWord } from '../../../../servers/postgres/sql/split.ts';
+import { CodeProblem, parseCode } from '../code.ts';
+import { codeTexts } from '../code-texts.ts';
+import { commands } from '../commands.ts';
+import { scanNesting } from '../split.ts';
+import type { Finding, Source, Statement } from './source.ts';
 
 const texts = {
   alwaysRow: (call: string) => ({

@@ -1,5 +1,5 @@
-import { withCorrection } from '../../../../common/model/correction.js';
-import type { LocalText } from '../../../../common/model/text.js';
+import { withCorrection } from '../../../../common/model/correction.ts';
+import type { LocalText } from '../../../../common/model/text.ts';
 
 /** A likely mistake in one line. It is plain data, so that a worker can send it to the page. */
 export interface CodeHint {

@@ -1,8 +1,8 @@
 // Reads the lists of an `INSERT ... VALUES`.
 
-import type { Token } from '../../../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord } from '../../../../servers/postgres/sql/split.js';
-import type { Source, Statement } from './source.js';
+import type { Token } from '../../../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord } from '../../../../servers/postgres/sql/split.ts';
+import type { Source, Statement } from './source.ts';
 
 export interface Insert {
   readonly table: string;

@@ -1,15 +1,15 @@
 // Misspelled keywords, and tables and columns that the schema lacks.
 
-import { findIntended } from '../../../../common/yaml/intended-word.js';
-import { isName } from '../../../../servers/postgres/sql/defined-tables.js';
-import type { Token } from '../../../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord } from '../../../../servers/postgres/sql/split.js';
-import { scanNesting } from '../split.js';
-import { continuesSql, expectsMore, isNamePrefix } from '../sql-words.js';
-import { readInsert } from './insert.js';
-import { comparisonPattern } from './placeholders.js';
-import type { Finding, Source, Statement } from './source.js';
-import { commonKeywords, isKeyword, schemaKeywords } from './vocabulary.js';
+import { findIntended } from '../../../../common/yaml/intended-word.ts';
+import { isName } from '../../../../servers/postgres/sql/defined-tables.ts';
+import type { Token } from '../../../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord } from '../../../../servers/postgres/sql/split.ts';
+import { scanNesting } from '../split.ts';
+import { continuesSql, expectsMore, isNamePrefix } from '../sql-words.ts';
+import { readInsert } from './insert.ts';
+import { comparisonPattern } from './placeholders.ts';
+import type { Finding, Source, Statement } from './source.ts';
+import { commonKeywords, isKeyword, schemaKeywords } from './vocabulary.ts';
 
 const texts = {
   keyword: (typed: string, meant: string) => ({

@@ -1,6 +1,6 @@
 // Explains each mistake in a parameter, whether the text of the code or an error from PostgreSQL revealed it.
 
-import type { LocalText } from '../../../../common/model/text.js';
+import type { LocalText } from '../../../../common/model/text.ts';
 
 const noValue = (typed: string, advice: LocalText) => ({
   en: `${typed} has no value here; ${advice.en}`,

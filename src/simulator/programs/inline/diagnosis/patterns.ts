@@ -1,5 +1,5 @@
-import type { LocalText } from '../../../../common/model/text.js';
-import { type Finding, type Rule, spanOfMatch } from './source.js';
+import type { LocalText } from '../../../../common/model/text.ts';
+import { type Finding, type Rule, spanOfMatch } from './source.ts';
 
 export interface Pattern {
   /** Is matched against the masked text, without regard to case. The group `at` narrows what is underlined. */

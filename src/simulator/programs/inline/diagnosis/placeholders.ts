@@ -1,12 +1,12 @@
 // Parameters that are not written as `:name`, or have a wrong name.
 
-import { findIntended } from '../../../../common/yaml/intended-word.js';
-import type { Span, Token } from '../../../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord } from '../../../../servers/postgres/sql/split.js';
-import { expectsMore, isNamePrefix } from '../sql-words.js';
-import { readInsert } from './insert.js';
-import { parameterTexts } from './parameter-texts.js';
-import { type Finding, type Source, spanOf, spanOfMatch } from './source.js';
+import { findIntended } from '../../../../common/yaml/intended-word.ts';
+import type { Span, Token } from '../../../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord } from '../../../../servers/postgres/sql/split.ts';
+import { expectsMore, isNamePrefix } from '../sql-words.ts';
+import { readInsert } from './insert.ts';
+import { parameterTexts } from './parameter-texts.ts';
+import { type Finding, type Source, spanOf, spanOfMatch } from './source.ts';
 
 const foreignForms = [
   /[$#:]?\{+ *[\w.:]* *\}+/,

@@ -1,11 +1,11 @@
 // Other languages' comments, and unbalanced quotes and brackets.
 
-import type { Token } from '../../../../servers/postgres/sql/lexer.js';
-import { isWord } from '../../../../servers/postgres/sql/split.js';
-import { reservedWords } from '../commands.js';
-import { expectsMore, sqlVerbs } from '../sql-words.js';
-import { type Finding, type Source, spanOfMatch } from './source.js';
-import { isKeyword } from './vocabulary.js';
+import type { Token } from '../../../../servers/postgres/sql/lexer.ts';
+import { isWord } from '../../../../servers/postgres/sql/split.ts';
+import { reservedWords } from '../commands.ts';
+import { expectsMore, sqlVerbs } from '../sql-words.ts';
+import { type Finding, type Source, spanOfMatch } from './source.ts';
+import { isKeyword } from './vocabulary.ts';
 
 const texts = {
   comment: (mark: string) => ({

@@ -1,10 +1,10 @@
 // Explains errors caused by a `:name` parameter that has no value, or stands where PostgreSQL accepts none.
 // It needs the position of PostgreSQL's error: `':amount seconds'` is a valid text, but not a valid interval.
 
-import type { LocalText } from '../../../../common/model/text.js';
-import { tokenize } from '../../../../servers/postgres/sql/lexer.js';
-import { placeholderPattern } from '../code.js';
-import { parameterTexts } from './parameter-texts.js';
+import type { LocalText } from '../../../../common/model/text.ts';
+import { tokenize } from '../../../../servers/postgres/sql/lexer.ts';
+import { placeholderPattern } from '../code.ts';
+import { parameterTexts } from './parameter-texts.ts';
 
 const commandsWithoutParameters = /^(?:do|lock|release|rollback|savepoint|set|truncate)$/;
 

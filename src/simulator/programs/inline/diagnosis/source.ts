@@ -1,12 +1,12 @@
 // What the rules of the diagnosis read, and what they return.
 
-import type { LocalText } from '../../../../common/model/text.js';
-import { type DefinedTables, findDefinedTables } from '../../../../servers/postgres/sql/defined-tables.js';
-import { type Span, type Token, tokenize } from '../../../../servers/postgres/sql/lexer.js';
-import { isOperator, isWord } from '../../../../servers/postgres/sql/split.js';
-import { matchCommand } from '../code.js';
-import type { CodeRole, Command } from '../commands.js';
-import { splitInstructions } from '../split.js';
+import type { LocalText } from '../../../../common/model/text.ts';
+import { type DefinedTables, findDefinedTables } from '../../../../servers/postgres/sql/defined-tables.ts';
+import { type Span, type Token, tokenize } from '../../../../servers/postgres/sql/lexer.ts';
+import { isOperator, isWord } from '../../../../servers/postgres/sql/split.ts';
+import { matchCommand } from '../code.ts';
+import type { CodeRole, Command } from '../commands.ts';
+import { splitInstructions } from '../split.ts';
 
 export interface CodeContext {
   readonly role: CodeRole | 'schema';

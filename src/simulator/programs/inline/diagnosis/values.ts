@@ -1,10 +1,10 @@
 // Values that do not fit the columns that they are for.
 
-import { findIntended } from '../../../../common/yaml/intended-word.js';
-import { isWord } from '../../../../servers/postgres/sql/split.js';
-import { isNamePrefix } from '../sql-words.js';
-import { readInsert } from './insert.js';
-import { type Finding, type Source, spanOf, spanOfMatch } from './source.js';
+import { findIntended } from '../../../../common/yaml/intended-word.ts';
+import { isWord } from '../../../../servers/postgres/sql/split.ts';
+import { isNamePrefix } from '../sql-words.ts';
+import { readInsert } from './insert.ts';
+import { type Finding, type Source, spanOf, spanOfMatch } from './source.ts';
 
 const texts = {
   count: (values: number, table: string, columns: readonly string[]) => ({

@@ -1,6 +1,6 @@
-import type { Token } from '../../../../servers/postgres/sql/lexer.js';
-import { commandList } from '../commands.js';
-import { continuesSql, sqlVerbs, toSet } from '../sql-words.js';
+import type { Token } from '../../../../servers/postgres/sql/lexer.ts';
+import { commandList } from '../commands.ts';
+import { continuesSql, sqlVerbs, toSet } from '../sql-words.ts';
 
 /** The words that a misspelled one is compared with. */
 export const commonKeywords = [

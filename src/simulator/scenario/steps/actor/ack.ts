@@ -1,6 +1,6 @@
-import { described, text } from '../../../../common/yaml/rules.js';
-import { linkQueued, sentEventsText } from '../producing.js';
-import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
+import { described, text } from '../../../../common/yaml/rules.ts';
+import { linkQueued, sentEventsText } from '../producing.ts';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.ts';
 
 export const ack = defineActorStep({
   grammar: described("Sends the queued record with this name and gets the broker's reply.", text),

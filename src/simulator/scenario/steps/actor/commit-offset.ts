@@ -1,8 +1,8 @@
-import { mapping, optional, shorthand } from '../../../../common/yaml/collections.js';
-import { described, trueOrFalse } from '../../../../common/yaml/rules.js';
-import { operationsSentByStep } from '../../../trace/steps.js';
-import { formatOffsets, linkOffsets, offsetFields, offsetsSubject, offsetsText } from '../committing.js';
-import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
+import { mapping, optional, shorthand } from '../../../../common/yaml/collections.ts';
+import { described, trueOrFalse } from '../../../../common/yaml/rules.ts';
+import { operationsSentByStep } from '../../../trace/steps.ts';
+import { formatOffsets, linkOffsets, offsetFields, offsetsSubject, offsetsText } from '../committing.ts';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.ts';
 
 export const commitOffset = defineActorStep({
   grammar: described(

@@ -1,8 +1,8 @@
-import { mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
-import { described, text } from '../../../../common/yaml/rules.js';
-import { type Template, templateText } from '../../../../common/yaml/template.js';
-import { value } from '../../grammar/values.js';
-import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
+import { mapping, optional, required, shorthand } from '../../../../common/yaml/collections.ts';
+import { described, text } from '../../../../common/yaml/rules.ts';
+import { type Template, templateText } from '../../../../common/yaml/template.ts';
+import { value } from '../../grammar/values.ts';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.ts';
 
 /** Refers to the event of the last fetched record. The empty name cannot clash with a name in a scenario. */
 const lastFetched: Template = [{ name: '', path: [] }];

@@ -1,7 +1,7 @@
-import { described } from '../../../../common/yaml/rules.js';
-import { sentRecord } from '../../grammar/record.js';
-import { linkSend, sendSubject, sendText, sentEventsText } from '../producing.js';
-import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
+import { described } from '../../../../common/yaml/rules.ts';
+import { sentRecord } from '../../grammar/record.ts';
+import { linkSend, sendSubject, sendText, sentEventsText } from '../producing.ts';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.ts';
 
 export const enqueue = defineActorStep({
   grammar: described('Puts a record in the producer\'s buffer without sending it. Name it with "as".', sentRecord),

@@ -1,8 +1,8 @@
-import { limits } from '../../../../common/base/limits.js';
-import { mapping, optional, shorthand } from '../../../../common/yaml/collections.js';
-import { described, integer, orNothing } from '../../../../common/yaml/rules.js';
-import { linkSelection, selectionFields, selectionSubject, selectionText } from '../consuming.js';
-import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
+import { limits } from '../../../../common/base/limits.ts';
+import { mapping, optional, shorthand } from '../../../../common/yaml/collections.ts';
+import { described, integer, orNothing } from '../../../../common/yaml/rules.ts';
+import { linkSelection, selectionFields, selectionSubject, selectionText } from '../consuming.ts';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.ts';
 
 export const fetch = defineActorStep({
   grammar: described(

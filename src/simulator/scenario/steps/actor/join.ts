@@ -1,6 +1,6 @@
-import { described, emptyValue } from '../../../../common/yaml/rules.js';
-import { findSubscriber } from '../consuming.js';
-import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
+import { described, emptyValue } from '../../../../common/yaml/rules.ts';
+import { findSubscriber } from '../consuming.ts';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.ts';
 
 export const join = defineActorStep({
   grammar: described('Subscribes: the consumer asks to become a member of its group.', emptyValue),

@@ -1,8 +1,8 @@
-import { mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
-import { described, text } from '../../../../common/yaml/rules.js';
-import { injectableErrors } from '../../../../servers/kafka/errors.js';
-import { linkQueued, sentEventsText } from '../producing.js';
-import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
+import { mapping, optional, required, shorthand } from '../../../../common/yaml/collections.ts';
+import { described, text } from '../../../../common/yaml/rules.ts';
+import { injectableErrors } from '../../../../servers/kafka/errors.ts';
+import { linkQueued, sentEventsText } from '../producing.ts';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.ts';
 
 const defaultError = 'REQUEST_TIMED_OUT';
 const errors: readonly string[] = [...injectableErrors.produce, defaultError];

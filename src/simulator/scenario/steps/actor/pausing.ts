@@ -1,8 +1,8 @@
-import type { LocalText } from '../../../../common/model/text.js';
-import { mapping, shorthand } from '../../../../common/yaml/collections.js';
-import { described, orNothing } from '../../../../common/yaml/rules.js';
-import { linkSelection, selectionFields, selectionSubject, selectionText } from '../consuming.js';
-import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
+import type { LocalText } from '../../../../common/model/text.ts';
+import { mapping, shorthand } from '../../../../common/yaml/collections.ts';
+import { described, orNothing } from '../../../../common/yaml/rules.ts';
+import { linkSelection, selectionFields, selectionSubject, selectionText } from '../consuming.ts';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.ts';
 
 function definePauseStep(word: 'pause' | 'resume', description: string, verb: LocalText) {
   return defineActorStep({

@@ -1,7 +1,7 @@
-import { described } from '../../../../common/yaml/rules.js';
-import { sentRecord } from '../../grammar/record.js';
-import { linkSend, sendSubject, sendText, sentEventsText } from '../producing.js';
-import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
+import { described } from '../../../../common/yaml/rules.ts';
+import { sentRecord } from '../../grammar/record.ts';
+import { linkSend, sendSubject, sendText, sentEventsText } from '../producing.ts';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.ts';
 
 export const produce = defineActorStep({
   // A list becomes one step for each record before the grammar reads it.

@@ -1,11 +1,11 @@
-import { mapping, required } from '../../../../common/yaml/collections.js';
-import { described } from '../../../../common/yaml/rules.js';
-import { templateText, withValues } from '../../../../common/yaml/template.js';
-import { eventsOf } from '../../../trace/steps.js';
-import { template } from '../../grammar/values.js';
-import { canBeNumber } from '../../link/record.js';
-import { checkAssigned, findConsumer, linkTopic, onlyPartitionOf, selectionFields } from '../consuming.js';
-import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
+import { mapping, required } from '../../../../common/yaml/collections.ts';
+import { described } from '../../../../common/yaml/rules.ts';
+import { templateText, withValues } from '../../../../common/yaml/template.ts';
+import { eventsOf } from '../../../trace/steps.ts';
+import { template } from '../../grammar/values.ts';
+import { canBeNumber } from '../../link/record.ts';
+import { checkAssigned, findConsumer, linkTopic, onlyPartitionOf, selectionFields } from '../consuming.ts';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.ts';
 
 export const seek = defineActorStep({
   grammar: described(

@@ -1,10 +1,10 @@
-import type { TransactionOperation } from '../../../../common/model/names.js';
-import type { LocalText } from '../../../../common/model/text.js';
-import { mapping, shorthand } from '../../../../common/yaml/collections.js';
-import { described, emptyValue } from '../../../../common/yaml/rules.js';
-import { operationsSentByStep } from '../../../trace/steps.js';
-import { formatOffsets, linkOffsets, offsetFields, offsetsSubject, offsetsText } from '../committing.js';
-import { type ActorContext, defineActorStep, REQUEST_KEYS } from '../step-type.js';
+import type { TransactionOperation } from '../../../../common/model/names.ts';
+import type { LocalText } from '../../../../common/model/text.ts';
+import { mapping, shorthand } from '../../../../common/yaml/collections.ts';
+import { described, emptyValue } from '../../../../common/yaml/rules.ts';
+import { operationsSentByStep } from '../../../trace/steps.ts';
+import { formatOffsets, linkOffsets, offsetFields, offsetsSubject, offsetsText } from '../committing.ts';
+import { type ActorContext, defineActorStep, REQUEST_KEYS } from '../step-type.ts';
 
 /** Reports an actor whose producer has no `transactional.id`. */
 function findTransactional({ symbols, reader, key, actor, word }: ActorContext): { actor: string } | undefined {

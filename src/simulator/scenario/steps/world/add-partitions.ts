@@ -1,8 +1,8 @@
-import { limits } from '../../../../common/base/limits.js';
-import { mapping, required } from '../../../../common/yaml/collections.js';
-import { described, integer, text } from '../../../../common/yaml/rules.js';
-import { checkTotalPartitions } from '../../link/partition-limit.js';
-import { defineWorldStep } from '../step-type.js';
+import { limits } from '../../../../common/base/limits.ts';
+import { mapping, required } from '../../../../common/yaml/collections.ts';
+import { described, integer, text } from '../../../../common/yaml/rules.ts';
+import { checkTotalPartitions } from '../../link/partition-limit.ts';
+import { defineWorldStep } from '../step-type.ts';
 
 export const addPartitions = defineWorldStep({
   grammar: described(

@@ -1,6 +1,6 @@
-import { formatDuration } from '../../../../common/base/time.js';
-import { described, duration } from '../../../../common/yaml/rules.js';
-import { defineWorldStep } from '../step-type.js';
+import { formatDuration } from '../../../../common/base/time.ts';
+import { described, duration } from '../../../../common/yaml/rules.ts';
+import { defineWorldStep } from '../step-type.ts';
 
 const russianUnits: Readonly<Record<string, string>> = { ms: 'мс', s: 'с', min: 'мин', h: 'ч', d: 'сут' };
 

@@ -1,12 +1,12 @@
-import { assertDefined } from '../../../../common/base/assert.js';
-import { extractEventId } from '../../../../common/model/event-id.js';
-import type { LocalText } from '../../../../common/model/text.js';
-import { mapping, optional, required, scalarOr } from '../../../../common/yaml/collections.js';
-import { described, oneOf, type Read, text } from '../../../../common/yaml/rules.js';
-import { type InjectedErrorOf, injectableErrors } from '../../../../servers/kafka/errors.js';
-import { brokerId } from '../../grammar/names.js';
-import { findByName, type SymbolTable } from '../../link/symbol-table.js';
-import { defineWorldStep, type LinkContext } from '../step-type.js';
+import { assertDefined } from '../../../../common/base/assert.ts';
+import { extractEventId } from '../../../../common/model/event-id.ts';
+import type { LocalText } from '../../../../common/model/text.ts';
+import { mapping, optional, required, scalarOr } from '../../../../common/yaml/collections.ts';
+import { described, oneOf, type Read, text } from '../../../../common/yaml/rules.ts';
+import { type InjectedErrorOf, injectableErrors } from '../../../../servers/kafka/errors.ts';
+import { brokerId } from '../../grammar/names.ts';
+import { findByName, type SymbolTable } from '../../link/symbol-table.ts';
+import { defineWorldStep, type LinkContext } from '../step-type.ts';
 
 /** The records of one event, by its id, or all records for one topic. The other field is null. */
 interface Target {

@@ -1,7 +1,7 @@
-import { described } from '../../../../common/yaml/rules.js';
-import { stateExpectation } from '../../grammar/expectation.js';
-import { linkState } from '../../link/expectation.js';
-import { defineWorldStep } from '../step-type.js';
+import { described } from '../../../../common/yaml/rules.ts';
+import { stateExpectation } from '../../grammar/expectation.ts';
+import { linkState } from '../../link/expectation.ts';
+import { defineWorldStep } from '../step-type.ts';
 
 export const check = defineWorldStep({
   grammar: described('Checks the state of tables, topics and groups at this point.', stateExpectation),

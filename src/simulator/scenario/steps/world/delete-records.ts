@@ -1,8 +1,8 @@
-import { partitionText } from '../../../../common/model/place-text.js';
-import { mapping, required } from '../../../../common/yaml/collections.js';
-import { described, text } from '../../../../common/yaml/rules.js';
-import { offsetOrEnd, partition } from '../../grammar/names.js';
-import { defineWorldStep } from '../step-type.js';
+import { partitionText } from '../../../../common/model/place-text.ts';
+import { mapping, required } from '../../../../common/yaml/collections.ts';
+import { described, text } from '../../../../common/yaml/rules.ts';
+import { offsetOrEnd, partition } from '../../grammar/names.ts';
+import { defineWorldStep } from '../step-type.ts';
 
 export const deleteRecords = defineWorldStep({
   grammar: described(

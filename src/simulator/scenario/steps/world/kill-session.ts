@@ -1,6 +1,6 @@
-import { parseSessionName, sessionName } from '../../../../common/model/session-name.js';
-import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldStep, REQUEST_KEYS } from '../step-type.js';
+import { parseSessionName, sessionName } from '../../../../common/model/session-name.ts';
+import { described, text } from '../../../../common/yaml/rules.ts';
+import { defineWorldStep, REQUEST_KEYS } from '../step-type.ts';
 
 export const killSession = defineWorldStep({
   grammar: described('The server ends a database session. The client does not know yet.', text),

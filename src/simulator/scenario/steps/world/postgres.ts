@@ -1,7 +1,7 @@
-import { POSTGRES_STATES, type PostgresState } from '../../../../common/model/names.js';
-import type { LocalText } from '../../../../common/model/text.js';
-import { described, oneOf } from '../../../../common/yaml/rules.js';
-import { defineWorldStep } from '../step-type.js';
+import { POSTGRES_STATES, type PostgresState } from '../../../../common/model/names.ts';
+import type { LocalText } from '../../../../common/model/text.ts';
+import { described, oneOf } from '../../../../common/yaml/rules.ts';
+import { defineWorldStep } from '../step-type.ts';
 
 const headings: Readonly<Record<PostgresState, LocalText>> = {
   down: {

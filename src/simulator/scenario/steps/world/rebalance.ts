@@ -1,6 +1,6 @@
-import { list, mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
-import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldStep } from '../step-type.js';
+import { list, mapping, optional, required, shorthand } from '../../../../common/yaml/collections.ts';
+import { described, text } from '../../../../common/yaml/rules.ts';
+import { defineWorldStep } from '../step-type.ts';
 
 export const rebalance = defineWorldStep({
   grammar: described(

@@ -1,6 +1,6 @@
-import { described, text } from '../../../../common/yaml/rules.js';
-import { programOf } from '../../../programs/registry.js';
-import { defineWorldStep } from '../step-type.js';
+import { described, text } from '../../../../common/yaml/rules.ts';
+import { programOf } from '../../../programs/registry.ts';
+import { defineWorldStep } from '../step-type.ts';
 
 export const recreateSlot = defineWorldStep({
   grammar: described('Replaces the replication slot of a process with one that starts at the current position.', text),

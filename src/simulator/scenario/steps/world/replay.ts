@@ -1,7 +1,7 @@
-import { limits } from '../../../../common/base/limits.js';
-import { mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
-import { described, integer, text } from '../../../../common/yaml/rules.js';
-import { defineWorldStep } from '../step-type.js';
+import { limits } from '../../../../common/base/limits.ts';
+import { mapping, optional, required, shorthand } from '../../../../common/yaml/collections.ts';
+import { described, integer, text } from '../../../../common/yaml/rules.ts';
+import { defineWorldStep } from '../step-type.ts';
 
 export const replay = defineWorldStep({
   grammar: described(

@@ -1,8 +1,8 @@
-import { expectedText } from '../../../../common/model/expected.js';
-import type { LocalText } from '../../../../common/model/text.js';
-import { mapping, required } from '../../../../common/yaml/collections.js';
-import { described, text, textMatching } from '../../../../common/yaml/rules.js';
-import { defineWorldStep } from '../step-type.js';
+import { expectedText } from '../../../../common/model/expected.ts';
+import type { LocalText } from '../../../../common/model/text.ts';
+import { mapping, required } from '../../../../common/yaml/collections.ts';
+import { described, text, textMatching } from '../../../../common/yaml/rules.ts';
+import { defineWorldStep } from '../step-type.ts';
 
 const target = textMatching(
   /^(earliest|latest|0|[1-9]\d{0,14})$/,

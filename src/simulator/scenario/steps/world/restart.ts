@@ -1,5 +1,5 @@
-import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldStep, REQUEST_KEYS } from '../step-type.js';
+import { described, text } from '../../../../common/yaml/rules.ts';
+import { defineWorldStep, REQUEST_KEYS } from '../step-type.ts';
 
 export const restart = defineWorldStep({
   grammar: described(

@@ -1,9 +1,9 @@
-import { mapping, required } from '../../../../common/yaml/collections.js';
-import { oneOf } from '../../../../common/yaml/rules.js';
-import { isEmptyPoll } from '../../../trace/step-facts.js';
-import { eventsOf } from '../../../trace/steps.js';
-import { withWaitedTime } from '../lifecycle.js';
-import { defineWorldStep } from '../step-type.js';
+import { mapping, required } from '../../../../common/yaml/collections.ts';
+import { oneOf } from '../../../../common/yaml/rules.ts';
+import { isEmptyPoll } from '../../../trace/step-facts.ts';
+import { eventsOf } from '../../../trace/steps.ts';
+import { withWaitedTime } from '../lifecycle.ts';
+import { defineWorldStep } from '../step-type.ts';
 
 /** `run: { until: idle }`, without a process. */
 export const runAll = defineWorldStep({

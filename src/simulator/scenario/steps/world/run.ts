@@ -1,10 +1,10 @@
 import { isScalar } from 'yaml';
-import { assertDefined } from '../../../../common/base/assert.js';
-import { limits } from '../../../../common/base/limits.js';
-import { IMPLICIT_COMMIT, NEXT_LINE, type Operation } from '../../../../common/model/names.js';
-import { type OperationSite, siteText } from '../../../../common/model/operation-site.js';
-import type { LocalText } from '../../../../common/model/text.js';
-import { quoteBlank } from '../../../../common/text/visible.js';
+import { assertDefined } from '../../../../common/base/assert.ts';
+import { limits } from '../../../../common/base/limits.ts';
+import { IMPLICIT_COMMIT, NEXT_LINE, type Operation } from '../../../../common/model/names.ts';
+import { type OperationSite, siteText } from '../../../../common/model/operation-site.ts';
+import type { LocalText } from '../../../../common/model/text.ts';
+import { quoteBlank } from '../../../../common/text/visible.ts';
 import {
   type Entry,
   entries,
@@ -13,24 +13,24 @@ import {
   optional,
   required,
   shorthand,
-} from '../../../../common/yaml/collections.js';
-import type { Located, Reader } from '../../../../common/yaml/reader.js';
-import { described, integer, type Read, type Rule, text } from '../../../../common/yaml/rules.js';
-import { listProcessInstructions } from '../../../programs/inline/programs.js';
-import { describeOperation, programOperations } from '../../../programs/operations.js';
-import type { Request } from '../../../programs/ports.js';
-import type { Program } from '../../../programs/program.js';
-import { programOf } from '../../../programs/registry.js';
-import { type RequestValue, requestTexts } from '../../../programs/request.js';
-import type { OperationDone } from '../../../trace/event.js';
-import { fetchedRecords } from '../../../trace/fetched-records.js';
-import { eventsOf, operationsSentByStep, type StepEvents } from '../../../trace/steps.js';
-import { firstCharacterOf } from '../../first-character.js';
-import { codeLineRule } from '../../grammar/values.js';
-import { linkCodeLine } from '../../link/code-line.js';
-import { findByName, type SymbolTable } from '../../link/symbol-table.js';
-import type { ProcessSpec } from '../../setup.js';
-import { defineWorldStep, type LinkContext, RESULT_KEYS } from '../step-type.js';
+} from '../../../../common/yaml/collections.ts';
+import type { Located, Reader } from '../../../../common/yaml/reader.ts';
+import { described, integer, type Read, type Rule, text } from '../../../../common/yaml/rules.ts';
+import { listProcessInstructions } from '../../../programs/inline/programs.ts';
+import { describeOperation, programOperations } from '../../../programs/operations.ts';
+import type { Request } from '../../../programs/ports.ts';
+import type { Program } from '../../../programs/program.ts';
+import { programOf } from '../../../programs/registry.ts';
+import { type RequestValue, requestTexts } from '../../../programs/request.ts';
+import type { OperationDone } from '../../../trace/event.ts';
+import { fetchedRecords } from '../../../trace/fetched-records.ts';
+import { eventsOf, operationsSentByStep, type StepEvents } from '../../../trace/steps.ts';
+import { firstCharacterOf } from '../../first-character.ts';
+import { codeLineRule } from '../../grammar/values.ts';
+import { linkCodeLine } from '../../link/code-line.ts';
+import { findByName, type SymbolTable } from '../../link/symbol-table.ts';
+import type { ProcessSpec } from '../../setup.ts';
+import { defineWorldStep, type LinkContext, RESULT_KEYS } from '../step-type.ts';
 
 /** Where a `run` step stops: when the process has nothing left to do, or before it sends an operation. */
 export type StopCondition = 'idle' | (OperationSite & { readonly occurrence: number });

@@ -1,6 +1,6 @@
-import { localText } from '../../../../common/yaml/collections.js';
-import { described } from '../../../../common/yaml/rules.js';
-import { defineWorldStep } from '../step-type.js';
+import { localText } from '../../../../common/yaml/collections.ts';
+import { described } from '../../../../common/yaml/rules.ts';
+import { defineWorldStep } from '../step-type.ts';
 
 /** A step with the modifier `say` and no action. The modifier carries the text. */
 export const say = defineWorldStep({

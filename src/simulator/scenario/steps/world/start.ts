@@ -1,6 +1,6 @@
-import { described, text } from '../../../../common/yaml/rules.js';
-import { linkProcessOnly, withWaitedTime } from '../lifecycle.js';
-import { defineWorldStep } from '../step-type.js';
+import { described, text } from '../../../../common/yaml/rules.ts';
+import { linkProcessOnly, withWaitedTime } from '../lifecycle.ts';
+import { defineWorldStep } from '../step-type.ts';
 
 export const start = defineWorldStep({
   grammar: described('Starts a process that is not running, and waits until its group is stable.', text),

@@ -1,7 +1,7 @@
-import { described, text } from '../../../../common/yaml/rules.js';
-import { eventsOf } from '../../../trace/steps.js';
-import { linkProcessOnly } from '../lifecycle.js';
-import { defineWorldStep, REQUEST_KEYS } from '../step-type.js';
+import { described, text } from '../../../../common/yaml/rules.ts';
+import { eventsOf } from '../../../trace/steps.ts';
+import { linkProcessOnly } from '../lifecycle.ts';
+import { defineWorldStep, REQUEST_KEYS } from '../step-type.ts';
 
 export const stop = defineWorldStep({
   grammar: described(

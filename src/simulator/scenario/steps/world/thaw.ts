@@ -1,5 +1,5 @@
-import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldStep, RESULT_KEYS } from '../step-type.js';
+import { described, text } from '../../../../common/yaml/rules.ts';
+import { defineWorldStep, RESULT_KEYS } from '../step-type.ts';
 
 export const thaw = defineWorldStep({
   grammar: described('Resumes a frozen process or actor. It does not know that time has passed.', text),

@@ -1,15 +1,15 @@
 import { afterAll, expect, test } from 'vitest';
-import { findMissingPiece } from '../../../../../src/course/challenge/culprit/missing-piece.js';
-import { FailingSchedule, type Loss } from '../../../../../src/course/challenge/culprit/screening.js';
-import type { PartTexts } from '../../../../../src/course/challenge/edited-challenge.js';
-import { gradeCode } from '../../../../../src/course/challenge/grade-code.js';
-import { CachingServerPool } from '../../../../../src/explore/reply-cache/caching-server-pool.js';
-import { loadFile } from '../../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../../src/simulator/load/scenario-files.js';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { openServer } from '../../../../support/server.js';
-import { writeFiles } from '../../../../support/write-files.js';
-import { billing } from '../solutions.js';
+import { findMissingPiece } from '../../../../../src/course/challenge/culprit/missing-piece.ts';
+import { FailingSchedule, type Loss } from '../../../../../src/course/challenge/culprit/screening.ts';
+import type { PartTexts } from '../../../../../src/course/challenge/edited-challenge.ts';
+import { gradeCode } from '../../../../../src/course/challenge/grade-code.ts';
+import { CachingServerPool } from '../../../../../src/explore/reply-cache/caching-server-pool.ts';
+import { loadFile } from '../../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../../src/simulator/load/scenario-files.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { openServer } from '../../../../support/server.ts';
+import { writeFiles } from '../../../../support/write-files.ts';
+import { billing } from '../solutions.ts';
 
 const server = openServer();
 afterAll(() => server.close());

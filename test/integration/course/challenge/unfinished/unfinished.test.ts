@@ -2,8 +2,8 @@
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { cli } from '../../../../support/cli.js';
-import { root } from '../../../../support/pages.js';
+import { cli } from '../../../../support/cli.ts';
+import { root } from '../../../../support/pages.ts';
 
 const cwd = `${root}/test/integration/course/challenge/unfinished`;
 const files = readdirSync(cwd).filter((name) => name.endsWith('.yaml'));

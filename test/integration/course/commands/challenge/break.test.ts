@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { challengeWordings } from '../../../../../src/course/messages/challenge-wordings.js';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { oneLine, Student, winsIn } from '../../../../support/student.js';
+import { challengeWordings } from '../../../../../src/course/messages/challenge-wordings.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { oneLine, Student, winsIn } from '../../../../support/student.ts';
 
 const id = 'make-boris-pay-twice';
 

@@ -1,11 +1,11 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { keepsLineNumbers } from '../../../../../src/course/commands/challenge/editor/earlier-findings.js';
-import { reindent } from '../../../../../src/course/commands/challenge/editor/indentation.js';
-import { TextBuffer } from '../../../../../src/course/commands/challenge/editor/text-buffer.js';
-import { challengeWordings } from '../../../../../src/course/messages/challenge-wordings.js';
-import { inFolder } from '../../../../support/cli.js';
-import { OnTerminal } from '../../../../support/pty.js';
-import { keys, Student } from '../../../../support/student.js';
+import { keepsLineNumbers } from '../../../../../src/course/commands/challenge/editor/earlier-findings.ts';
+import { reindent } from '../../../../../src/course/commands/challenge/editor/indentation.ts';
+import { TextBuffer } from '../../../../../src/course/commands/challenge/editor/text-buffer.ts';
+import { challengeWordings } from '../../../../../src/course/messages/challenge-wordings.ts';
+import { inFolder } from '../../../../support/cli.ts';
+import { OnTerminal } from '../../../../support/pty.ts';
+import { keys, Student } from '../../../../support/student.ts';
 
 const { editor } = challengeWordings.en;
 

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { challengeWordings } from '../../../../../src/course/messages/challenge-wordings.js';
-import { readScenario } from '../../../../../src/simulator/load/scenario-files.js';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { oneLine, Student, textPrompt, winsIn } from '../../../../support/student.js';
-import { writeFiles } from '../../../../support/write-files.js';
+import { challengeWordings } from '../../../../../src/course/messages/challenge-wordings.ts';
+import { readScenario } from '../../../../../src/simulator/load/scenario-files.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { oneLine, Student, textPrompt, winsIn } from '../../../../support/student.ts';
+import { writeFiles } from '../../../../support/write-files.ts';
 
 const { files, moves } = challengeWordings.en;
 const breakId = 'make-boris-pay-twice';

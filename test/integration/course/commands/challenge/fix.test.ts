@@ -1,10 +1,10 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { challengeWordings } from '../../../../../src/course/messages/challenge-wordings.js';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { withSlowRows } from '../../../../support/slow.js';
-import { keys, oneLine, Student, winsIn } from '../../../../support/student.js';
+import { challengeWordings } from '../../../../../src/course/messages/challenge-wordings.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { withSlowRows } from '../../../../support/slow.ts';
+import { keys, oneLine, Student, winsIn } from '../../../../support/student.ts';
 
 const id = 'move-the-commit';
 const next = /❯ (?:Next lesson: The reply to|Следующий урок: Ответ на) COMMIT/;

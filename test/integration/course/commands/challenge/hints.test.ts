@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { describeVocabulary } from '../../../../../src/course/challenge/fields.js';
-import { loadFile } from '../../../../../src/simulator/load/load.js';
-import { readScenario } from '../../../../../src/simulator/load/scenario-files.js';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { root } from '../../../../support/pages.js';
-import { Student } from '../../../../support/student.js';
-import { writeFiles } from '../../../../support/write-files.js';
+import { describeVocabulary } from '../../../../../src/course/challenge/fields.ts';
+import { loadFile } from '../../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../../src/simulator/load/scenario-files.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { root } from '../../../../support/pages.ts';
+import { Student } from '../../../../support/student.ts';
+import { writeFiles } from '../../../../support/write-files.ts';
 
 const ledger = readFileSync(`${root}/test/integration/course/challenge/culprit/ledger.yaml`, 'utf8');
 const insert = 'INSERT INTO payments VALUES (:event_id, :amount) ON CONFLICT DO NOTHING';

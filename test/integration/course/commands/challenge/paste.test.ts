@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { keys, Student, textPrompt } from '../../../../support/student.js';
+import { keys, Student, textPrompt } from '../../../../support/student.ts';
 
 const lines = ["SELECT 'ё ↵ 😀'", '', 'q', 'SELECT 3'];
 const starter = ['INSERT INTO payments VALUES (:event_id, :customer, :amount)', 'commit offset'];

@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { formatScheduleSolution } from '../../../../../src/course/challenge/solution-format.js';
-import { challengeWordings } from '../../../../../src/course/messages/challenge-wordings.js';
-import { bundledScenario } from '../../../../support/bundled.js';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { bothCommit, bothUpdate, oneAfterTheOther, turns } from '../../../../support/schedule.js';
-import { Student, winsIn } from '../../../../support/student.js';
+import { formatScheduleSolution } from '../../../../../src/course/challenge/solution-format.ts';
+import { challengeWordings } from '../../../../../src/course/messages/challenge-wordings.ts';
+import { bundledScenario } from '../../../../support/bundled.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { bothCommit, bothUpdate, oneAfterTheOther, turns } from '../../../../support/schedule.ts';
+import { Student, winsIn } from '../../../../support/student.ts';
 
 const id = 'be-the-scheduler';
 

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { writeFiles } from '../../../../support/write-files.js';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { writeFiles } from '../../../../support/write-files.ts';
 
 const course = 'id: spring\ntitle: Spring\nchapters: [{title: C, lessons: [duplicate-900, two-events-901]}]\n';
 const wrong = 'while read record; do echo applied; done';

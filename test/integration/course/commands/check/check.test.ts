@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { adaptExample } from '../../../../../src/common/text/shell.js';
-import { cli } from '../../../../support/cli.js';
+import { adaptExample } from '../../../../../src/common/text/shell.ts';
+import { cli } from '../../../../support/cli.ts';
 
 const answering = (line: string) => `while read record; do echo ${line}; done`;
 

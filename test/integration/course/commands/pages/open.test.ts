@@ -4,9 +4,9 @@ import { writeFileSync } from 'node:fs';
 import { type RequestOptions, request } from 'node:http';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { browserCommand } from '../../../../../src/course/commands/pages/browser.js';
-import { serveSite } from '../../../../../src/course/commands/pages/site-server.js';
-import { bin, cli, ended, inFolder } from '../../../../support/cli.js';
+import { browserCommand } from '../../../../../src/course/commands/pages/browser.ts';
+import { serveSite } from '../../../../../src/course/commands/pages/site-server.ts';
+import { bin, cli, ended, inFolder } from '../../../../support/cli.ts';
 
 test('the server renders each page once, on demand, and serves only its own routes and host', async () => {
   const makePage = vi.fn(() => 'page');

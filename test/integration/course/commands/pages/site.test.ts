@@ -2,11 +2,11 @@ import { appendFileSync, chmodSync, readdirSync, readFileSync, writeFileSync } f
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { playgroundAssets } from '../../../../../src/course/commands/pages/playground-assets.js';
-import { writeSite } from '../../../../../src/course/commands/pages/site-folder.js';
-import { courseSite } from '../../../../../src/course/site/site.js';
-import { bundledCourse } from '../../../../../src/simulator/catalog/current-course.js';
-import { cli, inFolder } from '../../../../support/cli.js';
+import { playgroundAssets } from '../../../../../src/course/commands/pages/playground-assets.ts';
+import { writeSite } from '../../../../../src/course/commands/pages/site-folder.ts';
+import { courseSite } from '../../../../../src/course/site/site.ts';
+import { bundledCourse } from '../../../../../src/simulator/catalog/current-course.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
 
 test('the pages link to every file of the site and to nothing else', async () => {
   const assets = { folder: 'assets/lab-1/', files: new Map() };

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { type CliResult, cli, inFolder } from '../../../../support/cli.js';
-import { SimulatedTerminal } from '../../../../support/terminal.js';
+import { type CliResult, cli, inFolder } from '../../../../support/cli.ts';
+import { SimulatedTerminal } from '../../../../support/terminal.ts';
 
 /** Runs a scenario with the lines of a pipe as answers. */
 function answered(lines: string, ...args: string[]): Promise<CliResult> {

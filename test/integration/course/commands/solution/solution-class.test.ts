@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { limits } from '../../../../../src/common/base/limits.js';
-import { platform } from '../../../../../src/common/platform/node/platform.js';
-import { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { withLimits } from '../../../../support/limits.js';
-import { SimulatedTerminal } from '../../../../support/terminal.js';
-import { writeFiles } from '../../../../support/write-files.js';
+import { limits } from '../../../../../src/common/base/limits.ts';
+import { platform } from '../../../../../src/common/platform/node/platform.ts';
+import { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { withLimits } from '../../../../support/limits.ts';
+import { SimulatedTerminal } from '../../../../support/terminal.ts';
+import { writeFiles } from '../../../../support/write-files.ts';
 
 const fix = 'save-boris';
 const breakIt = 'make-boris-pay-twice';

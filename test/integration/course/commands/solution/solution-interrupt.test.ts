@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { bin, cli, ended, inFolder } from '../../../../support/cli.js';
-import { writeFiles } from '../../../../support/write-files.js';
+import { bin, cli, ended, inFolder } from '../../../../support/cli.ts';
+import { writeFiles } from '../../../../support/write-files.ts';
 
 const losing = 'code: { billing: commit offset }';
 const endless = 'code:\n  billing: SELECT count(*) FROM generate_series(1, 1000000), generate_series(1, 1000000) other';

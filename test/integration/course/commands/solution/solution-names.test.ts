@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { writeFiles } from '../../../../support/write-files.js';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { writeFiles } from '../../../../support/write-files.ts';
 
 const id = 'make-boris-pay-twice';
 const winning = 'moves: [{ step: 4, operation: commit-offset, fault: crash-before }]\n';

@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { oneLine, winsIn } from '../../../../support/student.js';
-import { SimulatedTerminal } from '../../../../support/terminal.js';
-import { writeFiles } from '../../../../support/write-files.js';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { oneLine, winsIn } from '../../../../support/student.ts';
+import { SimulatedTerminal } from '../../../../support/terminal.ts';
+import { writeFiles } from '../../../../support/write-files.ts';
 
 const insert = 'INSERT INTO payments VALUES (:event_id, :customer, :amount)';
 const code = (...lines: string[]) =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { splitGoal } from '../../../../../src/course/report/challenge/goal.js';
-import { wrapGoal } from '../../../../../src/course/report/challenge/parts.js';
-import { Formatter } from '../../../../../src/simulator/report/formatter.js';
+import { splitGoal } from '../../../../../src/course/report/challenge/goal.ts';
+import { wrapGoal } from '../../../../../src/course/report/challenge/parts.ts';
+import { Formatter } from '../../../../../src/simulator/report/formatter.ts';
 
 test.each([
   ['Store it\nonce - not twice.\n', ['Store it once - not twice.']],

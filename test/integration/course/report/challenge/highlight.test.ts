@@ -1,8 +1,8 @@
 import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
-import { highlight } from '../../../../../src/course/report/challenge/highlight.js';
-import { numberedLines } from '../../../../../src/course/report/challenge/parts.js';
-import { Formatter } from '../../../../../src/simulator/report/formatter.js';
+import { highlight } from '../../../../../src/course/report/challenge/highlight.ts';
+import { numberedLines } from '../../../../../src/course/report/challenge/parts.ts';
+import { Formatter } from '../../../../../src/simulator/report/formatter.ts';
 
 test('highlights keywords, parameters, strings and comments, also across lines', () => {
   const lines = highlight("select :offset::text, data, 'end\n:a' -- if\n\non bad data\n  fail -- x\nselect fail");

@@ -1,14 +1,14 @@
 import { expect } from 'vitest';
-import { assert, assertDefined } from '../../../../../src/common/base/assert.js';
-import type { Condition } from '../../../../../src/common/model/survives.js';
-import { planConditions } from '../../../../../src/explore/conditions/plan.js';
-import { loadScript } from '../../../../../src/explore/conditions/single-run.js';
-import type { SubtestContext, SubtestFailure } from '../../../../../src/explore/conditions/subtest.js';
-import { runGenerated } from '../../../../../src/explore/counterexample/generated-run.js';
-import { chooseLossRule } from '../../../../../src/explore/free-run/kafka-losses.js';
-import { planRecovery } from '../../../../../src/explore/plan-recovery.js';
-import { applyReplayToken, encodeReplayToken } from '../../../../../src/explore/replay.js';
-import type { DatabaseServer } from '../../../../../src/servers/postgres/database.js';
+import { assert, assertDefined } from '../../../../../src/common/base/assert.ts';
+import type { Condition } from '../../../../../src/common/model/survives.ts';
+import { planConditions } from '../../../../../src/explore/conditions/plan.ts';
+import { loadScript } from '../../../../../src/explore/conditions/single-run.ts';
+import type { SubtestContext, SubtestFailure } from '../../../../../src/explore/conditions/subtest.ts';
+import { runGenerated } from '../../../../../src/explore/counterexample/generated-run.ts';
+import { chooseLossRule } from '../../../../../src/explore/free-run/kafka-losses.ts';
+import { planRecovery } from '../../../../../src/explore/plan-recovery.ts';
+import { applyReplayToken, encodeReplayToken } from '../../../../../src/explore/replay.ts';
+import type { DatabaseServer } from '../../../../../src/servers/postgres/database.ts';
 
 export const lines = (...all: string[]) => all.join('\n');
 export const produce = (value: object) => ({ web: { produce: { topic: 'orders', value } } });

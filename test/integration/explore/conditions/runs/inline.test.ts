@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
-import { openServer } from '../../../../support/server.js';
-import { chargedOnce, check, consumerScenario, lines, produce, workerScenario } from './check.js';
+import { openServer } from '../../../../support/server.ts';
+import { chargedOnce, check, consumerScenario, lines, produce, workerScenario } from './check.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,18 +1,18 @@
 // @module-tag slow
 
 import { afterAll, expect, test } from 'vitest';
-import type { Condition } from '../../../../../src/common/model/survives.js';
+import type { Condition } from '../../../../../src/common/model/survives.ts';
 import type {
   Endpoint,
   Handler,
   IncomingRecord,
   Poller,
   Programs,
-} from '../../../../../src/javascript/program-types.js';
-import { withModules } from '../../../../../src/javascript/scope/loaded-module.js';
-import { openServer } from '../../../../support/server.js';
-import { withSlowRows } from '../../../../support/slow.js';
-import { chargedOnce, check, consumerScenario, workerScenario } from './check.js';
+} from '../../../../../src/javascript/program-types.ts';
+import { withModules } from '../../../../../src/javascript/scope/loaded-module.ts';
+import { openServer } from '../../../../support/server.ts';
+import { withSlowRows } from '../../../../support/slow.ts';
+import { chargedOnce, check, consumerScenario, workerScenario } from './check.ts';
 
 const server = openServer();
 afterAll(() => server.close());

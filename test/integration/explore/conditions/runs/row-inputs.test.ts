@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
-import { check } from '../../../../support/conditions/check.js';
-import { openServer } from '../../../../support/server.js';
+import { check } from '../../../../support/conditions/check.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { limits } from '../../../../../src/common/base/limits.js';
-import { nodeHost } from '../../../../../src/common/platform/node/host.js';
+import { limits } from '../../../../../src/common/base/limits.ts';
+import { nodeHost } from '../../../../../src/common/platform/node/host.ts';
 import {
   type DatabaseServer,
   EngineBroken,
   type Session,
   UnsupportedError,
-} from '../../../../../src/servers/postgres/database.js';
-import { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import { blocked, done, failed, releasing, resumedWith } from '../../../../support/answers.js';
-import { openNewServer } from '../../../../support/server.js';
+} from '../../../../../src/servers/postgres/database.ts';
+import { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { blocked, done, failed, releasing, resumedWith } from '../../../../support/answers.ts';
+import { openNewServer } from '../../../../support/server.ts';
 
 const schema = 'CREATE TABLE t (id int PRIMARY KEY, n int)';
 const value = (text: string) => done('SELECT 1', { columns: ['v'], rows: [[text]] });

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { parseRowText } from '../../../../../src/servers/postgres/changes/row-text.js';
+import { parseRowText } from '../../../../../src/servers/postgres/changes/row-text.ts';
 
 describe('parseRowText', () => {
   it.each([

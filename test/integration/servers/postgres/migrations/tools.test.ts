@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { parseServiceFile } from '../../../../../src/verify/api/load-service.js';
-import { type Databases, openDatabases } from '../../../../../src/verify/database/databases.js';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { sharedServer } from '../../../../support/embedded-server.js';
-import { writeFiles } from '../../../../support/write-files.js';
+import { parseServiceFile } from '../../../../../src/verify/api/load-service.ts';
+import { type Databases, openDatabases } from '../../../../../src/verify/database/databases.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { sharedServer } from '../../../../support/embedded-server.ts';
+import { writeFiles } from '../../../../support/write-files.ts';
 
 interface MigrationFolder {
   readonly tool: string;

@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { Answer, DatabaseServer, TableRows } from '../../../../../src/servers/postgres/database.js';
-import { readArchive } from '../../../../../src/servers/postgres/pglite/archive.js';
-import { bootstrapSql, serverSettings } from '../../../../../src/servers/postgres/pglite/bootstrap.js';
-import { openNewServer, openServer } from '../../../../support/server.js';
+import type { Answer, DatabaseServer, TableRows } from '../../../../../src/servers/postgres/database.ts';
+import { readArchive } from '../../../../../src/servers/postgres/pglite/archive.ts';
+import { bootstrapSql, serverSettings } from '../../../../../src/servers/postgres/pglite/bootstrap.ts';
+import { openNewServer, openServer } from '../../../../support/server.ts';
 
 const folder = fileURLToPath(new URL('../../../../../dist/postgres/', import.meta.url));
 const pglite = JSON.parse(

@@ -1,17 +1,17 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { limits } from '../../../../../src/common/base/limits.js';
-import { nodeHost } from '../../../../../src/common/platform/node/host.js';
+import { limits } from '../../../../../src/common/base/limits.ts';
+import { nodeHost } from '../../../../../src/common/platform/node/host.ts';
 import {
   type Database,
   EngineBroken,
   LimitExceeded,
   type Session,
-} from '../../../../../src/servers/postgres/database.js';
-import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import type { EngineLimits } from '../../../../../src/servers/postgres/watchdog.js';
-import { done, failed } from '../../../../support/answers.js';
-import { openNewServer } from '../../../../support/server.js';
-import { withSlowRows } from '../../../../support/slow.js';
+} from '../../../../../src/servers/postgres/database.ts';
+import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import type { EngineLimits } from '../../../../../src/servers/postgres/watchdog.ts';
+import { done, failed } from '../../../../support/answers.ts';
+import { openNewServer } from '../../../../support/server.ts';
+import { withSlowRows } from '../../../../support/slow.ts';
 
 const answer42 = done('SELECT 1', { columns: ['answer'], rows: [['42']] });
 const schema = 'CREATE TABLE t(id int PRIMARY KEY)';

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
-import { Bug } from '../../../../../src/common/base/assert.js';
-import { limits } from '../../../../../src/common/base/limits.js';
-import { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import { done } from '../../../../support/answers.js';
-import { script } from '../../../../support/cli.js';
-import { openNewServer, openServer } from '../../../../support/server.js';
+import { Bug } from '../../../../../src/common/base/assert.ts';
+import { limits } from '../../../../../src/common/base/limits.ts';
+import { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { done } from '../../../../support/answers.ts';
+import { script } from '../../../../support/cli.ts';
+import { openNewServer, openServer } from '../../../../support/server.ts';
 
 const schema = 'CREATE TABLE t(id int PRIMARY KEY)';
 const answer42 = done('SELECT 1', { columns: ['answer'], rows: [['42']] });

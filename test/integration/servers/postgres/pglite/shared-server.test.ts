@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
-import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import { SharedServer } from '../../../../../src/servers/postgres/pglite/shared-server.js';
-import { openServer } from '../../../../support/server.js';
+import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { SharedServer } from '../../../../../src/servers/postgres/pglite/shared-server.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const opened: PgliteServer[] = [];
 

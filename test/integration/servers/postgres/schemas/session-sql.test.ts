@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { SchemaMap, SchemaRegistry } from '../../../../../src/servers/postgres/schemas/schema-map.js';
-import { SessionSql } from '../../../../../src/servers/postgres/schemas/session-sql.js';
+import { SchemaMap, SchemaRegistry } from '../../../../../src/servers/postgres/schemas/schema-map.ts';
+import { SessionSql } from '../../../../../src/servers/postgres/schemas/session-sql.ts';
 
 const definition = 'CREATE SCHEMA b; CREATE TABLE b.b (id int); CREATE TABLE b.t (t int); CREATE TYPE b.e AS ()';
 const own = new SchemaMap('d', definition, new SchemaRegistry(['shared'], (name) => `x_${name}`));

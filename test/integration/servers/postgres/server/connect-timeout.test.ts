@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { afterEach, expect, test, vi } from 'vitest';
-import { readAddress, type ServerAddress } from '../../../../../src/servers/postgres/server/address.js';
-import { ServerConnection } from '../../../../../src/servers/postgres/server/connection.js';
-import { startupMessage } from '../../../../../src/servers/wire/postgres-proxy/messages.js';
-import { openRawSession } from '../../../../../src/servers/wire/postgres-proxy/raw-session.js';
-import { sharedServer } from '../../../../support/embedded-server.js';
+import { readAddress, type ServerAddress } from '../../../../../src/servers/postgres/server/address.ts';
+import { ServerConnection } from '../../../../../src/servers/postgres/server/connection.ts';
+import { startupMessage } from '../../../../../src/servers/wire/postgres-proxy/messages.ts';
+import { openRawSession } from '../../../../../src/servers/wire/postgres-proxy/raw-session.ts';
+import { sharedServer } from '../../../../support/embedded-server.ts';
 
 const relays: { close(): unknown }[] = [];
 afterEach(() => {

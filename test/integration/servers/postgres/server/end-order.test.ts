@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { SchemaMap, SchemaRegistry } from '../../../../../src/servers/postgres/schemas/schema-map.js';
-import { SessionSql } from '../../../../../src/servers/postgres/schemas/session-sql.js';
-import { type EndedCall, sortByEndOrder } from '../../../../../src/servers/postgres/server/end-order.js';
-import { ServerSession } from '../../../../../src/servers/postgres/server/server-session.js';
+import { SchemaMap, SchemaRegistry } from '../../../../../src/servers/postgres/schemas/schema-map.ts';
+import { SessionSql } from '../../../../../src/servers/postgres/schemas/session-sql.ts';
+import { type EndedCall, sortByEndOrder } from '../../../../../src/servers/postgres/server/end-order.ts';
+import { ServerSession } from '../../../../../src/servers/postgres/server/server-session.ts';
 
 /** A statement that blocked at position `blockOrder` and then wrote; each change is `number table before after`. */
 function ended(name: string, blockOrder: number, ...written: readonly string[]): EndedCall {

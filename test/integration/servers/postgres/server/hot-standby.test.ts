@@ -1,8 +1,8 @@
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { DatabaseServer, Session } from '../../../../../src/servers/postgres/database.js';
-import { type OwnServer, startStandby } from '../../../../support/embedded-server.js';
-import { openServer } from '../../../../support/server.js';
+import type { DatabaseServer, Session } from '../../../../../src/servers/postgres/database.ts';
+import { type OwnServer, startStandby } from '../../../../support/embedded-server.ts';
+import { openServer } from '../../../../support/server.ts';
 
 let embedded: OwnServer;
 let standby: pg.Client;

@@ -3,14 +3,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { Bug } from '../../../../../src/common/base/assert.js';
-import { nodeHost } from '../../../../../src/common/platform/node/host.js';
-import { openPostgres } from '../../../../../src/servers/postgres/server/open-postgres.js';
-import type { PostgresServer } from '../../../../../src/servers/postgres/server/postgres-server.js';
-import { runBranch } from '../../../../../src/simulator/engine/run.js';
-import { blocked, done } from '../../../../support/answers.js';
-import { type EmbeddedServer, sharedServer } from '../../../../support/embedded-server.js';
-import { loadValidScenario, smallWorld } from '../../../../support/play.js';
+import { Bug } from '../../../../../src/common/base/assert.ts';
+import { nodeHost } from '../../../../../src/common/platform/node/host.ts';
+import { openPostgres } from '../../../../../src/servers/postgres/server/open-postgres.ts';
+import type { PostgresServer } from '../../../../../src/servers/postgres/server/postgres-server.ts';
+import { runBranch } from '../../../../../src/simulator/engine/run.ts';
+import { blocked, done } from '../../../../support/answers.ts';
+import { type EmbeddedServer, sharedServer } from '../../../../support/embedded-server.ts';
+import { loadValidScenario, smallWorld } from '../../../../support/play.ts';
 
 let embedded: EmbeddedServer;
 beforeAll(async () => {

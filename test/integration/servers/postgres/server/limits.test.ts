@@ -1,11 +1,11 @@
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { nodeHost } from '../../../../../src/common/platform/node/host.js';
-import { type Database, LimitExceeded, type Session } from '../../../../../src/servers/postgres/database.js';
-import { openPostgres } from '../../../../../src/servers/postgres/server/open-postgres.js';
-import type { PostgresServer } from '../../../../../src/servers/postgres/server/postgres-server.js';
-import type { EngineLimits } from '../../../../../src/servers/postgres/watchdog.js';
-import { blocked, done, inserted } from '../../../../support/answers.js';
-import { type EmbeddedServer, sharedServer } from '../../../../support/embedded-server.js';
+import { nodeHost } from '../../../../../src/common/platform/node/host.ts';
+import { type Database, LimitExceeded, type Session } from '../../../../../src/servers/postgres/database.ts';
+import { openPostgres } from '../../../../../src/servers/postgres/server/open-postgres.ts';
+import type { PostgresServer } from '../../../../../src/servers/postgres/server/postgres-server.ts';
+import type { EngineLimits } from '../../../../../src/servers/postgres/watchdog.ts';
+import { blocked, done, inserted } from '../../../../support/answers.ts';
+import { type EmbeddedServer, sharedServer } from '../../../../support/embedded-server.ts';
 
 const answer42 = done('SELECT 1', { columns: ['answer'], rows: [['42']] });
 

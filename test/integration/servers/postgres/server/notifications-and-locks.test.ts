@@ -1,9 +1,9 @@
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { nodeHost } from '../../../../../src/common/platform/node/host.js';
-import type { Database, DatabaseServer, Session } from '../../../../../src/servers/postgres/database.js';
-import { openPostgres } from '../../../../../src/servers/postgres/server/open-postgres.js';
-import { type EmbeddedServer, sharedServer } from '../../../../support/embedded-server.js';
+import { nodeHost } from '../../../../../src/common/platform/node/host.ts';
+import type { Database, DatabaseServer, Session } from '../../../../../src/servers/postgres/database.ts';
+import { openPostgres } from '../../../../../src/servers/postgres/server/open-postgres.ts';
+import { type EmbeddedServer, sharedServer } from '../../../../support/embedded-server.ts';
 
 /**
  * Facts about the state of a backend: notifications and session locks. The language rejects both on every engine, so

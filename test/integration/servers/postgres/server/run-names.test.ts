@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { SchemaMap, SchemaRegistry } from '../../../../../src/servers/postgres/schemas/schema-map.js';
-import { ReplyNormalizer } from '../../../../../src/servers/postgres/server/reply-normalizer.js';
-import { RunNames } from '../../../../../src/servers/postgres/server/run-names.js';
+import { SchemaMap, SchemaRegistry } from '../../../../../src/servers/postgres/schemas/schema-map.ts';
+import { ReplyNormalizer } from '../../../../../src/servers/postgres/server/reply-normalizer.ts';
+import { RunNames } from '../../../../../src/servers/postgres/server/run-names.ts';
 
 const long = 'a'.repeat(51);
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { translateSchemaError } from '../../../../../src/servers/postgres/server/schema-errors.js';
+import { translateSchemaError } from '../../../../../src/servers/postgres/server/schema-errors.ts';
 
 const schemas = ['stock', 'inbox_sim'];
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { nodeHost } from '../../../../../src/common/platform/node/host.js';
-import { openPostgres } from '../../../../../src/servers/postgres/server/open-postgres.js';
-import { type EmbeddedServer, sharedServer } from '../../../../support/embedded-server.js';
+import { nodeHost } from '../../../../../src/common/platform/node/host.ts';
+import { openPostgres } from '../../../../../src/servers/postgres/server/open-postgres.ts';
+import { type EmbeddedServer, sharedServer } from '../../../../support/embedded-server.ts';
 
 let embedded: EmbeddedServer;
 beforeAll(async () => {

@@ -1,13 +1,13 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { inspect } from 'node:util';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { nodeHost } from '../../../../../src/common/platform/node/host.js';
-import { readAddress, withoutSecrets } from '../../../../../src/servers/postgres/server/address.js';
-import { openPostgres } from '../../../../../src/servers/postgres/server/open-postgres.js';
-import type { PostgresServer } from '../../../../../src/servers/postgres/server/postgres-server.js';
-import { readFacts } from '../../../../../src/servers/postgres/server/server-facts.js';
-import { classifyConnectionError, ServerUnavailable } from '../../../../../src/servers/postgres/server/unavailable.js';
-import { type EmbeddedServer, sharedServer, startServer, startStandby } from '../../../../support/embedded-server.js';
+import { nodeHost } from '../../../../../src/common/platform/node/host.ts';
+import { readAddress, withoutSecrets } from '../../../../../src/servers/postgres/server/address.ts';
+import { openPostgres } from '../../../../../src/servers/postgres/server/open-postgres.ts';
+import type { PostgresServer } from '../../../../../src/servers/postgres/server/postgres-server.ts';
+import { readFacts } from '../../../../../src/servers/postgres/server/server-facts.ts';
+import { classifyConnectionError, ServerUnavailable } from '../../../../../src/servers/postgres/server/unavailable.ts';
+import { type EmbeddedServer, sharedServer, startServer, startStandby } from '../../../../support/embedded-server.ts';
 
 let embedded: EmbeddedServer;
 beforeAll(async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { adaptDefinition } from '../../../../../src/servers/postgres/sql/adapted-sql.js';
+import { adaptDefinition } from '../../../../../src/servers/postgres/sql/adapted-sql.ts';
 
 /** The adapted definition, with runs of spaces collapsed. No position may have moved. */
 function left(sql: string): string {

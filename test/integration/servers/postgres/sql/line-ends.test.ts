@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { normalizeLineEnds } from '../../../../../src/servers/postgres/sql/line-ends.js';
+import { normalizeLineEnds } from '../../../../../src/servers/postgres/sql/line-ends.ts';
 
 const file = "-- it's\nINSERT INTO t VALUES ('a\nb');\nDO $$\nBEGIN END\n$$";
 

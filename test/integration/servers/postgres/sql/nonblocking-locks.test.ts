@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { codeTokens } from '../../../../../src/servers/postgres/sql/code.js';
+import { codeTokens } from '../../../../../src/servers/postgres/sql/code.ts';
 import {
   readsBeforeNonblockingLock,
   withBlockingLocks,
-} from '../../../../../src/servers/postgres/sql/nonblocking-locks.js';
+} from '../../../../../src/servers/postgres/sql/nonblocking-locks.ts';
 
 it.each([
   ['SELECT pg_try_advisory_xact_lock(1)', false],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { identifier, literal } from '../../../../../src/servers/postgres/sql/quote.js';
+import { identifier, literal } from '../../../../../src/servers/postgres/sql/quote.ts';
 
 describe('identifier', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mayChangeServer, maySetCustomSetting } from '../../../../../src/servers/postgres/sql/setting-changes.js';
+import { mayChangeServer, maySetCustomSetting } from '../../../../../src/servers/postgres/sql/setting-changes.ts';
 
 const maySurviveReset = (text: string) => mayChangeServer(text) || maySetCustomSetting(text);
 

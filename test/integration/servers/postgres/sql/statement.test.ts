@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { parseRowCount, textOffset } from '../../../../../src/common/model/sql.js';
-import { SESSION_STATE_CODES } from '../../../../../src/common/model/unsupported-sql.js';
-import { findDefinedTables } from '../../../../../src/servers/postgres/sql/defined-tables.js';
-import { tokenize } from '../../../../../src/servers/postgres/sql/lexer.js';
-import { splitStatements } from '../../../../../src/servers/postgres/sql/split.js';
+import { parseRowCount, textOffset } from '../../../../../src/common/model/sql.ts';
+import { SESSION_STATE_CODES } from '../../../../../src/common/model/unsupported-sql.ts';
+import { findDefinedTables } from '../../../../../src/servers/postgres/sql/defined-tables.ts';
+import { tokenize } from '../../../../../src/servers/postgres/sql/lexer.ts';
+import { splitStatements } from '../../../../../src/servers/postgres/sql/split.ts';
 import {
   describeDefinition,
   describeStatement,
   statementAt,
-} from '../../../../../src/servers/postgres/sql/statement.js';
+} from '../../../../../src/servers/postgres/sql/statement.ts';
 
 describe('tokenize', () => {
   it.each([

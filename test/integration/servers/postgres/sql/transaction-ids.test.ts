@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { usesTransactionIds } from '../../../../../src/servers/postgres/sql/transaction-ids.js';
+import { usesTransactionIds } from '../../../../../src/servers/postgres/sql/transaction-ids.ts';
 
 test.each([
   'CREATE TABLE t (a int, seen xid8)',

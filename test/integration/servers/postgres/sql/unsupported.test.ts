@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeDefinition, describeStatement } from '../../../../../src/servers/postgres/sql/statement.js';
+import { describeDefinition, describeStatement } from '../../../../../src/servers/postgres/sql/statement.ts';
 
 describe('SQL rejection', () => {
   it.each(['constructor', '__proto__'])('treats %s like any unknown word', (word) => {

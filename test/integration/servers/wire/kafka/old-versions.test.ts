@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { Broker } from '../../../../../src/servers/kafka/broker/broker.js';
-import { openKafkaPort } from '../../../../../src/servers/wire/kafka/port.js';
-import { simulatedCluster } from '../../../../../src/servers/wire/kafka/simulated/simulated-cluster.js';
-import { rawClient } from '../../../../support/kafka/scripted-cluster.js';
+import { Broker } from '../../../../../src/servers/kafka/broker/broker.ts';
+import { openKafkaPort } from '../../../../../src/servers/wire/kafka/port.ts';
+import { simulatedCluster } from '../../../../../src/servers/wire/kafka/simulated/simulated-cluster.ts';
+import { rawClient } from '../../../../support/kafka/scripted-cluster.ts';
 
 const header = '00000007 0001 63';
 const topicList = '00000001 0001 74';

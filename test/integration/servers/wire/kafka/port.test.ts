@@ -1,11 +1,11 @@
 import { describe, expect, test, vi } from 'vitest';
-import { seededRandom } from '../../../../../src/common/base/random.js';
-import { errorName, errorNumber } from '../../../../../src/servers/wire/kafka/codec/error-codes.js';
-import { decodeReply, encodeRequest } from '../../../../../src/servers/wire/kafka/codec/frames.js';
-import { apis } from '../../../../../src/servers/wire/kafka/codec/messages.js';
-import { findFirstError } from '../../../../../src/servers/wire/kafka/faults/broker-side.js';
-import { openKafkaPort } from '../../../../../src/servers/wire/kafka/port.js';
-import { rawClient, scriptedPort } from '../../../../support/kafka/scripted-cluster.js';
+import { seededRandom } from '../../../../../src/common/base/random.ts';
+import { errorName, errorNumber } from '../../../../../src/servers/wire/kafka/codec/error-codes.ts';
+import { decodeReply, encodeRequest } from '../../../../../src/servers/wire/kafka/codec/frames.ts';
+import { apis } from '../../../../../src/servers/wire/kafka/codec/messages.ts';
+import { findFirstError } from '../../../../../src/servers/wire/kafka/faults/broker-side.ts';
+import { openKafkaPort } from '../../../../../src/servers/wire/kafka/port.ts';
+import { rawClient, scriptedPort } from '../../../../support/kafka/scripted-cluster.ts';
 
 const refused = (rejection: object, clientId: string | null = null) => ({ kind: 'refused', clientId, rejection });
 const never = () => new Promise<never>(() => {});

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { findFirstError } from '../../../../../src/servers/wire/kafka/faults/broker-side.js';
-import type { Mechanism, SaslStep } from '../../../../../src/servers/wire/kafka/sasl/mechanism.js';
-import { scram } from '../../../../../src/servers/wire/kafka/sasl/scram.js';
-import { scriptedPort } from '../../../../support/kafka/scripted-cluster.js';
+import { findFirstError } from '../../../../../src/servers/wire/kafka/faults/broker-side.ts';
+import type { Mechanism, SaslStep } from '../../../../../src/servers/wire/kafka/sasl/mechanism.ts';
+import { scram } from '../../../../../src/servers/wire/kafka/sasl/scram.ts';
+import { scriptedPort } from '../../../../support/kafka/scripted-cluster.ts';
 
 const refused = (rejection: object) => ({ kind: 'refused', clientId: 'app', rejection });
 const brokenExchange = { reason: 'sasl-exchange', detail: expect.any(String) };

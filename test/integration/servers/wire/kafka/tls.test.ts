@@ -5,10 +5,10 @@ import { Duplex } from 'node:stream';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import forge from 'node-forge';
 import { beforeAll, expect, test, vi } from 'vitest';
-import { findFirstError } from '../../../../../src/servers/wire/kafka/faults/broker-side.js';
-import type { LinkFault } from '../../../../../src/servers/wire/kafka/faults/fault-rule.js';
-import { loadCertificates } from '../../../../../src/servers/wire/tls/authority.js';
-import { scriptedPort } from '../../../../support/kafka/scripted-cluster.js';
+import { findFirstError } from '../../../../../src/servers/wire/kafka/faults/broker-side.ts';
+import type { LinkFault } from '../../../../../src/servers/wire/kafka/faults/fault-rule.ts';
+import { loadCertificates } from '../../../../../src/servers/wire/tls/authority.ts';
+import { scriptedPort } from '../../../../support/kafka/scripted-cluster.ts';
 
 const refused = (rejection: object) => ({ kind: 'refused', clientId: null, rejection });
 const heartbeatReply = { errorCode: 0, throttleTimeMs: 0 };

@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { afterAll, describe, expect, it } from 'vitest';
-import { encodeMessage } from '../../../../../src/servers/wire/postgres-framing/messages.js';
-import { startupMessage } from '../../../../../src/servers/wire/postgres-proxy/messages.js';
-import { serverErrors } from '../../../../../src/servers/wire/postgres-proxy/real-errors.js';
-import { type OwnServer, startServer } from '../../../../support/embedded-server.js';
-import { query, RawClient, until, useProxy } from '../../../../support/proxied.js';
+import { encodeMessage } from '../../../../../src/servers/wire/postgres-framing/messages.ts';
+import { startupMessage } from '../../../../../src/servers/wire/postgres-proxy/messages.ts';
+import { serverErrors } from '../../../../../src/servers/wire/postgres-proxy/real-errors.ts';
+import { type OwnServer, startServer } from '../../../../support/embedded-server.ts';
+import { query, RawClient, until, useProxy } from '../../../../support/proxied.ts';
 
 let started: Promise<OwnServer> | null = null;
 const ownServer = () => (started ??= startServer({ allowsPrepared: true, allowsReplication: true }));

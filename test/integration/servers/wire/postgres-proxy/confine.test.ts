@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { confineSql } from '../../../../../src/servers/wire/postgres-proxy/confine.js';
+import { confineSql } from '../../../../../src/servers/wire/postgres-proxy/confine.ts';
 
 const nothing = "DO 'BEGIN END'";
 const on = (ownsServer: boolean, sql: string) =>

@@ -1,9 +1,9 @@
 import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';
-import { openPostgresProxy } from '../../../../../src/servers/wire/postgres-proxy/proxy.js';
-import type { ProxyEvent } from '../../../../../src/servers/wire/postgres-proxy/proxy-event.js';
-import { openDatabases } from '../../../../../src/verify/database/databases.js';
-import { startServer } from '../../../../support/embedded-server.js';
+import { openPostgresProxy } from '../../../../../src/servers/wire/postgres-proxy/proxy.ts';
+import type { ProxyEvent } from '../../../../../src/servers/wire/postgres-proxy/proxy-event.ts';
+import { openDatabases } from '../../../../../src/verify/database/databases.ts';
+import { startServer } from '../../../../support/embedded-server.ts';
 
 const text = 'CREATE TABLE outbox (id int PRIMARY KEY); CREATE PUBLICATION events FOR TABLE outbox';
 const peek = `SELECT FROM pg_logical_slot_peek_binary_changes('relay', NULL, NULL, 'proto_version', '1', 'publication_names', 'events')`;

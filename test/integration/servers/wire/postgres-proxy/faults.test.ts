@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { encodeMessage } from '../../../../../src/servers/wire/postgres-framing/messages.js';
-import type { CommitRule } from '../../../../../src/servers/wire/postgres-proxy/commit-rule.js';
-import { sharedServer } from '../../../../support/embedded-server.js';
-import { execute, flush, query, type RawClient, sync, text, until, useProxy } from '../../../../support/proxied.js';
+import { encodeMessage } from '../../../../../src/servers/wire/postgres-framing/messages.ts';
+import type { CommitRule } from '../../../../../src/servers/wire/postgres-proxy/commit-rule.ts';
+import { sharedServer } from '../../../../support/embedded-server.ts';
+import { execute, flush, query, type RawClient, sync, text, until, useProxy } from '../../../../support/proxied.ts';
 
 const bench = useProxy(
   `CREATE TABLE payments (id int PRIMARY KEY); CREATE TABLE notes (id int);

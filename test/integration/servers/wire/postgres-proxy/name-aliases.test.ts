@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findClaimedNames, resolveAliases } from '../../../../../src/servers/wire/postgres-proxy/name-aliases.js';
+import { findClaimedNames, resolveAliases } from '../../../../../src/servers/wire/postgres-proxy/name-aliases.ts';
 
 const resolve = (text: string) =>
   resolveAliases(

@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import type { CommitRule } from '../../../../../src/servers/wire/postgres-proxy/commit-rule.js';
-import { openDatabases } from '../../../../../src/verify/database/databases.js';
-import { type OwnServer, startServer } from '../../../../support/embedded-server.js';
-import { execute, query, sync, until, useProxy } from '../../../../support/proxied.js';
+import type { CommitRule } from '../../../../../src/servers/wire/postgres-proxy/commit-rule.ts';
+import { openDatabases } from '../../../../../src/verify/database/databases.ts';
+import { type OwnServer, startServer } from '../../../../support/embedded-server.ts';
+import { execute, query, sync, until, useProxy } from '../../../../support/proxied.ts';
 
 let started: Promise<OwnServer> | null = null;
 const ownServer = () => (started ??= startServer({ allowsPrepared: true }));

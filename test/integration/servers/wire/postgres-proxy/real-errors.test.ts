@@ -2,8 +2,8 @@
 
 import pg from 'pg';
 import { describe, expect, it } from 'vitest';
-import { encodeMessage } from '../../../../../src/servers/wire/postgres-framing/messages.js';
-import { execute, flush, query, type RawClient, sync, text, until, useProxy } from '../../../../support/proxied.js';
+import { encodeMessage } from '../../../../../src/servers/wire/postgres-framing/messages.ts';
+import { execute, flush, query, type RawClient, sync, text, until, useProxy } from '../../../../support/proxied.ts';
 
 const bench = useProxy(
   `CREATE TABLE payments (id int PRIMARY KEY); CREATE TABLE notes (id int); CREATE TABLE loud (id int);

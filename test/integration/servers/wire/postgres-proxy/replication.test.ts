@@ -1,9 +1,9 @@
 import pg from 'pg';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
-import { openPostgresProxy } from '../../../../../src/servers/wire/postgres-proxy/proxy.js';
-import type { ConfirmRule } from '../../../../../src/servers/wire/postgres-proxy/replication/confirm-rule.js';
-import { type OwnServer, startServer } from '../../../../support/embedded-server.js';
-import { until, useProxy } from '../../../../support/proxied.js';
+import { openPostgresProxy } from '../../../../../src/servers/wire/postgres-proxy/proxy.ts';
+import type { ConfirmRule } from '../../../../../src/servers/wire/postgres-proxy/replication/confirm-rule.ts';
+import { type OwnServer, startServer } from '../../../../support/embedded-server.ts';
+import { until, useProxy } from '../../../../support/proxied.ts';
 
 let started: Promise<OwnServer> | null = null;
 const ownServer = () => (started ??= startServer({ allowsReplication: true }));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { reportLimits } from '../../../../../src/servers/wire/postgres-proxy/proxy-limits.js';
-import { query, useProxy } from '../../../../support/proxied.js';
+import { reportLimits } from '../../../../../src/servers/wire/postgres-proxy/proxy-limits.ts';
+import { query, useProxy } from '../../../../support/proxied.ts';
 
 const bench = useProxy(
   `CREATE TABLE items (id int PRIMARY KEY, note text);

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
-import { encodeMessage } from '../../../../../src/servers/wire/postgres-framing/messages.js';
-import { startupMessage } from '../../../../../src/servers/wire/postgres-proxy/messages.js';
-import { sharedServer } from '../../../../support/embedded-server.js';
-import { execute, query, RawClient, sync, text, until, useProxy } from '../../../../support/proxied.js';
+import { encodeMessage } from '../../../../../src/servers/wire/postgres-framing/messages.ts';
+import { startupMessage } from '../../../../../src/servers/wire/postgres-proxy/messages.ts';
+import { sharedServer } from '../../../../support/embedded-server.ts';
+import { execute, query, RawClient, sync, text, until, useProxy } from '../../../../support/proxied.ts';
 
 const bench = useProxy('CREATE TABLE items (id int PRIMARY KEY)', 'DELETE FROM items');
 

@@ -1,9 +1,9 @@
 // Compares a statement failure injected by the proxy with a real failure on the server.
 
 import { describe, expect, it } from 'vitest';
-import { serverErrors } from '../../../../../src/servers/wire/postgres-proxy/real-errors.js';
-import type { Statement, StatementFault } from '../../../../../src/servers/wire/postgres-proxy/statements.js';
-import { execute, query, type RawClient, sync, until, useProxy } from '../../../../support/proxied.js';
+import { serverErrors } from '../../../../../src/servers/wire/postgres-proxy/real-errors.ts';
+import type { Statement, StatementFault } from '../../../../../src/servers/wire/postgres-proxy/statements.ts';
+import { execute, query, type RawClient, sync, until, useProxy } from '../../../../support/proxied.ts';
 
 const bench = useProxy(
   'CREATE TABLE notes (id int PRIMARY KEY, n int)',

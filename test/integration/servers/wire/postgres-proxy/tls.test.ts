@@ -3,10 +3,10 @@
 import { once } from 'node:events';
 import type pg from 'pg';
 import { beforeAll, expect, it } from 'vitest';
-import type { CommitRule } from '../../../../../src/servers/wire/postgres-proxy/commit-rule.js';
-import type { Session } from '../../../../../src/servers/wire/postgres-proxy/session.js';
-import { loadCertificates } from '../../../../../src/servers/wire/tls/authority.js';
-import { query, until, useProxy } from '../../../../support/proxied.js';
+import type { CommitRule } from '../../../../../src/servers/wire/postgres-proxy/commit-rule.ts';
+import type { Session } from '../../../../../src/servers/wire/postgres-proxy/session.ts';
+import { loadCertificates } from '../../../../../src/servers/wire/tls/authority.ts';
+import { query, until, useProxy } from '../../../../support/proxied.ts';
 
 const bench = useProxy('CREATE TABLE payments (id int)', 'DELETE FROM payments');
 const insert = 'INSERT INTO payments VALUES (1)';

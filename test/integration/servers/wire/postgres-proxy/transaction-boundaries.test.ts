@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { encodeMessage } from '../../../../../src/servers/wire/postgres-framing/messages.js';
-import { Slot } from '../../../../../src/servers/wire/postgres-proxy/replication/slot.js';
-import { StatementTracker } from '../../../../../src/servers/wire/postgres-proxy/statements.js';
+import { encodeMessage } from '../../../../../src/servers/wire/postgres-framing/messages.ts';
+import { Slot } from '../../../../../src/servers/wire/postgres-proxy/replication/slot.ts';
+import { StatementTracker } from '../../../../../src/servers/wire/postgres-proxy/statements.ts';
 
 test.each([
   ['ROLLBACK TO a', 1],

@@ -1,10 +1,10 @@
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { DatabaseServer } from '../../../../../src/servers/postgres/database.js';
-import { serveWire, type WireServer } from '../../../../../src/servers/wire/postgres/wire-server.js';
-import { type EmbeddedServer, openSharedServer, sharedServer } from '../../../../support/embedded-server.js';
-import { plainHost } from '../../../../support/plain-host.js';
-import { openServer } from '../../../../support/server.js';
+import type { DatabaseServer } from '../../../../../src/servers/postgres/database.ts';
+import { serveWire, type WireServer } from '../../../../../src/servers/wire/postgres/wire-server.ts';
+import { type EmbeddedServer, openSharedServer, sharedServer } from '../../../../support/embedded-server.ts';
+import { plainHost } from '../../../../support/plain-host.ts';
+import { openServer } from '../../../../support/server.ts';
 import {
   bind,
   close,
@@ -19,7 +19,7 @@ import {
   run,
   sync,
   terminate,
-} from './raw-client.js';
+} from './raw-client.ts';
 
 const table = 'CREATE TABLE t (id int PRIMARY KEY, parent int REFERENCES t DEFERRABLE INITIALLY DEFERRED)';
 const routine = `CREATE FUNCTION move_east() RETURNS void LANGUAGE plpgsql AS $$ BEGIN SET TIME ZONE 'Etc/GMT-9'; END $$`;

@@ -1,9 +1,9 @@
 import pg from 'pg';
 import { expect, it, onTestFinished } from 'vitest';
-import { wireLimits } from '../../../../../src/servers/wire/postgres/wire-limits.js';
-import { serveWire } from '../../../../../src/servers/wire/postgres/wire-server.js';
-import { plainHost } from '../../../../support/plain-host.js';
-import { openServer } from '../../../../support/server.js';
+import { wireLimits } from '../../../../../src/servers/wire/postgres/wire-limits.ts';
+import { serveWire } from '../../../../../src/servers/wire/postgres/wire-server.ts';
+import { plainHost } from '../../../../support/plain-host.ts';
+import { openServer } from '../../../../support/server.ts';
 
 it('every connection of a full pool keeps its settings and prepared statements', { tags: 'slow' }, async () => {
   const server = openServer();

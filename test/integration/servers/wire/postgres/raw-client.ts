@@ -2,7 +2,7 @@
 
 import { connect, type Socket } from 'node:net';
 import pg from 'pg';
-import { MessageBody } from '../../../../../src/servers/wire/postgres/message-body.js';
+import { MessageBody } from '../../../../../src/servers/wire/postgres/message-body.ts';
 
 const int16 = (value: number) => Buffer.from([value >> 8, value]);
 export const int32 = (value: number) => Buffer.from([value >> 24, value >> 16, value >> 8, value]);

@@ -1,12 +1,12 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { HostSession, SqlHost } from '../../../../../src/common/model/external-handler.js';
-import { wireHints } from '../../../../../src/servers/wire/postgres/wire-hints.js';
-import { wireLimits } from '../../../../../src/servers/wire/postgres/wire-limits.js';
-import { serveWire, type WireServer } from '../../../../../src/servers/wire/postgres/wire-server.js';
-import { plainHost } from '../../../../support/plain-host.js';
-import { openServer } from '../../../../support/server.js';
-import { close, flush, int32, message, query, RawClient, run, startup, sync, terminate } from './raw-client.js';
+import type { HostSession, SqlHost } from '../../../../../src/common/model/external-handler.ts';
+import { wireHints } from '../../../../../src/servers/wire/postgres/wire-hints.ts';
+import { wireLimits } from '../../../../../src/servers/wire/postgres/wire-limits.ts';
+import { serveWire, type WireServer } from '../../../../../src/servers/wire/postgres/wire-server.ts';
+import { plainHost } from '../../../../support/plain-host.ts';
+import { openServer } from '../../../../support/server.ts';
+import { close, flush, int32, message, query, RawClient, run, startup, sync, terminate } from './raw-client.ts';
 
 const embedded = openServer();
 const hints = wireHints.en;

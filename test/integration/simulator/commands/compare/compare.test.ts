@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { cli, inFolder } from '../../../../support/cli.js';
+import { cli, inFolder } from '../../../../support/cli.ts';
 
 const text = (name: string) => readFileSync(new URL(`../../report/compare/texts/${name}`, import.meta.url), 'utf8');
 

@@ -4,16 +4,16 @@ import { existsSync } from 'node:fs';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { HostSession, SqlHost } from '../../../../../src/common/model/external-handler.js';
-import { childProgram } from '../../../../../src/simulator/commands/external-handler/child-program.js';
+import type { HostSession, SqlHost } from '../../../../../src/common/model/external-handler.ts';
+import { childProgram } from '../../../../../src/simulator/commands/external-handler/child-program.ts';
 import {
   programEnvironment,
   serializeRecord,
-} from '../../../../../src/simulator/commands/external-handler/contract.js';
-import { WatchedHost } from '../../../../../src/simulator/commands/external-handler/watched-host.js';
-import { programFailureText } from '../../../../../src/simulator/messages/program-failure.js';
-import { wordings } from '../../../../../src/simulator/messages/wordings.js';
-import { stateOf } from '../../../../support/processes.js';
+} from '../../../../../src/simulator/commands/external-handler/contract.ts';
+import { WatchedHost } from '../../../../../src/simulator/commands/external-handler/watched-host.ts';
+import { programFailureText } from '../../../../../src/simulator/messages/program-failure.ts';
+import { wordings } from '../../../../../src/simulator/messages/wordings.ts';
+import { stateOf } from '../../../../support/processes.ts';
 
 const record = { topic: 't', partition: 1, offset: 0, key: 'k', value: '{}' };
 const host: SqlHost = { database: 'history', connect: () => expect.unreachable() };

@@ -2,9 +2,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv } from 'ajv';
 import { describe, expect, test } from 'vitest';
-import { traceSchema } from '../../../../../src/simulator/json-trace/document-schema.js';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { SimulatedTerminal } from '../../../../support/terminal.js';
+import { traceSchema } from '../../../../../src/simulator/json-trace/document-schema.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { SimulatedTerminal } from '../../../../support/terminal.ts';
 
 const history = 'node test/support/programs/history.mjs';
 const unwrapped = (text: string) => text.replace(/\s+/g, ' ');

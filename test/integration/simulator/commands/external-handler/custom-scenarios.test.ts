@@ -4,10 +4,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { adaptExample } from '../../../../../src/common/text/shell.js';
-import { quoteForPosix } from '../../../../../src/common/text/visible.js';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { withSlowRows } from '../../../../support/slow.js';
+import { adaptExample } from '../../../../../src/common/text/shell.ts';
+import { quoteForPosix } from '../../../../../src/common/text/visible.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { withSlowRows } from '../../../../support/slow.ts';
 
 const script = fileURLToPath(new URL('../../../../support/programs/history.mjs', import.meta.url));
 const history = [process.execPath, script].map(quoteForPosix).join(' ');

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { buildExamples } from '../../../../../src/simulator/commands/play/typed-hints.js';
-import { readStep } from '../../../../../src/simulator/commands/play/typed-step.js';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { loadValidScenario, smallWorld } from '../../../../support/play.js';
+import { buildExamples } from '../../../../../src/simulator/commands/play/typed-hints.ts';
+import { readStep } from '../../../../../src/simulator/commands/play/typed-step.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { loadValidScenario, smallWorld } from '../../../../support/play.ts';
 
 const actors =
   'actors: {C1: {group: g, database: history}, reboot: {database: history}, T: {group: g, producer: {transactional.id: t}}}';

@@ -2,8 +2,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { type CliResult, cli, inFolder } from '../../../../support/cli.js';
-import { SimulatedTerminal } from '../../../../support/terminal.js';
+import { type CliResult, cli, inFolder } from '../../../../support/cli.ts';
+import { SimulatedTerminal } from '../../../../support/terminal.ts';
 
 /** Types lines into a sandbox without a terminal. */
 function typed(cwd: string, lines: readonly string[], ...args: string[]): Promise<CliResult> {

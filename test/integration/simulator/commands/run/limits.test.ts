@@ -2,12 +2,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv } from 'ajv';
 import { afterAll, describe, expect, test } from 'vitest';
-import { type DatabaseServer, EngineBroken, type Session } from '../../../../../src/servers/postgres/database.js';
-import { traceSchema } from '../../../../../src/simulator/json-trace/document-schema.js';
-import { type CliResult, cli, inFolder } from '../../../../support/cli.js';
-import { play, smallWorld } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
-import { withSlowRows } from '../../../../support/slow.js';
+import { type DatabaseServer, EngineBroken, type Session } from '../../../../../src/servers/postgres/database.ts';
+import { traceSchema } from '../../../../../src/simulator/json-trace/document-schema.ts';
+import { type CliResult, cli, inFolder } from '../../../../support/cli.ts';
+import { play, smallWorld } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
+import { withSlowRows } from '../../../../support/slow.ts';
 
 const endless = 'SELECT count(*) FROM generate_series(1, 1000000000000)';
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { inFolder, program } from '../../../../support/cli.js';
+import { inFolder, program } from '../../../../support/cli.ts';
 
 const records = (count: number) => `value: { event_id: e, padding: ${'x'.repeat(10_000)} }, count: ${count}`;
 

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { cli } from '../../../../support/cli.js';
-import { smallWorld } from '../../../../support/play.js';
+import { cli } from '../../../../support/cli.ts';
+import { smallWorld } from '../../../../support/play.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'inbox-sim-refused-'));
 afterAll(() => rmSync(cwd, { recursive: true }));

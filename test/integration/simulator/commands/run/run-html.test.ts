@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { unpackJson } from '../../../../../src/common/html/packed-json.js';
-import { cli, inFolder } from '../../../../support/cli.js';
+import { unpackJson } from '../../../../../src/common/html/packed-json.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
 
 const dataOf = (html: string) => unpackJson(JSON.parse(/id="data">(.*?)<\/script>/s.exec(html)?.[1] ?? ''));
 const run = (flags: string) => cli(['run', 'duplicate-900', ...flags.split(' ')]);

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { scenarioAround } from '../../../../support/example.js';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { scenarioAround } from '../../../../support/example.ts';
 
 function onFile(command: string, text: string) {
   return inFolder(async (folder) => {

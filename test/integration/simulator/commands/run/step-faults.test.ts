@@ -2,9 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { smallWorld } from '../../../../support/play.js';
-import { SimulatedTerminal } from '../../../../support/terminal.js';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { smallWorld } from '../../../../support/play.ts';
+import { SimulatedTerminal } from '../../../../support/terminal.ts';
 
 const steps = `  - publisher: {produce: e1}
     say: STALE the event will be handled

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { OnTerminal } from '../../../../support/pty.js';
-import { SimulatedTerminal, type Terminal } from '../../../../support/terminal.js';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { OnTerminal } from '../../../../support/pty.ts';
+import { SimulatedTerminal, type Terminal } from '../../../../support/terminal.ts';
 
 /** The positions of the menu entries. */
 const actions = { on: 0, step: 1, end: 2, fault: 3, other: 4, look: 5 } as const;

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { smallWorld } from '../../../../support/play.js';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { smallWorld } from '../../../../support/play.ts';
 
 const branched = `${smallWorld('  - publisher: {produce: e1}', 'invariants: [one-row-per-event, honest-outcome]').replace(/ {2}e2: .*/, '')}
 branches:

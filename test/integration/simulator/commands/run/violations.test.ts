@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { SimulatedTerminal } from '../../../../support/terminal.js';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { SimulatedTerminal } from '../../../../support/terminal.ts';
 
 const noInbox = ['duplicate-900', '--variant', 'no-inbox'];
 /** The second row, and the sentence right below it. */

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../../src/common/model/text.js';
-import { runScenario } from '../../../../../src/index.js';
-import { cli, inFolder } from '../../../../support/cli.js';
+import { LANGUAGES } from '../../../../../src/common/model/text.ts';
+import { runScenario } from '../../../../../src/index.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
 
 const yaml = `id: story
 topics:

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { writeFiles } from '../../../../support/write-files.js';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { writeFiles } from '../../../../support/write-files.ts';
 
 const scenario = (value: number) => `id: sum
 databases: { db: { schema: CREATE TABLE t (n int) } }

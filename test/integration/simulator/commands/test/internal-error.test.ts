@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { exitCodeByStatus } from '../../../../../src/cli/exit-codes.js';
-import { Bug } from '../../../../../src/common/base/assert.js';
-import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import { loadSuite } from '../../../../../src/simulator/commands/test/suite-files.js';
-import type { TestFlags } from '../../../../../src/simulator/commands/test/test-flags.js';
-import { runEntries } from '../../../../../src/simulator/commands/test/test-suite.js';
-import { worstStatus } from '../../../../../src/simulator/report/reporters/reporter.js';
+import { exitCodeByStatus } from '../../../../../src/cli/exit-codes.ts';
+import { Bug } from '../../../../../src/common/base/assert.ts';
+import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { loadSuite } from '../../../../../src/simulator/commands/test/suite-files.ts';
+import type { TestFlags } from '../../../../../src/simulator/commands/test/test-flags.ts';
+import { runEntries } from '../../../../../src/simulator/commands/test/test-suite.ts';
+import { worstStatus } from '../../../../../src/simulator/report/reporters/reporter.ts';
 
 const quiet = { begin: () => '', caseEnded: () => '', end: () => '', finish: async () => {}, abandon: () => {} };
 

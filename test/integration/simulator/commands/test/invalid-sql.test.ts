@@ -1,7 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { cli, inFolder } from '../../../../support/cli.js';
+import { cli, inFolder } from '../../../../support/cli.ts';
 
 const scenario = (declaration: string) => `id: typo
 databases: { bank: { schema: CREATE TABLE accounts (balance int) } }

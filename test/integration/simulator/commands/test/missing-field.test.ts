@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { runScenario } from '../../../../../src/index.js';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { writeFiles } from '../../../../support/write-files.js';
+import { runScenario } from '../../../../../src/index.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { writeFiles } from '../../../../support/write-files.ts';
 
 const yaml = `id: missing-field
 databases: { db: { schema: CREATE TABLE t (n text) } }

@@ -3,10 +3,10 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { declaredCases } from '../../../../../src/simulator/suite/cases.js';
-import { bundledChallengeIds, bundledScenarios, bundledText } from '../../../../support/bundled.js';
-import { bin, type CliResult, cli, ended, inFolder } from '../../../../support/cli.js';
-import { withPosixRows } from '../../../../support/tagged-rows.js';
+import { declaredCases } from '../../../../../src/simulator/suite/cases.ts';
+import { bundledChallengeIds, bundledScenarios, bundledText } from '../../../../support/bundled.ts';
+import { bin, type CliResult, cli, ended, inFolder } from '../../../../support/cli.ts';
+import { withPosixRows } from '../../../../support/tagged-rows.ts';
 
 const root = fileURLToPath(new URL('../../../../../', import.meta.url));
 const env = { PATH: process.env.PATH, HOME: process.env.HOME };

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { bundledText } from '../../../../support/bundled.js';
-import { cli, inFolder, plain, program } from '../../../../support/cli.js';
-import { toForwardSlashes } from '../../../../support/paths.js';
+import { bundledText } from '../../../../support/bundled.ts';
+import { cli, inFolder, plain, program } from '../../../../support/cli.ts';
+import { toForwardSlashes } from '../../../../support/paths.ts';
 
 const head = `id: a
 title: a

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { programTemplate } from '../../../../../src/cli/new/templates/program.js';
-import { cli, inFolder } from '../../../../support/cli.js';
-import { writeFiles } from '../../../../support/write-files.js';
+import { programTemplate } from '../../../../../src/cli/new/templates/program.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
+import { writeFiles } from '../../../../support/write-files.ts';
 
 const scenario = programTemplate('a', 'en')
   .replace('variant: inbox', 'variant: unknown-advances')

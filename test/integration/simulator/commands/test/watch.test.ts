@@ -1,8 +1,8 @@
 import { mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { inFolder } from '../../../../support/cli.js';
-import { SimulatedTerminal } from '../../../../support/terminal.js';
+import { inFolder } from '../../../../support/cli.ts';
+import { SimulatedTerminal } from '../../../../support/terminal.ts';
 
 const scenario = (id: string, schema: string) => `id: ${id}
 title: ${id}

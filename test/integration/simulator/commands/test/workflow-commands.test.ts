@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { escapeCiCommands } from '../../../../../src/common/text/visible.js';
-import { cli, inFolder } from '../../../../support/cli.js';
+import { escapeCiCommands } from '../../../../../src/common/text/visible.ts';
+import { cli, inFolder } from '../../../../support/cli.ts';
 
 test.each([
   ['::error::x', '\\u{3a}:error::x'],

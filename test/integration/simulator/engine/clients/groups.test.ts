@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import type { Run } from '../../../../../src/simulator/engine/run.js';
-import type { TraceEvent } from '../../../../../src/simulator/trace/event.js';
-import { operationLine, play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import type { Run } from '../../../../../src/simulator/engine/run.ts';
+import type { TraceEvent } from '../../../../../src/simulator/trace/event.ts';
+import { operationLine, play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

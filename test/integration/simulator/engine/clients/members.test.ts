@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Run } from '../../../../../src/simulator/engine/run.js';
-import { renderText } from '../../../../../src/simulator/report/run-report/render.js';
-import { loadValidScenario, operationLines, play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import type { Run } from '../../../../../src/simulator/engine/run.ts';
+import { renderText } from '../../../../../src/simulator/report/run-report/render.ts';
+import { loadValidScenario, operationLines, play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const server = openServer();
 beforeAll(() => server.reset());

@@ -2,14 +2,14 @@
 
 import { Ajv } from 'ajv';
 import { afterAll, expect, test } from 'vitest';
-import type { Run } from '../../../../../src/simulator/engine/run.js';
-import { traceSchema } from '../../../../../src/simulator/json-trace/document-schema.js';
-import { traceDocument } from '../../../../../src/simulator/report/json-trace.js';
-import { classifyLegs } from '../../../../../src/simulator/report/timeline/legs.js';
-import { handlerWith, relayWith } from '../../../../support/client-scenarios.js';
-import { expectPicturesToFit } from '../../../../support/picture.js';
-import { loadValidScenario, operationLines, play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import type { Run } from '../../../../../src/simulator/engine/run.ts';
+import { traceSchema } from '../../../../../src/simulator/json-trace/document-schema.ts';
+import { traceDocument } from '../../../../../src/simulator/report/json-trace.ts';
+import { classifyLegs } from '../../../../../src/simulator/report/timeline/legs.ts';
+import { handlerWith, relayWith } from '../../../../support/client-scenarios.ts';
+import { expectPicturesToFit } from '../../../../support/picture.ts';
+import { loadValidScenario, operationLines, play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,6 +1,6 @@
 // Random scenarios without any client setting, and the same scenarios with some of the Java client's defaults written out.
 
-import { seededRandom } from '../../../../../src/common/base/random.js';
+import { seededRandom } from '../../../../../src/common/base/random.ts';
 
 type Mapping = Record<string, unknown>;
 

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { runStory } from '../warnings/stories.js';
+import { runStory } from '../warnings/stories.ts';
 
 const folder = new URL('stories/', import.meta.url);
 

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { original } from '../../../../compat/stored.js';
-import { edited, runStory } from '../warnings/stories.js';
+import { original } from '../../../../compat/stored.ts';
+import { edited, runStory } from '../warnings/stories.ts';
 
 const changelog = readFileSync(new URL('../../../../../CHANGELOG.md', import.meta.url), 'utf8');
 const stored = (name: string) => original(`v0.12.0/scenarios/${name}.yaml`);

@@ -1,8 +1,8 @@
 // The times and the logs are those of the Java client 4.4 on a real broker, without its backoffs (rules P4, C10, X9).
 
 import { expect, test } from 'vitest';
-import type { Run } from '../../../../../src/simulator/engine/run.js';
-import { runStory } from '../warnings/stories.js';
+import type { Run } from '../../../../../src/simulator/engine/run.ts';
+import { runStory } from '../warnings/stories.ts';
 
 const send = (id: string, fault = '') =>
   `{ A: { produce: { topic: t, value: { event_id: ${id} } } }, ${fault && `fault: ${fault}, `}expect: {} }`;

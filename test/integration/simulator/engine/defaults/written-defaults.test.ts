@@ -1,10 +1,10 @@
 // Writing out a default of the Java client never changes a scenario's result.
 
 import { afterAll, expect, test } from 'vitest';
-import type { Run } from '../../../../../src/simulator/engine/run.js';
-import { play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
-import { randomStory } from './random-story.js';
+import type { Run } from '../../../../../src/simulator/engine/run.ts';
+import { play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
+import { randomStory } from './random-story.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Database } from '../../../../../src/servers/postgres/database.js';
-import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import { queryInvariant } from '../../../../../src/simulator/engine/expectations/custom-invariants.js';
-import { openServer } from '../../../../support/server.js';
+import type { Database } from '../../../../../src/servers/postgres/database.ts';
+import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { queryInvariant } from '../../../../../src/simulator/engine/expectations/custom-invariants.ts';
+import { openServer } from '../../../../support/server.ts';
 
 let server: PgliteServer;
 let database: Database;

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { DatabaseServer } from '../../../../../src/servers/postgres/database.js';
-import type { Evidence } from '../../../../../src/simulator/invariants/invariant.js';
-import { wordings } from '../../../../../src/simulator/messages/wordings.js';
-import { storedWords } from '../../../../../src/simulator/stored/words/en.js';
-import { play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import type { DatabaseServer } from '../../../../../src/servers/postgres/database.ts';
+import type { Evidence } from '../../../../../src/simulator/invariants/invariant.ts';
+import { wordings } from '../../../../../src/simulator/messages/wordings.ts';
+import { storedWords } from '../../../../../src/simulator/stored/words/en.ts';
+import { play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const scenario = (steps: string) => `id: own
 title: own

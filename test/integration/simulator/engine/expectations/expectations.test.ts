@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import { printRecords, printRows } from '../../../../../src/simulator/engine/expectations/comparison-text.js';
-import type { ExpectedRow } from '../../../../../src/simulator/scenario/expectation.js';
-import { play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
-import { actorWorld } from '../../../../support/story.js';
+import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { printRecords, printRows } from '../../../../../src/simulator/engine/expectations/comparison-text.ts';
+import type { ExpectedRow } from '../../../../../src/simulator/scenario/expectation.ts';
+import { play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
+import { actorWorld } from '../../../../support/story.ts';
 
 let server: PgliteServer;
 beforeAll(() => {

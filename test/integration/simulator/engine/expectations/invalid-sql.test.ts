@@ -1,11 +1,11 @@
 import { afterAll, expect, test } from 'vitest';
-import { acceptingInvalidSql } from '../../../../../src/simulator/engine/run.js';
-import { renderSnapshot } from '../../../../../src/simulator/stored/snapshot/snapshot.js';
-import { createCase } from '../../../../../src/simulator/suite/cases.js';
-import { executeCase } from '../../../../../src/simulator/suite/execute-case.js';
-import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
-import { loadValidScenario, play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import { acceptingInvalidSql } from '../../../../../src/simulator/engine/run.ts';
+import { renderSnapshot } from '../../../../../src/simulator/stored/snapshot/snapshot.ts';
+import { createCase } from '../../../../../src/simulator/suite/cases.ts';
+import { executeCase } from '../../../../../src/simulator/suite/execute-case.ts';
+import { eventsOf } from '../../../../../src/simulator/trace/steps.ts';
+import { loadValidScenario, play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

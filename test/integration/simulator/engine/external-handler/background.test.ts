@@ -1,22 +1,22 @@
 // An external handler's background queries get no faults and do not affect the verdict.
 
 import { afterAll, expect, onTestFinished, test } from 'vitest';
-import { assertDefined } from '../../../../../src/common/base/assert.js';
-import { type Run, runBranch } from '../../../../../src/simulator/engine/run.js';
-import { programFailureText } from '../../../../../src/simulator/messages/program-failure.js';
-import { wordings } from '../../../../../src/simulator/messages/wordings.js';
-import { unsupportedSentence } from '../../../../../src/simulator/report/errors/failures.js';
-import { withExternalHandlers } from '../../../../../src/simulator/scenario/external-handlers.js';
-import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
+import { assertDefined } from '../../../../../src/common/base/assert.ts';
+import { type Run, runBranch } from '../../../../../src/simulator/engine/run.ts';
+import { programFailureText } from '../../../../../src/simulator/messages/program-failure.ts';
+import { wordings } from '../../../../../src/simulator/messages/wordings.ts';
+import { unsupportedSentence } from '../../../../../src/simulator/report/errors/failures.ts';
+import { withExternalHandlers } from '../../../../../src/simulator/scenario/external-handlers.ts';
+import { eventsOf } from '../../../../../src/simulator/trace/steps.ts';
 import {
   type FakeContext,
   type FakeHandler,
   fakeProgram,
   inboxHandler,
   queryOn,
-} from '../../../../support/fake-program.js';
-import { loadValidScenario, operationLines, outcomes, smallWorld } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+} from '../../../../support/fake-program.ts';
+import { loadValidScenario, operationLines, outcomes, smallWorld } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

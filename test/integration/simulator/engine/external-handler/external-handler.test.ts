@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { assertDefined } from '../../../../../src/common/base/assert.js';
-import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import { type Run, type RunOptions, runBranch } from '../../../../../src/simulator/engine/run.js';
-import { whyNotReplaceable, withExternalHandlers } from '../../../../../src/simulator/scenario/external-handlers.js';
-import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
+import { assertDefined } from '../../../../../src/common/base/assert.ts';
+import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { type Run, type RunOptions, runBranch } from '../../../../../src/simulator/engine/run.ts';
+import { whyNotReplaceable, withExternalHandlers } from '../../../../../src/simulator/scenario/external-handlers.ts';
+import { eventsOf } from '../../../../../src/simulator/trace/steps.ts';
 import {
   type FakeHandler,
   fakeProgram,
@@ -12,9 +12,9 @@ import {
   queryOn,
   saveHistory,
   tryInbox,
-} from '../../../../support/fake-program.js';
-import { loadValidScenario, operationLines, outcomes, play, smallWorld, stores } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+} from '../../../../support/fake-program.ts';
+import { loadValidScenario, operationLines, outcomes, play, smallWorld, stores } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 let server: PgliteServer;
 beforeAll(() => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { inferOperationName } from '../../../../../src/simulator/engine/external-handler/operation-name.js';
-import { history } from '../../../../../src/simulator/programs/history/program.js';
-import { builtInSchemas } from '../../../../../src/simulator/programs/schemas.js';
+import { inferOperationName } from '../../../../../src/simulator/engine/external-handler/operation-name.ts';
+import { history } from '../../../../../src/simulator/programs/history/program.ts';
+import { builtInSchemas } from '../../../../../src/simulator/programs/schemas.ts';
 
 const tables = (builtInSchemas.history?.bindings ?? []).map((binding) => ({
   name: binding.table,

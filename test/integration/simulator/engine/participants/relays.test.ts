@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { limits } from '../../../../../src/common/base/limits.js';
-import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import type { Run } from '../../../../../src/simulator/engine/run.js';
-import { operationLines, play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import { limits } from '../../../../../src/common/base/limits.ts';
+import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import type { Run } from '../../../../../src/simulator/engine/run.ts';
+import { operationLines, play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 let server: PgliteServer;
 beforeAll(() => {

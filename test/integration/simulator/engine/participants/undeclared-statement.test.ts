@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { Bug } from '../../../../../src/common/base/assert.js';
-import { history } from '../../../../../src/simulator/programs/history/program.js';
-import { play, smallWorld } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import { Bug } from '../../../../../src/common/base/assert.ts';
+import { history } from '../../../../../src/simulator/programs/history/program.ts';
+import { play, smallWorld } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 test('an undeclared statement is a Bug, even if the program catches errors', async () => {
   const server = openServer();

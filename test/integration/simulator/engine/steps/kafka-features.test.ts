@@ -1,12 +1,12 @@
 import { afterAll, expect, test } from 'vitest';
-import { FAULT_KINDS } from '../../../../../src/common/model/fault.js';
-import { TRANSACTION_OPERATIONS } from '../../../../../src/common/model/names.js';
-import { possibleFaults } from '../../../../../src/explore/stepping/manual-run.js';
-import { findStops } from '../../../../../src/explore/stepping/stops.js';
-import type { Run } from '../../../../../src/simulator/engine/run.js';
-import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
-import { operationLine, operationLines, play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import { FAULT_KINDS } from '../../../../../src/common/model/fault.ts';
+import { TRANSACTION_OPERATIONS } from '../../../../../src/common/model/names.ts';
+import { possibleFaults } from '../../../../../src/explore/stepping/manual-run.ts';
+import { findStops } from '../../../../../src/explore/stepping/stops.ts';
+import type { Run } from '../../../../../src/simulator/engine/run.ts';
+import { eventsOf } from '../../../../../src/simulator/trace/steps.ts';
+import { operationLine, operationLines, play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

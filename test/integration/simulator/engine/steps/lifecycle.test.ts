@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../../src/common/base/random.js';
-import type { Run } from '../../../../../src/simulator/engine/run.js';
-import { isRebalancing } from '../../../../../src/simulator/trace/group-event.js';
-import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
-import { runStory } from '../warnings/stories.js';
+import { seededRandom } from '../../../../../src/common/base/random.ts';
+import type { Run } from '../../../../../src/simulator/engine/run.ts';
+import { isRebalancing } from '../../../../../src/simulator/trace/group-event.ts';
+import { eventsOf } from '../../../../../src/simulator/trace/steps.ts';
+import { runStory } from '../warnings/stories.ts';
 
 const store = 'INSERT INTO emails VALUES (:event_id)';
 const handler = (keys = 'subscribe: true', code = `${store}\\ncommit offset`) =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runScenario } from '../../../../../src/index.js';
+import { runScenario } from '../../../../../src/index.ts';
 
 const selfSender = `topics: { o: { partitions: 1, records: [{ value: { event_id: e } }] } }
 groups: { g: { topic: o, reset: earliest } }

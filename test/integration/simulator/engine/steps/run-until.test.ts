@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import { play, smallWorld, stores } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
-import { actions } from '../../../../support/story.js';
+import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { play, smallWorld, stores } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
+import { actions } from '../../../../support/story.ts';
 
 let server: PgliteServer;
 beforeAll(() => {

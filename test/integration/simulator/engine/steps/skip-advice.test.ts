@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { wordings } from '../../../../../src/simulator/messages/wordings.js';
-import { branchDocument } from '../../../../../src/simulator/stored/trace-document.js';
-import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
-import { runStory } from '../warnings/stories.js';
+import { wordings } from '../../../../../src/simulator/messages/wordings.ts';
+import { branchDocument } from '../../../../../src/simulator/stored/trace-document.ts';
+import { eventsOf } from '../../../../../src/simulator/trace/steps.ts';
+import { runStory } from '../warnings/stories.ts';
 
 const setup = `id: story
 databases: { shop: { schema: "CREATE TABLE seen (event_id text)" } }

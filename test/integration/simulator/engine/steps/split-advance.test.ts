@@ -1,9 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
-import { seededRandom } from '../../../../../src/common/base/random.js';
-import type { Run } from '../../../../../src/simulator/engine/run.js';
-import { play, smallWorld } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
-import { withSlowRows } from '../../../../support/slow.js';
+import { seededRandom } from '../../../../../src/common/base/random.ts';
+import type { Run } from '../../../../../src/simulator/engine/run.ts';
+import { play, smallWorld } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
+import { withSlowRows } from '../../../../support/slow.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import { play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
-import { actions, actorWorld, finalStores, uncommitted, unmet } from '../../../../support/story.js';
+import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
+import { actions, actorWorld, finalStores, uncommitted, unmet } from '../../../../support/story.ts';
 
 let server: PgliteServer;
 beforeAll(() => {

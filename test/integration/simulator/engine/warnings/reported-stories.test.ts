@@ -2,9 +2,9 @@
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../../src/common/model/text.js';
-import { original, pathOf } from '../../../../compat/stored.js';
-import { type Edit, edited, runStory } from './stories.js';
+import { LANGUAGES } from '../../../../../src/common/model/text.ts';
+import { original, pathOf } from '../../../../compat/stored.ts';
+import { type Edit, edited, runStory } from './stories.ts';
 
 const folder = 'v0.12.0/scenarios';
 const read = (name: string, ...edits: Edit[]) => edited(original(`${folder}/${name}.yaml`), edits);

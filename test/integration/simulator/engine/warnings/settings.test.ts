@@ -1,11 +1,11 @@
 // Every Kafka setting either changes a run, or gets a warning.
 
 import { describe, expect, test } from 'vitest';
-import { brokerSettings, topicSettings } from '../../../../../src/servers/kafka/config/broker-config.js';
-import { consumerSettings, producerSettings } from '../../../../../src/servers/kafka/config/client-config.js';
-import type { Settings } from '../../../../../src/servers/kafka/config/settings.js';
-import { loadScenario } from '../../../../../src/simulator/scenario/load.js';
-import { runStory } from './stories.js';
+import { brokerSettings, topicSettings } from '../../../../../src/servers/kafka/config/broker-config.ts';
+import { consumerSettings, producerSettings } from '../../../../../src/servers/kafka/config/client-config.ts';
+import type { Settings } from '../../../../../src/servers/kafka/config/settings.ts';
+import { loadScenario } from '../../../../../src/simulator/scenario/load.ts';
+import { runStory } from './stories.ts';
 
 type Kind = 'process' | 'actor';
 type Owner = 'consumer' | 'producer' | 'topic' | 'broker';

@@ -1,13 +1,13 @@
 import { afterAll, beforeAll } from 'vitest';
-import { isEffectWarning } from '../../../../../src/common/model/diagnostic.js';
-import type { Language } from '../../../../../src/common/model/text.js';
-import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import { overallVerdict } from '../../../../../src/simulator/engine/run.js';
-import { diagnosticSentence } from '../../../../../src/simulator/report/errors/diagnostics.js';
-import { describeFailureHints, listRunWarnings } from '../../../../../src/simulator/report/findings/run-warnings.js';
-import { loadScenario } from '../../../../../src/simulator/scenario/load.js';
-import { runAllBranches } from '../../../../../src/simulator/suite/run-all-branches.js';
-import { openServer } from '../../../../support/server.js';
+import { isEffectWarning } from '../../../../../src/common/model/diagnostic.ts';
+import type { Language } from '../../../../../src/common/model/text.ts';
+import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { overallVerdict } from '../../../../../src/simulator/engine/run.ts';
+import { diagnosticSentence } from '../../../../../src/simulator/report/errors/diagnostics.ts';
+import { describeFailureHints, listRunWarnings } from '../../../../../src/simulator/report/findings/run-warnings.ts';
+import { loadScenario } from '../../../../../src/simulator/scenario/load.ts';
+import { runAllBranches } from '../../../../../src/simulator/suite/run-all-branches.ts';
+import { openServer } from '../../../../support/server.ts';
 
 let server: PgliteServer;
 beforeAll(() => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runStory } from './stories.js';
+import { runStory } from './stories.ts';
 
 const setup = `id: story
 databases:

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { historySetup, onScenario } from '../../../../support/on-scenario.js';
+import { historySetup, onScenario } from '../../../../support/on-scenario.ts';
 
 const passed = { code: 0, err: '' };
 const partlyRead = `${historySetup({ topic: 'records: [{event: e1, count: 2}, e1]', group: 'committed: {0: 2}' })}

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { DatabaseServer } from '../../../../../src/servers/postgres/database.js';
-import { openSharedServer } from '../../../../support/embedded-server.js';
-import { play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import type { DatabaseServer } from '../../../../../src/servers/postgres/database.ts';
+import { openSharedServer } from '../../../../support/embedded-server.ts';
+import { play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const scenario = (steps: string, rest = '') => `id: replicas
 title: replicas

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { DatabaseServer } from '../../../../../src/servers/postgres/database.js';
-import type { Run } from '../../../../../src/simulator/engine/run.js';
-import { play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import type { DatabaseServer } from '../../../../../src/servers/postgres/database.ts';
+import type { Run } from '../../../../../src/simulator/engine/run.ts';
+import { play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 /** Transaction ids and OIDs depend on the server's whole history, so they are renumbered in order of appearance. */
 const scenario = `id: ids

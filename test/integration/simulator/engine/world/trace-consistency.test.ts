@@ -1,11 +1,11 @@
 import { afterAll, expect, test } from 'vitest';
-import { assertDefined } from '../../../../../src/common/base/assert.js';
-import { seededRandom } from '../../../../../src/common/base/random.js';
-import type { World } from '../../../../../src/simulator/engine/world/world.js';
-import { fetchedRecords } from '../../../../../src/simulator/trace/fetched-records.js';
-import { isCommitted, offsetOfEntry } from '../../../../../src/simulator/trace/partition-state.js';
-import { play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import { assertDefined } from '../../../../../src/common/base/assert.ts';
+import { seededRandom } from '../../../../../src/common/base/random.ts';
+import type { World } from '../../../../../src/simulator/engine/world/world.ts';
+import { fetchedRecords } from '../../../../../src/simulator/trace/fetched-records.ts';
+import { isCommitted, offsetOfEntry } from '../../../../../src/simulator/trace/partition-state.ts';
+import { play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

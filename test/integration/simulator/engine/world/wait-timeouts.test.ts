@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { DatabaseServer } from '../../../../../src/servers/postgres/database.js';
-import { StepRefused } from '../../../../../src/simulator/engine/step-runner.js';
-import { openSharedServer } from '../../../../support/embedded-server.js';
-import { play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import type { DatabaseServer } from '../../../../../src/servers/postgres/database.ts';
+import { StepRefused } from '../../../../../src/simulator/engine/step-runner.ts';
+import { openSharedServer } from '../../../../support/embedded-server.ts';
+import { play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const update = (id: number) => `UPDATE t SET n = n + 1 WHERE id = ${id}`;
 const define = (body: string, clause = '') =>

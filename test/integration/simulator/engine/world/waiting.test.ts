@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { assertDefined } from '../../../../../src/common/base/assert.js';
-import type { DatabaseServer } from '../../../../../src/servers/postgres/database.js';
-import type { Run } from '../../../../../src/simulator/engine/run.js';
-import { openSharedServer } from '../../../../support/embedded-server.js';
-import { play, smallWorld } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import { assertDefined } from '../../../../../src/common/base/assert.ts';
+import type { DatabaseServer } from '../../../../../src/servers/postgres/database.ts';
+import type { Run } from '../../../../../src/simulator/engine/run.ts';
+import { openSharedServer } from '../../../../support/embedded-server.ts';
+import { play, smallWorld } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const engines = new Map<string, DatabaseServer>();
 beforeAll(async () => {

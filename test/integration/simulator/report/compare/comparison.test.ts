@@ -1,17 +1,17 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Language } from '../../../../../src/common/model/text.js';
-import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import { programs } from '../../../../../src/simulator/programs/registry.js';
-import { type Comparison, compare } from '../../../../../src/simulator/report/compare/comparison.js';
-import { comparisonDocument } from '../../../../../src/simulator/report/compare/json.js';
-import { renderComparison } from '../../../../../src/simulator/report/compare/text.js';
-import { buildLookahead } from '../../../../../src/simulator/report/narration/violation.js';
-import { renderStep } from '../../../../../src/simulator/report/run-report/render.js';
-import { runAllBranches } from '../../../../../src/simulator/suite/run-all-branches.js';
-import { bundledText } from '../../../../support/bundled.js';
-import { isWider } from '../../../../support/line-width.js';
-import { loadValidScenario, smallWorld } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import type { Language } from '../../../../../src/common/model/text.ts';
+import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { programs } from '../../../../../src/simulator/programs/registry.ts';
+import { type Comparison, compare } from '../../../../../src/simulator/report/compare/comparison.ts';
+import { comparisonDocument } from '../../../../../src/simulator/report/compare/json.ts';
+import { renderComparison } from '../../../../../src/simulator/report/compare/text.ts';
+import { buildLookahead } from '../../../../../src/simulator/report/narration/violation.ts';
+import { renderStep } from '../../../../../src/simulator/report/run-report/render.ts';
+import { runAllBranches } from '../../../../../src/simulator/suite/run-all-branches.ts';
+import { bundledText } from '../../../../support/bundled.ts';
+import { isWider } from '../../../../support/line-width.ts';
+import { loadValidScenario, smallWorld } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 let server: PgliteServer;
 beforeAll(() => {

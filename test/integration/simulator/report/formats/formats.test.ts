@@ -1,12 +1,12 @@
 import { XMLValidator } from 'fast-xml-parser';
 import { describe, expect, it } from 'vitest';
-import type { Row } from '../../../../../src/common/model/sql.js';
-import type { PictureChange } from '../../../../../src/simulator/picture/picture.js';
-import { renderMarkdown } from '../../../../../src/simulator/report/formats/markdown.js';
-import { codeBlock, escapeInline } from '../../../../../src/simulator/report/formats/markdown-text.js';
-import { renderMermaid } from '../../../../../src/simulator/report/formats/mermaid.js';
-import { renderSvg } from '../../../../../src/simulator/report/formats/svg.js';
-import { becomes, both, commit, event, pictureOf, transaction } from './made-up-picture.js';
+import type { Row } from '../../../../../src/common/model/sql.ts';
+import type { PictureChange } from '../../../../../src/simulator/picture/picture.ts';
+import { renderMarkdown } from '../../../../../src/simulator/report/formats/markdown.ts';
+import { codeBlock, escapeInline } from '../../../../../src/simulator/report/formats/markdown-text.ts';
+import { renderMermaid } from '../../../../../src/simulator/report/formats/mermaid.ts';
+import { renderSvg } from '../../../../../src/simulator/report/formats/svg.ts';
+import { becomes, both, commit, event, pictureOf, transaction } from './made-up-picture.ts';
 
 const branches = [
   { ...pictureOf([commit('no-reply', 'done', transaction('a', []))]), branchTitle: both('Lost') },

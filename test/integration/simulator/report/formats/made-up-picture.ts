@@ -4,7 +4,7 @@ import type {
   ParticipantState,
   Picture,
   PictureChange,
-} from '../../../../../src/simulator/picture/picture.js';
+} from '../../../../../src/simulator/picture/picture.ts';
 
 export const both = (text: string) => ({ en: text, ru: text });
 

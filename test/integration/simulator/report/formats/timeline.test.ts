@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Message, Moment } from '../../../../../src/simulator/picture/picture.js';
-import { renderMermaid } from '../../../../../src/simulator/report/formats/mermaid.js';
-import { layOut } from '../../../../../src/simulator/report/timeline/layout.js';
-import { drawSection } from '../../../../../src/simulator/report/timeline/section.js';
-import { becomes, both, commit, event, pictureOf, transaction } from './made-up-picture.js';
+import type { Message, Moment } from '../../../../../src/simulator/picture/picture.ts';
+import { renderMermaid } from '../../../../../src/simulator/report/formats/mermaid.ts';
+import { layOut } from '../../../../../src/simulator/report/timeline/layout.ts';
+import { drawSection } from '../../../../../src/simulator/report/timeline/section.ts';
+import { becomes, both, commit, event, pictureOf, transaction } from './made-up-picture.ts';
 
 const layoutOf = (moments: readonly Moment[]) => layOut(pictureOf(moments), 'en');
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { kafkaWorld } from '../../../../support/kafka-services.js';
-import { commandOn } from '../../../../support/shop.js';
+import { kafkaWorld } from '../../../../support/kafka-services.ts';
+import { commandOn } from '../../../../support/shop.ts';
 
 test.each([
   ['commit', '{ P: { enqueue: e1 } }'],

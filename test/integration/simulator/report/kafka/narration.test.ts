@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { LANGUAGES } from '../../../../../src/common/model/text.js';
-import { generateQuestions } from '../../../../../src/course/quiz/question.js';
-import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.js';
-import { buildPicture } from '../../../../../src/simulator/report/picture/picture.js';
-import { renderText } from '../../../../../src/simulator/report/run-report/render.js';
-import { runCached } from '../../../../support/cached-run.js';
-import { loadValidScenario } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import { LANGUAGES } from '../../../../../src/common/model/text.ts';
+import { generateQuestions } from '../../../../../src/course/quiz/question.ts';
+import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
+import { buildPicture } from '../../../../../src/simulator/report/picture/picture.ts';
+import { renderText } from '../../../../../src/simulator/report/run-report/render.ts';
+import { runCached } from '../../../../support/cached-run.ts';
+import { loadValidScenario } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 let server: PgliteServer;
 beforeAll(() => {

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { vi } from 'vitest';
-import type { RecordBatch } from '../../../../../src/servers/kafka/protocol/record-batch.js';
-import type { Interview } from './interview.js';
-import { create, ended, initialized, keyed, produceOf, readLog, type Topic, writeOf } from './writer.js';
+import type { RecordBatch } from '../../../../../src/servers/kafka/protocol/record-batch.ts';
+import type { Interview } from './interview.ts';
+import { create, ended, initialized, keyed, produceOf, readLog, type Topic, writeOf } from './writer.ts';
 
 const minute = 60_000;
 

@@ -1,4 +1,4 @@
-import type { Interview } from './interview.js';
+import type { Interview } from './interview.ts';
 
 type Api = 'AlterConfigs' | 'IncrementalAlterConfigs';
 

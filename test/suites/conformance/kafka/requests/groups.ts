@@ -1,6 +1,6 @@
-import { textToBytes } from '../../../../../src/servers/kafka/protocol/record-text.js';
-import { rawClient } from '../../../../support/kafka/scripted-cluster.js';
-import { type Interview, strangeId } from './interview.js';
+import { textToBytes } from '../../../../../src/servers/kafka/protocol/record-text.ts';
+import { rawClient } from '../../../../support/kafka/scripted-cluster.ts';
+import { type Interview, strangeId } from './interview.ts';
 
 function joinOf(groupId: string, fields: object = {}) {
   const protocols = [{ name: 'turns', metadata: textToBytes('offer') }];

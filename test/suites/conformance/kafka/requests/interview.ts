@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { assertDefined } from '../../../../../src/common/base/assert.js';
-import { bytesToText } from '../../../../../src/servers/kafka/protocol/record-text.js';
-import type { Address } from '../../../../../src/servers/wire/kafka/cluster.js';
-import { decodeBatches, splitBatches } from '../../../../../src/servers/wire/kafka/codec/batches.js';
-import { errorName } from '../../../../../src/servers/wire/kafka/codec/error-codes.js';
+import { assertDefined } from '../../../../../src/common/base/assert.ts';
+import { bytesToText } from '../../../../../src/servers/kafka/protocol/record-text.ts';
+import type { Address } from '../../../../../src/servers/wire/kafka/cluster.ts';
+import { decodeBatches, splitBatches } from '../../../../../src/servers/wire/kafka/codec/batches.ts';
+import { errorName } from '../../../../../src/servers/wire/kafka/codec/error-codes.ts';
 import {
   type ApiName,
   apis,
@@ -11,8 +11,8 @@ import {
   noUuid,
   type ReplyBody,
   type RequestBody,
-} from '../../../../../src/servers/wire/kafka/codec/messages.js';
-import type { rawClient } from '../../../../support/kafka/scripted-cluster.js';
+} from '../../../../../src/servers/wire/kafka/codec/messages.ts';
+import type { rawClient } from '../../../../support/kafka/scripted-cluster.ts';
 
 type Question<A extends ApiName> = Draft<RequestBody<A>>;
 type Client = Awaited<ReturnType<typeof rawClient>>;

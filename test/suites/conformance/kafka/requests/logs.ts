@@ -1,10 +1,10 @@
-import type { RecordBatch } from '../../../../../src/servers/kafka/protocol/record-batch.js';
-import { encodeBatches } from '../../../../../src/servers/wire/kafka/codec/batches.js';
-import { edited, gzipped } from '../../../../support/kafka/edited-batches.js';
-import { rawClient } from '../../../../support/kafka/scripted-cluster.js';
-import { batch } from '../../../../support/kafka/wire-client.js';
-import { type Interview, strangeId } from './interview.js';
-import { create, type Topic } from './writer.js';
+import type { RecordBatch } from '../../../../../src/servers/kafka/protocol/record-batch.ts';
+import { encodeBatches } from '../../../../../src/servers/wire/kafka/codec/batches.ts';
+import { edited, gzipped } from '../../../../support/kafka/edited-batches.ts';
+import { rawClient } from '../../../../support/kafka/scripted-cluster.ts';
+import { batch } from '../../../../support/kafka/wire-client.ts';
+import { type Interview, strangeId } from './interview.ts';
+import { create, type Topic } from './writer.ts';
 
 const unknown: Topic = { name: 'none', topicId: strangeId };
 const at = (timestamp: number, ...values: string[]) => batch(values, undefined, timestamp);

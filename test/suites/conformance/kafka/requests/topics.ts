@@ -1,4 +1,4 @@
-import { type Interview, strangeId } from './interview.js';
+import { type Interview, strangeId } from './interview.ts';
 
 const topic = (name: string, fields: object = {}) => ({ name, numPartitions: 1, replicationFactor: 1, ...fields });
 

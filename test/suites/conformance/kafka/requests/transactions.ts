@@ -1,8 +1,8 @@
 import { vi } from 'vitest';
-import { textToBytes } from '../../../../../src/servers/kafka/protocol/record-text.js';
-import { rawClient } from '../../../../support/kafka/scripted-cluster.js';
-import { type Interview, strangeId } from './interview.js';
-import { create, ended, initialized, keyed, type Producer, produceOf, readLog, type Topic, writeOf } from './writer.js';
+import { textToBytes } from '../../../../../src/servers/kafka/protocol/record-text.ts';
+import { rawClient } from '../../../../support/kafka/scripted-cluster.ts';
+import { type Interview, strangeId } from './interview.ts';
+import { create, ended, initialized, keyed, type Producer, produceOf, readLog, type Topic, writeOf } from './writer.ts';
 
 /** The last versions of the older protocol. */
 const older = { Produce: 11, EndTxn: 4 };

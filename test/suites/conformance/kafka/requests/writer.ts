@@ -1,18 +1,18 @@
 // A producer and a full-log reader for the transaction and compaction recordings.
 
-import { assertDefined } from '../../../../../src/common/base/assert.js';
-import type { RecordBatch } from '../../../../../src/servers/kafka/protocol/record-batch.js';
-import { bytesToHex, bytesToText, createBatch } from '../../../../../src/servers/kafka/protocol/record-text.js';
+import { assertDefined } from '../../../../../src/common/base/assert.ts';
+import type { RecordBatch } from '../../../../../src/servers/kafka/protocol/record-batch.ts';
+import { bytesToHex, bytesToText, createBatch } from '../../../../../src/servers/kafka/protocol/record-text.ts';
 import {
   encodeBatches,
   flags,
   type PackedBatch,
   splitBatches,
-} from '../../../../../src/servers/wire/kafka/codec/batches.js';
-import { unpack } from '../../../../../src/servers/wire/kafka/codec/compression/unpack.js';
-import { errorName } from '../../../../../src/servers/wire/kafka/codec/error-codes.js';
-import { decodeRecords } from '../../../../../src/servers/wire/kafka/codec/records.js';
-import type { Interview } from './interview.js';
+} from '../../../../../src/servers/wire/kafka/codec/batches.ts';
+import { unpack } from '../../../../../src/servers/wire/kafka/codec/compression/unpack.ts';
+import { errorName } from '../../../../../src/servers/wire/kafka/codec/error-codes.ts';
+import { decodeRecords } from '../../../../../src/servers/wire/kafka/codec/records.ts';
+import type { Interview } from './interview.ts';
 
 export interface Topic {
   readonly name: string;

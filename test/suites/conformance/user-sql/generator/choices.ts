@@ -1,4 +1,4 @@
-import { seededRandom } from '../../../../../src/common/base/random.js';
+import { seededRandom } from '../../../../../src/common/base/random.ts';
 
 /** Seeded random choices. */
 export class Choices {

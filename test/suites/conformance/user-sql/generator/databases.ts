@@ -1,10 +1,10 @@
-import { type DatabaseDefinition, ownerName, type SchemaBlock, schemaLabel } from '../workload.js';
-import type { Choices } from './choices.js';
-import { type Feature, qualify, quoteIdentifier } from './feature.js';
-import { guardedConstraint, migrationFeatures } from './migrations.js';
-import { objectFeatures, overloads } from './objects.js';
-import { parameters } from './parameters.js';
-import { defineTable, tables } from './tables.js';
+import { type DatabaseDefinition, ownerName, type SchemaBlock, schemaLabel } from '../workload.ts';
+import type { Choices } from './choices.ts';
+import { type Feature, qualify, quoteIdentifier } from './feature.ts';
+import { guardedConstraint, migrationFeatures } from './migrations.ts';
+import { objectFeatures, overloads } from './objects.ts';
+import { parameters } from './parameters.ts';
+import { defineTable, tables } from './tables.ts';
 
 export interface GeneratedDatabase extends DatabaseDefinition {
   readonly schemas: readonly string[];

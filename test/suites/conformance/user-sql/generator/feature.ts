@@ -1,5 +1,5 @@
-import type { SqlCase } from '../workload.js';
-import type { Choices } from './choices.js';
+import type { SqlCase } from '../workload.ts';
+import type { Choices } from './choices.ts';
 
 /** The schema in which a feature creates its objects. */
 export interface Placement {

@@ -1,4 +1,4 @@
-import { type Feature, qualify, quoteIdentifier } from './feature.js';
+import { type Feature, qualify, quoteIdentifier } from './feature.ts';
 
 const unlessExists = (query: string, ddl: string): string => `DO $$ BEGIN
   IF NOT EXISTS (${query}) THEN

@@ -1,4 +1,4 @@
-import { type Feature, qualify, quoteIdentifier } from './feature.js';
+import { type Feature, qualify, quoteIdentifier } from './feature.ts';
 
 export const overloads: Feature = {
   name: 'overloads',

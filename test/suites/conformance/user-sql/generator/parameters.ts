@@ -1,5 +1,5 @@
-import type { Choices } from './choices.js';
-import { type Feature, qualify, type Statement } from './feature.js';
+import type { Choices } from './choices.ts';
+import { type Feature, qualify, type Statement } from './feature.ts';
 
 /** Pairs of JSON numbers that go wrong if they are compared as text, or converted to a double. */
 const pairs = [

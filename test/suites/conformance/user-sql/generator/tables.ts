@@ -1,5 +1,5 @@
-import { casesPerWorkload } from '../workload.js';
-import { type Feature, type Placement, qualify, quoteIdentifier } from './feature.js';
+import { casesPerWorkload } from '../workload.ts';
+import { type Feature, type Placement, qualify, quoteIdentifier } from './feature.ts';
 
 export function defineTable(table: string, { prefix, label }: Placement): string {
   return `CREATE TABLE ${prefix}${table} (id int PRIMARY KEY, origin text, note text);

@@ -1,9 +1,9 @@
-import { casesPerWorkload, type SqlCase, type Workload } from '../workload.js';
-import { Choices } from './choices.js';
-import { type GeneratedDatabase, generateDatabase, generatePalette, type Palette } from './databases.js';
-import { qualify } from './feature.js';
-import { parameters } from './parameters.js';
-import { tables } from './tables.js';
+import { casesPerWorkload, type SqlCase, type Workload } from '../workload.ts';
+import { Choices } from './choices.ts';
+import { type GeneratedDatabase, generateDatabase, generatePalette, type Palette } from './databases.ts';
+import { qualify } from './feature.ts';
+import { parameters } from './parameters.ts';
+import { tables } from './tables.ts';
 
 /** An odd seed gives one database, and an even seed two. */
 export function generateWorkload(seed: number): Workload {

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../../src/common/base/random.js';
-import type { Correction } from '../../../../../src/common/model/correction.js';
-import { type Diagnostic, isWarning } from '../../../../../src/common/model/diagnostic.js';
-import { parseSolutionFile } from '../../../../../src/course/challenge/solution-file.js';
-import { diagnose } from '../../../../../src/course/playground/diagnose.js';
-import { checkFile, loadFile } from '../../../../../src/simulator/load/load.js';
-import { diagnosticSentence } from '../../../../../src/simulator/report/errors/diagnostics.js';
-import { fileDocument } from '../../../../../src/simulator/report/errors/validation.js';
-import { bundledIds, bundledText } from '../../../../support/bundled.js';
-import { listMistakes } from '../../../../support/mistakes.js';
-import { stepMistakes, stepMistakesSetup } from '../../../../support/step-mistakes.js';
-import { authorMistakes, validScenario } from './author-mistakes.js';
+import { seededRandom } from '../../../../../src/common/base/random.ts';
+import type { Correction } from '../../../../../src/common/model/correction.ts';
+import { type Diagnostic, isWarning } from '../../../../../src/common/model/diagnostic.ts';
+import { parseSolutionFile } from '../../../../../src/course/challenge/solution-file.ts';
+import { diagnose } from '../../../../../src/course/playground/diagnose.ts';
+import { checkFile, loadFile } from '../../../../../src/simulator/load/load.ts';
+import { diagnosticSentence } from '../../../../../src/simulator/report/errors/diagnostics.ts';
+import { fileDocument } from '../../../../../src/simulator/report/errors/validation.ts';
+import { bundledIds, bundledText } from '../../../../support/bundled.ts';
+import { listMistakes } from '../../../../support/mistakes.ts';
+import { stepMistakes, stepMistakesSetup } from '../../../../support/step-mistakes.ts';
+import { authorMistakes, validScenario } from './author-mistakes.ts';
 
 function findErrors(text: string, attached: Record<string, string> = {}): Diagnostic[] {
   const loaded = checkFile({ path: 'x.yaml', text, attached });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { CodeProblem, parseCode } from '../../../../../src/simulator/programs/inline/code.js';
-import type { CodeRole } from '../../../../../src/simulator/programs/inline/commands.js';
-import { splitInstructions } from '../../../../../src/simulator/programs/inline/split.js';
+import { CodeProblem, parseCode } from '../../../../../src/simulator/programs/inline/code.ts';
+import type { CodeRole } from '../../../../../src/simulator/programs/inline/commands.ts';
+import { splitInstructions } from '../../../../../src/simulator/programs/inline/split.ts';
 
 test.each([
   ['BEGIN\nSELECT 1\ncommit\nCommit Offset', 4],

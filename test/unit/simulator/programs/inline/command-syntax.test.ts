@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findUnknownLines, listInstructions, parseCode } from '../../../../../src/simulator/programs/inline/code.js';
+import { findUnknownLines, listInstructions, parseCode } from '../../../../../src/simulator/programs/inline/code.ts';
 
 const parse = (code: string) => parseCode(code.replaceAll('|', '\n'), 'poller');
 const kindsOf = (code: string) =>

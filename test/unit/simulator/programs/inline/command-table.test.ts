@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { describeVocabulary } from '../../../../../src/course/challenge/fields.js';
-import { meaningLines } from '../../../../../src/course/report/challenge/keywords.js';
-import { commandList, isAction } from '../../../../../src/simulator/programs/inline/commands.js';
-import { splitInstructions } from '../../../../../src/simulator/programs/inline/split.js';
-import { Formatter } from '../../../../../src/simulator/report/formatter.js';
-import { loadScenario } from '../../../../../src/simulator/scenario/load.js';
+import { describeVocabulary } from '../../../../../src/course/challenge/fields.ts';
+import { meaningLines } from '../../../../../src/course/report/challenge/keywords.ts';
+import { commandList, isAction } from '../../../../../src/simulator/programs/inline/commands.ts';
+import { splitInstructions } from '../../../../../src/simulator/programs/inline/split.ts';
+import { Formatter } from '../../../../../src/simulator/report/formatter.ts';
+import { loadScenario } from '../../../../../src/simulator/scenario/load.ts';
 
 test.each(commandList.flatMap((command) => command.forms.map((form) => [form, command] as const)))(
   '"%s" ends the statement above it, and is a form of exactly one command',

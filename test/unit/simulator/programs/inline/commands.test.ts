@@ -1,11 +1,11 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { assertDefined } from '../../../../../src/common/base/assert.js';
-import { insertBefore, runManually } from '../../../../../src/explore/stepping/manual-run.js';
-import { findStops } from '../../../../../src/explore/stepping/stops.js';
-import type { TraceEvent } from '../../../../../src/simulator/trace/event.js';
-import { groupBySteps } from '../../../../../src/simulator/trace/steps.js';
-import { loadValidScenario, play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import { assertDefined } from '../../../../../src/common/base/assert.ts';
+import { insertBefore, runManually } from '../../../../../src/explore/stepping/manual-run.ts';
+import { findStops } from '../../../../../src/explore/stepping/stops.ts';
+import type { TraceEvent } from '../../../../../src/simulator/trace/event.ts';
+import { groupBySteps } from '../../../../../src/simulator/trace/steps.ts';
+import { loadValidScenario, play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
-import { codeScenario, exploreCode, listReplies } from '../../../../support/inline-code.js';
-import { openServer } from '../../../../support/server.js';
+import { codeScenario, exploreCode, listReplies } from '../../../../support/inline-code.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,15 +1,15 @@
 // `send` in a handler and `respond` in an endpoint.
 
 import { afterAll, describe, expect, test } from 'vitest';
-import { limits } from '../../../../../src/common/base/limits.js';
-import { responseText } from '../../../../../src/common/model/response.js';
-import type { Run } from '../../../../../src/simulator/engine/run.js';
-import { buildPicture } from '../../../../../src/simulator/report/picture/picture.js';
-import { loadScenario } from '../../../../../src/simulator/scenario/load.js';
-import { receivedResponse } from '../../../../../src/simulator/trace/step-facts.js';
-import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
-import { loadValidScenario, operationLines, outcomes, play } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import { limits } from '../../../../../src/common/base/limits.ts';
+import { responseText } from '../../../../../src/common/model/response.ts';
+import type { Run } from '../../../../../src/simulator/engine/run.ts';
+import { buildPicture } from '../../../../../src/simulator/report/picture/picture.ts';
+import { loadScenario } from '../../../../../src/simulator/scenario/load.ts';
+import { receivedResponse } from '../../../../../src/simulator/trace/step-facts.ts';
+import { eventsOf } from '../../../../../src/simulator/trace/steps.ts';
+import { loadValidScenario, operationLines, outcomes, play } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

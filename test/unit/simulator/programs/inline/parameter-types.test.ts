@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { nodeHost } from '../../../../../src/common/platform/node/host.js';
-import { applyReplayToken, encodeReplayToken } from '../../../../../src/explore/replay.js';
-import { CachingServerPool } from '../../../../../src/explore/reply-cache/caching-server-pool.js';
-import type { DatabaseServer } from '../../../../../src/servers/postgres/database.js';
-import { openPostgres } from '../../../../../src/servers/postgres/server/open-postgres.js';
-import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
-import { sharedServer } from '../../../../support/embedded-server.js';
-import { codeScenario, exploreCode, listReplies, requestStep, runCode } from '../../../../support/inline-code.js';
-import { loadValidScenario } from '../../../../support/play.js';
-import { openServer } from '../../../../support/server.js';
+import { nodeHost } from '../../../../../src/common/platform/node/host.ts';
+import { applyReplayToken, encodeReplayToken } from '../../../../../src/explore/replay.ts';
+import { CachingServerPool } from '../../../../../src/explore/reply-cache/caching-server-pool.ts';
+import type { DatabaseServer } from '../../../../../src/servers/postgres/database.ts';
+import { openPostgres } from '../../../../../src/servers/postgres/server/open-postgres.ts';
+import { eventsOf } from '../../../../../src/simulator/trace/steps.ts';
+import { sharedServer } from '../../../../support/embedded-server.ts';
+import { codeScenario, exploreCode, listReplies, requestStep, runCode } from '../../../../support/inline-code.ts';
+import { loadValidScenario } from '../../../../support/play.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const uuid = '00000000-0000-4000-8000-000000000001';
 const record = { n: 2, half: 0.5, big: 3e9, yes: true, no: null, doc: { a: 1 }, list: [7], price: '1.50', uuid };

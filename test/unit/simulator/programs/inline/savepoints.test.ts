@@ -1,9 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
-import { runBranch } from '../../../../../src/simulator/engine/run.js';
-import { loadFile } from '../../../../../src/simulator/load/load.js';
-import { leavesTransactionOpen, parseCode } from '../../../../../src/simulator/programs/inline/code.js';
-import { eventsOf } from '../../../../../src/simulator/trace/steps.js';
-import { openServer } from '../../../../support/server.js';
+import { runBranch } from '../../../../../src/simulator/engine/run.ts';
+import { loadFile } from '../../../../../src/simulator/load/load.ts';
+import { leavesTransactionOpen, parseCode } from '../../../../../src/simulator/programs/inline/code.ts';
+import { eventsOf } from '../../../../../src/simulator/trace/steps.ts';
+import { openServer } from '../../../../support/server.ts';
 
 const server = openServer();
 afterAll(() => server.close());

@@ -1,5 +1,5 @@
 import { gunzipSync } from 'node:zlib';
-import { checkSize, tooLargeError } from './size-limit.js';
+import { checkSize, tooLargeError } from './size-limit.ts';
 
 export function unpack(packed: Uint8Array, limit: number): Uint8Array {
   // zlib requires an output limit of at least one byte.

@@ -1,9 +1,9 @@
 // The library validates neither sizes nor match distances, so each block is checked here first.
 
 import { decompressBlock } from 'lz4js';
-import { ByteReader } from '../byte-reader.js';
-import { BrokenMessage } from '../codec-errors.js';
-import { checkSize } from './size-limit.js';
+import { ByteReader } from '../byte-reader.ts';
+import { BrokenMessage } from '../codec-errors.ts';
+import { checkSize } from './size-limit.ts';
 
 const magic = 0x184d2204;
 const flags = { version: 0xc0, blockChecksum: 0x10, contentSize: 0x08, dictionary: 0x01 };

@@ -1,4 +1,4 @@
-import { BrokenBatch } from '../codec-errors.js';
+import { BrokenBatch } from '../codec-errors.ts';
 
 export function tooLargeError(limit: number): BrokenBatch {
   return new BrokenBatch('MESSAGE_TOO_LARGE', `the records take more than ${limit} bytes when unpacked`);

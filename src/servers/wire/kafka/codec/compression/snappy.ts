@@ -1,6 +1,6 @@
 import { snappyUncompressor } from 'hysnappy';
-import { ByteReader } from '../byte-reader.js';
-import { checkSize } from './size-limit.js';
+import { ByteReader } from '../byte-reader.ts';
+import { checkSize } from './size-limit.ts';
 
 const uncompress = snappyUncompressor();
 

@@ -1,15 +1,15 @@
-import { BrokenBatch } from '../codec-errors.js';
-import { checkSize } from './size-limit.js';
+import { BrokenBatch } from '../codec-errors.ts';
+import { checkSize } from './size-limit.ts';
 
 /** Implementations must check `limit` before allocating memory. */
 type Unpacker = (packed: Uint8Array, limit: number) => Uint8Array;
 
 /** The codecs, keyed by the compression type in the batch attributes. Each loads its library on first use. */
 const formats: Readonly<Record<number, { readonly name: string; load(): Promise<{ unpack: Unpacker }> }>> = {
-  1: { name: 'gzip', load: () => import('./gzip.js') },
-  2: { name: 'snappy', load: () => import('./snappy.js') },
-  3: { name: 'lz4', load: () => import('./lz4.js') },
-  4: { name: 'zstd', load: async () => (await import('./zstd.js')).initialize() },
+  1: { name: 'gzip', load: () => import('./gzip.ts') },
+  2: { name: 'snappy', load: () => import('./snappy.ts') },
+  3: { name: 'lz4', load: () => import('./lz4.ts') },
+  4: { name: 'zstd', load: async () => (await import('./zstd.ts')).initialize() },
 };
 const loadedUnpackers = new Map<number, Unpacker>();
 

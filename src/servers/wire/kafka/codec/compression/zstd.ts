@@ -1,7 +1,7 @@
 import { ZSTDDecoder } from 'zstddec';
-import { ByteReader } from '../byte-reader.js';
-import { BrokenMessage } from '../codec-errors.js';
-import { checkSize } from './size-limit.js';
+import { ByteReader } from '../byte-reader.ts';
+import { BrokenMessage } from '../codec-errors.ts';
+import { checkSize } from './size-limit.ts';
 
 const decoder = new ZSTDDecoder();
 

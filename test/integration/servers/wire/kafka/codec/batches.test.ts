@@ -1,19 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { seededRandom } from '../../../../../../src/common/base/random.js';
-import { batchBytes } from '../../../../../../src/servers/kafka/protocol/batch-size.js';
-import { noProducer, type RecordBatch } from '../../../../../../src/servers/kafka/protocol/record-batch.js';
-import { textToBytes } from '../../../../../../src/servers/kafka/protocol/record-text.js';
+import { seededRandom } from '../../../../../../src/common/base/random.ts';
+import { batchBytes } from '../../../../../../src/servers/kafka/protocol/batch-size.ts';
+import { noProducer, type RecordBatch } from '../../../../../../src/servers/kafka/protocol/record-batch.ts';
+import { textToBytes } from '../../../../../../src/servers/kafka/protocol/record-text.ts';
 import {
   decodeBatches,
   encodeBatches,
   maxBatchItems,
   splitBatches,
-} from '../../../../../../src/servers/wire/kafka/codec/batches.js';
-import { BrokenBatch } from '../../../../../../src/servers/wire/kafka/codec/codec-errors.js';
-import { crc32c } from '../../../../../../src/servers/wire/kafka/codec/crc32c.js';
-import { mutated, randomBytes } from '../../../../../support/kafka/codec-samples.js';
+} from '../../../../../../src/servers/wire/kafka/codec/batches.ts';
+import { BrokenBatch } from '../../../../../../src/servers/wire/kafka/codec/codec-errors.ts';
+import { crc32c } from '../../../../../../src/servers/wire/kafka/codec/crc32c.ts';
+import { mutated, randomBytes } from '../../../../../support/kafka/codec-samples.ts';
 
 /** Built by Kafka's classes: test/manual/kafka/Batches.java. */
 const recorded = Object.fromEntries(

@@ -1,18 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { seededRandom } from '../../../../../../src/common/base/random.js';
-import { BrokenMessage, UnsupportedRequest } from '../../../../../../src/servers/wire/kafka/codec/codec-errors.js';
-import { errorName, errorNumber } from '../../../../../../src/servers/wire/kafka/codec/error-codes.js';
-import { errorReply } from '../../../../../../src/servers/wire/kafka/codec/error-reply.js';
+import { seededRandom } from '../../../../../../src/common/base/random.ts';
+import { BrokenMessage, UnsupportedRequest } from '../../../../../../src/servers/wire/kafka/codec/codec-errors.ts';
+import { errorName, errorNumber } from '../../../../../../src/servers/wire/kafka/codec/error-codes.ts';
+import { errorReply } from '../../../../../../src/servers/wire/kafka/codec/error-reply.ts';
 import {
   decodeReply,
   decodeRequest,
   encodeReply,
   encodeRequest,
   maxRequestItems,
-} from '../../../../../../src/servers/wire/kafka/codec/frames.js';
-import { noUuid } from '../../../../../../src/servers/wire/kafka/codec/messages.js';
-import { decode, digestsOf, encode, mutated, samplesOf } from '../../../../../support/kafka/codec-samples.js';
+} from '../../../../../../src/servers/wire/kafka/codec/frames.ts';
+import { noUuid } from '../../../../../../src/servers/wire/kafka/codec/messages.ts';
+import { decode, digestsOf, encode, mutated, samplesOf } from '../../../../../support/kafka/codec-samples.ts';
 
 const samples = samplesOf();
 const frames = samples.map(encode);

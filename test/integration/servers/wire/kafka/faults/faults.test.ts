@@ -1,11 +1,11 @@
 import { describe, expect, test, vi } from 'vitest';
-import { createBatch } from '../../../../../../src/servers/kafka/protocol/record-text.js';
-import { encodeBatches } from '../../../../../../src/servers/wire/kafka/codec/batches.js';
-import { errorNumber } from '../../../../../../src/servers/wire/kafka/codec/error-codes.js';
-import type { WireRequest } from '../../../../../../src/servers/wire/kafka/codec/frames.js';
-import { findFirstError } from '../../../../../../src/servers/wire/kafka/faults/broker-side.js';
-import type { FaultRule, LinkFault } from '../../../../../../src/servers/wire/kafka/faults/fault-rule.js';
-import { ordersId, scriptedPort } from '../../../../../support/kafka/scripted-cluster.js';
+import { createBatch } from '../../../../../../src/servers/kafka/protocol/record-text.ts';
+import { encodeBatches } from '../../../../../../src/servers/wire/kafka/codec/batches.ts';
+import { errorNumber } from '../../../../../../src/servers/wire/kafka/codec/error-codes.ts';
+import type { WireRequest } from '../../../../../../src/servers/wire/kafka/codec/frames.ts';
+import { findFirstError } from '../../../../../../src/servers/wire/kafka/faults/broker-side.ts';
+import type { FaultRule, LinkFault } from '../../../../../../src/servers/wire/kafka/faults/fault-rule.ts';
+import { ordersId, scriptedPort } from '../../../../../support/kafka/scripted-cluster.ts';
 
 const lostReply: LinkFault = { kind: 'lost-reply' };
 const error: LinkFault = { kind: 'error', code: 'UNKNOWN_SERVER_ERROR' };

@@ -1,14 +1,14 @@
 import { expect, test, vi } from 'vitest';
-import { createBatch } from '../../../../../../src/servers/kafka/protocol/record-text.js';
-import type { AnyReply } from '../../../../../../src/servers/wire/kafka/cluster.js';
-import { encodeBatches } from '../../../../../../src/servers/wire/kafka/codec/batches.js';
-import type { ApiName } from '../../../../../../src/servers/wire/kafka/codec/messages.js';
+import { createBatch } from '../../../../../../src/servers/kafka/protocol/record-text.ts';
+import type { AnyReply } from '../../../../../../src/servers/wire/kafka/cluster.ts';
+import { encodeBatches } from '../../../../../../src/servers/wire/kafka/codec/batches.ts';
+import type { ApiName } from '../../../../../../src/servers/wire/kafka/codec/messages.ts';
 import type {
   FaultRule,
   KafkaFaults,
   PortOperation,
-} from '../../../../../../src/servers/wire/kafka/faults/fault-rule.js';
-import { ordersId, scriptedPort } from '../../../../../support/kafka/scripted-cluster.js';
+} from '../../../../../../src/servers/wire/kafka/faults/fault-rule.ts';
+import { ordersId, scriptedPort } from '../../../../../support/kafka/scripted-cluster.ts';
 
 const offsets = { groupId: 'billing', topics: [{ name: 'orders', topicId: ordersId, partitions: [{}] }] };
 const topicData = [{ topicId: ordersId, partitionData: [{ index: 0 }] }];

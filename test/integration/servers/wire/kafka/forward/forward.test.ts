@@ -2,23 +2,23 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { Broker } from '../../../../../../src/servers/kafka/broker/broker.js';
+import { Broker } from '../../../../../../src/servers/kafka/broker/broker.ts';
 import {
   type Address,
   type AnyReply,
   type Cluster,
   ConnectionLost,
-} from '../../../../../../src/servers/wire/kafka/cluster.js';
-import { errorReply } from '../../../../../../src/servers/wire/kafka/codec/error-reply.js';
-import type { WireRequest } from '../../../../../../src/servers/wire/kafka/codec/frames.js';
-import { ClusterUnavailable } from '../../../../../../src/servers/wire/kafka/forward/cluster-unavailable.js';
-import { forwardLimits } from '../../../../../../src/servers/wire/kafka/forward/forward-limits.js';
-import { forwardedCluster } from '../../../../../../src/servers/wire/kafka/forward/forwarded-cluster.js';
-import { openKafkaPort } from '../../../../../../src/servers/wire/kafka/port.js';
-import { simulatedCluster } from '../../../../../../src/servers/wire/kafka/simulated/simulated-cluster.js';
-import { forwardingSuite, requestsOnTopic } from '../../../../../support/kafka/forwarding-suite.js';
-import { errorsIn, forwardingPort, KafkaUser } from '../../../../../support/kafka/kafka-user.js';
-import { ordersId, rawClient, scriptedPort } from '../../../../../support/kafka/scripted-cluster.js';
+} from '../../../../../../src/servers/wire/kafka/cluster.ts';
+import { errorReply } from '../../../../../../src/servers/wire/kafka/codec/error-reply.ts';
+import type { WireRequest } from '../../../../../../src/servers/wire/kafka/codec/frames.ts';
+import { ClusterUnavailable } from '../../../../../../src/servers/wire/kafka/forward/cluster-unavailable.ts';
+import { forwardLimits } from '../../../../../../src/servers/wire/kafka/forward/forward-limits.ts';
+import { forwardedCluster } from '../../../../../../src/servers/wire/kafka/forward/forwarded-cluster.ts';
+import { openKafkaPort } from '../../../../../../src/servers/wire/kafka/port.ts';
+import { simulatedCluster } from '../../../../../../src/servers/wire/kafka/simulated/simulated-cluster.ts';
+import { forwardingSuite, requestsOnTopic } from '../../../../../support/kafka/forwarding-suite.ts';
+import { errorsIn, forwardingPort, KafkaUser } from '../../../../../support/kafka/kafka-user.ts';
+import { ordersId, rawClient, scriptedPort } from '../../../../../support/kafka/scripted-cluster.ts';
 
 type Interception = (request: WireRequest, pass: () => Promise<AnyReply>) => Promise<AnyReply> | AnyReply | null;
 

@@ -1,24 +1,24 @@
 import { onTestFinished } from 'vitest';
-import { Broker } from '../../../../../../src/servers/kafka/broker/broker.js';
-import type { BrokerOverrides } from '../../../../../../src/servers/kafka/config/broker-config.js';
-import type { RecordBatch } from '../../../../../../src/servers/kafka/protocol/record-batch.js';
-import { encodeBatches } from '../../../../../../src/servers/wire/kafka/codec/batches.js';
-import { errorName } from '../../../../../../src/servers/wire/kafka/codec/error-codes.js';
+import { Broker } from '../../../../../../src/servers/kafka/broker/broker.ts';
+import type { BrokerOverrides } from '../../../../../../src/servers/kafka/config/broker-config.ts';
+import type { RecordBatch } from '../../../../../../src/servers/kafka/protocol/record-batch.ts';
+import { encodeBatches } from '../../../../../../src/servers/wire/kafka/codec/batches.ts';
+import { errorName } from '../../../../../../src/servers/wire/kafka/codec/error-codes.ts';
 import {
   decodeReply,
   decodeRequest,
   encodeReply,
   encodeRequest,
-} from '../../../../../../src/servers/wire/kafka/codec/frames.js';
+} from '../../../../../../src/servers/wire/kafka/codec/frames.ts';
 import type {
   ApiName,
   Draft,
   ReplyBody,
   RequestBody,
-} from '../../../../../../src/servers/wire/kafka/codec/messages.js';
-import type { PortEvent } from '../../../../../../src/servers/wire/kafka/port-event.js';
-import { type PortLimits, portLimits } from '../../../../../../src/servers/wire/kafka/port-limits.js';
-import { simulatedCluster } from '../../../../../../src/servers/wire/kafka/simulated/simulated-cluster.js';
+} from '../../../../../../src/servers/wire/kafka/codec/messages.ts';
+import type { PortEvent } from '../../../../../../src/servers/wire/kafka/port-event.ts';
+import { type PortLimits, portLimits } from '../../../../../../src/servers/wire/kafka/port-limits.ts';
+import { simulatedCluster } from '../../../../../../src/servers/wire/kafka/simulated/simulated-cluster.ts';
 
 /** A simulated cluster without sockets, so that a test can fake the timers. It has the topic `t` with two partitions. */
 export function attached(limits: Partial<PortLimits> = {}, settings: BrokerOverrides = {}) {

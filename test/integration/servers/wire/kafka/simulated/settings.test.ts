@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { errorName } from '../../../../../../src/servers/wire/kafka/codec/error-codes.js';
-import { batch } from '../../../../../support/kafka/wire-client.js';
-import { attached } from './attached.js';
+import { errorName } from '../../../../../../src/servers/wire/kafka/codec/error-codes.ts';
+import { batch } from '../../../../../support/kafka/wire-client.ts';
+import { attached } from './attached.ts';
 
 type Client = ReturnType<typeof attached>['client'];
 

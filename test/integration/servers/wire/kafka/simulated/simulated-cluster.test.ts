@@ -5,12 +5,12 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ConnectionLost } from '../../../../../../src/servers/wire/kafka/cluster.js';
-import { decodeBatches, encodeBatches } from '../../../../../../src/servers/wire/kafka/codec/batches.js';
-import { errorName } from '../../../../../../src/servers/wire/kafka/codec/error-codes.js';
-import { gzipped } from '../../../../../support/kafka/edited-batches.js';
-import { batch } from '../../../../../support/kafka/wire-client.js';
-import { attached } from './attached.js';
+import { ConnectionLost } from '../../../../../../src/servers/wire/kafka/cluster.ts';
+import { decodeBatches, encodeBatches } from '../../../../../../src/servers/wire/kafka/codec/batches.ts';
+import { errorName } from '../../../../../../src/servers/wire/kafka/codec/error-codes.ts';
+import { gzipped } from '../../../../../support/kafka/edited-batches.ts';
+import { batch } from '../../../../../support/kafka/wire-client.ts';
+import { attached } from './attached.ts';
 
 const fresh = (...values: string[]) => batch(values, undefined, Date.now());
 const full = { reason: 'limit', limit: 'storedBytes' };

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { diagnoseCode } from '../../../../../../src/simulator/programs/inline/diagnosis/diagnose.js';
-import { describeHint } from '../../../../../../src/simulator/programs/inline/diagnosis/hint.js';
-import type { CodeContext } from '../../../../../../src/simulator/programs/inline/diagnosis/source.js';
+import { diagnoseCode } from '../../../../../../src/simulator/programs/inline/diagnosis/diagnose.ts';
+import { describeHint } from '../../../../../../src/simulator/programs/inline/diagnosis/hint.ts';
+import type { CodeContext } from '../../../../../../src/simulator/programs/inline/diagnosis/source.ts';
 
 const schema = `
   CREATE TABLE payments (event_id text PRIMARY KEY, customer text, amount integer);
