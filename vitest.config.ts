@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url';
 import { convertPathToPattern } from 'tinyglobby';
 import { configDefaults, defineConfig, mergeConfig, type TestUserConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { buildInputs } from './scripts/build-stamp.mjs';
-import { projectConfig, rootOptions } from './test/support/base-config.ts';
+import { steps } from './src/build/steps.ts';
+import { freshBuild, projectConfig, rootOptions } from './test/support/base-config.ts';
 
 const root = convertPathToPattern(fileURLToPath(new URL('.', import.meta.url)));
 
@@ -82,14 +82,15 @@ const projects: TestUserConfig[] = [
     dir: 'test/e2e/package',
     // The example is a user's project, whose tests run against the tarball.
     exclude: [...configDefaults.exclude, 'example/**'],
-    // vitest runs the root's setup last, but the tarball needs the build.
-    globalSetup: [...rootOptions.globalSetup, 'test/e2e/package/global-setup.ts'],
+    // vitest runs the root's setup last, but the tarball's setup needs it.
+    globalSetup: [...rootOptions.globalSetup, freshBuild, 'test/e2e/package/global-setup.ts'],
     // The first build of a template downloads its dependencies.
     testTimeout: 10 * 60_000,
   },
   {
     name: 'browser',
     dir: 'test/e2e/browser',
+    globalSetup: [freshBuild],
     env: offline,
     maxWorkers: Math.min(cores, 4),
     // A test may run every variant of a lesson.
@@ -99,16 +100,16 @@ const projects: TestUserConfig[] = [
 ];
 
 export default defineConfig({
-  server: { watch: { ignored: [`${root}{out,dist}/**`] } },
+  server: { watch: { ignored: [`${root}dist/**`] } },
   test: {
     ...rootOptions,
     // One more worker would load all modules and start PostgreSQL again, which costs more than the waits that it fills.
     maxWorkers: cores,
     // vitest does not see which tests depend on a source file, so a change reruns all that the filter selects.
-    forceRerunTriggers: buildInputs.map((pattern) => `${root}${pattern}`),
+    forceRerunTriggers: steps.content.inputs.map((pattern) => `${root}${pattern}`),
     coverage: {
-      include: ['out/**/*.js'],
-      exclude: ['out/build.js', 'out/build/**'],
+      include: ['src/**/*.ts'],
+      exclude: ['src/build.ts', 'src/build/**', 'src/page/**'],
       reporter: ['text-summary', 'html'],
     },
     sequence: { sequencer: SlowestFirst },

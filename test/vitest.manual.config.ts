@@ -2,7 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 import { defineConfig, mergeConfig, type TestUserConfig } from 'vitest/config';
-import { projectConfig, rootOptions } from './support/base-config.ts';
+import { freshBuild, projectConfig, rootOptions } from './support/base-config.ts';
 
 const minute = 60_000;
 /** Maven may have to fetch Kafka first, and npm Node for Windows. */
@@ -38,7 +38,7 @@ const projects: TestUserConfig[] = [
 
 export default defineConfig({
   test: {
-    ...rootOptions,
+    globalSetup: [freshBuild, ...rootOptions.globalSetup],
     reporters: ['verbose'],
     projects: projects.map((test) => mergeConfig(projectConfig, { test })),
   },

@@ -1,6 +1,6 @@
 // Bundles the CLI and the library into `dist/node`. Dependencies stay imports.
 
-import { appendFileSync, readFileSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { type BuildOptions, build, type Metafile } from 'esbuild';
 import { platform } from '#platform';
@@ -11,8 +11,10 @@ const { packagePath } = platform.files;
 
 /** Captures the first argument of a URL that is resolved against `import.meta.url`, unless a comment quotes it. */
 const moduleRelativeUrlPattern = /(?<!`)new URL\(\s*(.+?),\s*import\.meta\.url/g;
-/** Matches a quoted `./name.js`, and captures the name. */
-const siblingScriptPattern = /^'\.\/([\w-]+)\.js'$/;
+/** Matches a quoted `./name.ts`, and captures the name. */
+const siblingScriptPattern = /^'\.\/([\w-]+)\.ts'$/;
+/** The extension in the URL of such a script, as esbuild prints it. */
+const scriptExtensionPattern = /(?<=new URL\("\.\/[\w-]+)\.ts(?=", import)/g;
 
 // The code is not minified, so stack traces keep their function names. The maps add the file and the line in `src`.
 const commonOptions = {
@@ -24,7 +26,6 @@ const commonOptions = {
   format: 'esm',
   target: 'node26',
   packages: 'external',
-  alias: { '#platform': './src/common/platform/node/platform.ts' },
   sourcemap: true,
   sourcesContent: false,
   metafile: true,
@@ -50,6 +51,15 @@ export async function writeNodeBundle(): Promise<void> {
     for (const nested of findScripts(result.metafile)) scripts.add(nested);
   }
   await writeCommonJsServers();
+  redirectScriptUrls();
+}
+
+/** Points the URLs of scripts at their bundles. No text moves, so the source maps stay valid. */
+function redirectScriptUrls(): void {
+  for (const name of readdirSync(packagePath('dist/node')).filter((file) => /\.c?js$/.test(file))) {
+    const path = packagePath(`dist/node/${name}`);
+    writeFileSync(path, readFileSync(path, 'utf8').replaceAll(scriptExtensionPattern, '.js'));
+  }
 }
 
 /** By default, Jest cannot load an ES module. So this copy of `inbox-sim/servers` also embeds its ESM-only dependencies. */

@@ -8,7 +8,7 @@ const probeTimeoutMilliseconds = 60_000;
 
 /** `probes` is a module that posts each assumption before it checks it, and null at the end. */
 export async function checkPglite(
-  probes = new URL('./pglite-probes.js', import.meta.url),
+  probes = new URL('./pglite-probes.ts', import.meta.url),
   timeout = probeTimeoutMilliseconds,
 ): Promise<void> {
   const worker = new Worker(probes);

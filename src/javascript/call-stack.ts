@@ -43,7 +43,7 @@ function captureStack<Stack>(prepare: typeof Error.prepareStackTrace, limit = ma
 
 const keepFrames = (_error: Error, frames: NodeJS.CallSite[]) => frames;
 
-/** `out/javascript` or `dist/node`. This file must stay at the top of `src/javascript`, so that the folder covers the others. */
+/** `src/javascript` or `dist/node`. This file must stay at the top of `src/javascript`, so that the folder covers the others. */
 const ownFolder = dirname(captureStack<NodeJS.CallSite[]>(keepFrames)[0]?.getFileName() ?? '');
 /** With source maps, the simulator's frames have the names of its source files. A user may have a `src/javascript` too. */
 const ownSourceFolder = join(

@@ -1,19 +1,65 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { build } from 'esbuild';
+import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { buildWithStamp, isBuildFresh } from '../../scripts/build-stamp.mjs';
+import { isStepFresh, runStep, stepNames, steps } from '../../src/build/steps.ts';
 import { inFolder } from '../support/cli.ts';
+import { root as repository } from '../support/pages.ts';
 import { writeFiles } from '../support/write-files.ts';
 
+const outputs = { 'dist/scenarios.json': '', 'dist/node/index.js': '', 'dist/postgres/data.tar': '' };
+
+async function buildAll(root: string): Promise<void> {
+  writeFiles(root, { 'src/index.ts': '' });
+  for (const name of stepNames) await runStep(root, name, async () => writeFiles(root, outputs));
+}
+
+function listStaleSteps(root: string): string[] {
+  return stepNames.filter((name) => !isStepFresh(root, name));
+}
+
 test.each([
-  { name: 'succeeds', edits: {}, succeeds: true, isFresh: true },
-  { name: 'fails', edits: {}, succeeds: false, isFresh: false },
-  { name: 'overlaps with an edit', edits: { 'src/index.ts': 'edited' }, succeeds: true, isFresh: false },
-])('after a build that $name, isBuildFresh returns $isFresh', ({ edits, succeeds, isFresh }) =>
+  ['README.md', []],
+  ['scenarios/new.yaml', ['content']],
+  ['src/index.ts', ['content', 'bundles']],
+  ['src/servers/postgres/backends/kernel.ts', ['content', 'bundles', 'postgres']],
+  ['node_modules/@electric-sql/pglite/package.json', ['postgres']],
+])('after an edit of %s, the stale steps are %j', (file, stale) =>
   inFolder(async (root) => {
-    writeFiles(root, { 'src/index.ts': '' });
-    const isBuilt = buildWithStamp(root, () => {
-      writeFiles(root, { 'out/index.js': '', ...edits });
-      return succeeds;
-    });
-    expect({ isBuilt, isFresh: isBuildFresh(root) }).toEqual({ isBuilt: succeeds, isFresh });
+    await buildAll(root);
+    writeFiles(root, { [file]: 'edited' });
+    expect(listStaleSteps(root)).toEqual(stale);
   }),
 );
+
+test('a step is stale after it fails, and when its output is deleted', () =>
+  inFolder(async (root) => {
+    await buildAll(root);
+    await expect(runStep(root, 'bundles', () => Promise.reject(new Error('failed')))).rejects.toThrow('failed');
+    rmSync(join(root, 'dist/postgres'), { recursive: true });
+    expect(listStaleSteps(root)).toEqual(['bundles', 'postgres']);
+  }));
+
+test('a step is stale after an edit during its run', () =>
+  inFolder(async (root) => {
+    await buildAll(root);
+    await runStep(root, 'bundles', async () => writeFiles(root, { 'src/index.ts': 'edited' }));
+    expect(listStaleSteps(root)).toEqual(['content', 'bundles']);
+  }));
+
+test('the inputs of the step postgres include every source that it runs', async () => {
+  const { metafile } = await build({
+    absWorkingDir: repository,
+    entryPoints: ['src/build/postgres.ts', 'src/build/pglite-probes.ts'],
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    packages: 'external',
+    outdir: 'unused',
+    write: false,
+    metafile: true,
+  });
+  const inputs = new Set(globSync(steps.postgres.inputs, { cwd: repository }));
+  expect(Object.keys(metafile.inputs).filter((file) => !inputs.has(file))).toEqual([]);
+});

@@ -1,5 +1,6 @@
 // Review a changed snapshot as a compatibility decision. Anything but an addition needs an upgrade step in the changelog.
 
+import '../support/built.ts';
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';

@@ -5,12 +5,13 @@ import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const options = '--ignoreConfig --noEmit --checkJs --strict false --skipLibCheck --module nodenext --types node';
+const options =
+  '--ignoreConfig --noEmit --checkJs --allowImportingTsExtensions --strict false --skipLibCheck --module nodenext --types node';
 
-// CI runs few of these scripts. `npm run types` cannot check them, because they need a fresh build.
-test('the scripts that import the build output match its types', { tags: 'slow' }, () => {
+// CI runs few of these scripts. `npm run types` does not check them, because they are not strictly typed.
+test('the scripts that import the sources match their types', { tags: 'slow' }, () => {
   const scripts = globSync('{test,scripts}/**/*.mjs', { cwd: root, ignore: '**/node_modules/**' }).filter((file) =>
-    readFileSync(root + file, 'utf8').includes('../out/'),
+    readFileSync(root + file, 'utf8').includes('../src/'),
   );
   expect(scripts).toContain('test/manual/bench/lessons.mjs');
   const { status, stdout } = spawnSync(`npx tsc ${options} ${scripts.join(' ')}`, {

@@ -1,26 +1,18 @@
-import { dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { defineConfig, type Plugin } from 'vitest/config';
+import { defineConfig } from 'vitest/config';
 
-const root = fileURLToPath(new URL('../..', import.meta.url));
+const sourceFolder = fileURLToPath(new URL('../../src/', import.meta.url)).replaceAll('\\', '/');
 
-/** vitest maps coverage back to the sources only for the modules that it loads itself, which is slower. */
-const external = !process.argv.includes('--coverage');
+/**
+ * Node loads these sources itself, which is faster. vitest loads the page, which has JSX and CSS, and everything for a
+ * coverage report, which covers only the modules that vitest loads.
+ */
+const nativeSources = process.argv.includes('--coverage')
+  ? []
+  : [new RegExp(`${RegExp.escape(sourceFolder)}(?!page/)`)];
 
-/** Tests import the sources for their types, but run the built code, which Node loads without a transform. */
-const builtSources: Plugin = {
-  name: 'built-sources',
-  enforce: 'pre',
-  resolveId(source, importer) {
-    if (!importer || !source.startsWith('.')) return null;
-    const path = relative(root, resolve(dirname(importer), source));
-    // The build keeps only a bundle of the page, so its tests run the sources.
-    if (path.startsWith(join('src', 'page', sep))) return null;
-    return path.startsWith(`src${sep}`)
-      ? { id: join(root, 'out', path.slice(4).replace(/ts$/, 'js')), external }
-      : null;
-  },
-};
+/** Node keeps each source there with its types stripped, also for threads and child processes. */
+const compileCache = fileURLToPath(new URL('../../node_modules/.cache/inbox-sim/compiled', import.meta.url));
 
 const tags = [
   { name: 'slow', description: 'Left out of the gate, which `.ci/run` runs. `.ci/run all` runs it.' },
@@ -32,17 +24,20 @@ const tags = [
 /** A search makes much short-lived garbage, which a larger young generation collects less often. */
 const youngGenerationFlag = '--max-semi-space-size=48';
 
-export const rootOptions = { globalSetup: ['test/support/fresh-build.ts', 'test/support/state-root.ts'] };
+export const rootOptions = { globalSetup: ['test/support/state-root.ts'] };
+
+/** The global setup of a project in which every test needs `dist`. */
+export const freshBuild = 'test/support/fresh-build.ts';
 
 export const projectConfig = defineConfig({
-  plugins: [builtSources],
   test: {
     tags,
-    server: { deps: { external: external ? [/\/out\/(?:[\w-]+\/)*[\w-]+\.js$/] : [] } },
+    server: { deps: { external: nativeSources } },
+    env: { NODE_COMPILE_CACHE: compileCache },
     execArgv: ['--enable-source-maps', youngGenerationFlag],
     // Loading all modules for each file would take longer than most tests, so the files of a worker share its process.
     isolate: false,
-    setupFiles: ['test/support/require-build.ts', 'test/support/own-memory.ts', 'test/support/unicode-prompts.ts'],
+    setupFiles: ['test/support/build-on-read.ts', 'test/support/own-memory.ts', 'test/support/unicode-prompts.ts'],
     // Only a hung test should reach these, also on a slow machine.
     testTimeout: 180_000,
     hookTimeout: 180_000,

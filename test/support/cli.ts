@@ -7,8 +7,7 @@ import { delimiter, join } from 'node:path';
 import { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { setLanguage } from '../../src/common/messages/language.ts';
-
-export const bin = fileURLToPath(new URL('../../bin/inbox-sim.js', import.meta.url));
+import { requireBuild } from './build.ts';
 
 /** With this PATH, a new process suggests commands that start with `inbox-sim`. */
 export const pathWithInboxSim = `${fileURLToPath(new URL('path', import.meta.url))}${delimiter}${process.env.PATH}`;
@@ -36,8 +35,6 @@ export interface CliOptions {
   readonly input?: string | null;
 }
 
-/** The built command line. Only built code can find the file of the database thread. */
-const built = new URL('../../out/cli/run-command.js', import.meta.url);
 let last: Promise<unknown> = Promise.resolve();
 
 /**
@@ -74,12 +71,14 @@ async function runNow(
   streams: Streams,
   { cwd = '.', env = plain }: Pick<CliOptions, 'cwd' | 'env'>,
 ): Promise<number> {
-  const { runCommand } = (await import(built.href)) as typeof import('../../src/cli/run-command.ts');
+  requireBuild();
+  const { runCommand } = await import('../../src/cli/run-command.ts');
   const folder = process.cwd();
   const environment = process.env;
   const own = Object.getOwnPropertyDescriptors(process);
   process.chdir(cwd instanceof URL ? fileURLToPath(cwd) : cwd);
-  process.env = Object.fromEntries(Object.entries(env).filter(([, value]) => value !== undefined));
+  const variables = { NODE_COMPILE_CACHE: environment.NODE_COMPILE_CACHE, ...env };
+  process.env = Object.fromEntries(Object.entries(variables).filter(([, value]) => value !== undefined));
   detectCiAgain();
   for (const [name, value] of Object.entries(streams)) {
     Object.defineProperty(process, name, { value, configurable: true });
@@ -120,12 +119,14 @@ class Collector extends Writable {
 }
 
 /** Runs a command in a new process, without a terminal. */
-export function program(args: readonly string[], options: SpawnOptions = {}): Promise<CliResult> {
+export async function program(args: readonly string[], options: SpawnOptions = {}): Promise<CliResult> {
+  const { bin } = await import('./built.ts');
   return ended(spawn(process.execPath, [bin, ...args], { env: plain, stdio: ['ignore', 'pipe', 'pipe'], ...options }));
 }
 
 /** Runs a command in bash, for pipes and redirections, with `inbox-sim` on PATH. Tag the test `posix`. */
 export function shell(command: string, cwd?: string): Promise<CliResult> {
+  requireBuild();
   return ended(spawn('bash', ['-c', command], { cwd, env: plain, stdio: ['ignore', 'pipe', 'pipe'] }));
 }
 

@@ -1,5 +1,5 @@
 import { spawn } from '@lydell/node-pty';
-import { bin } from './cli.ts';
+import { bin } from './built.ts';
 import { Terminal, type TerminalOptions, terminalEnvironment } from './terminal.ts';
 
 /** The built command line in a new process, on a pseudo-terminal. */

@@ -2,11 +2,11 @@ import { postponeOptimization } from '../../src/common/platform/node/compiler-fl
 import { nodeHost } from '../../src/common/platform/node/host.ts';
 import { type PgliteOptions, PgliteServer } from '../../src/servers/postgres/pglite/pglite-server.ts';
 import type { EngineLimits } from '../../src/servers/postgres/watchdog.ts';
+import { requireBuild } from './build.ts';
 
 postponeOptimization();
 
-/** Its thread runs the built code, because a worker cannot load TypeScript. */
-const options = { host: nodeHost, worker: new URL('../../out/servers/postgres/pglite/worker.js', import.meta.url) };
+const options = { host: nodeHost };
 
 /** Closed servers, reset and ready for the next test. */
 const idle: PgliteServer[] = [];
@@ -21,6 +21,7 @@ class ReusedServer extends PgliteServer {
 
 /** A PostgreSQL that the test must close. Earlier tests may have used it, but it has been reset. */
 export function openServer({ limits = {} }: { readonly limits?: Partial<EngineLimits> } = {}): PgliteServer {
+  requireBuild(['postgres']);
   const server = idle.pop() ?? new ReusedServer(options);
   server.setLimits(limits);
   return server;
@@ -28,5 +29,6 @@ export function openServer({ limits = {} }: { readonly limits?: Partial<EngineLi
 
 /** A PostgreSQL with a new thread, which ends when the server is closed. */
 export function openNewServer(changed: Omit<PgliteOptions, 'worker'> = {}): PgliteServer {
+  requireBuild(['postgres']);
   return new PgliteServer({ ...options, ...changed });
 }

@@ -63,7 +63,7 @@ export class ProcessReaper {
 
   constructor(config: ReaperConfig = {}, secret?: string) {
     this.#config = config;
-    const script = fileURLToPath(new URL('./reaper-process.js', import.meta.url));
+    const script = fileURLToPath(new URL('./reaper-process.ts', import.meta.url));
     this.#child = spawn(process.execPath, [script, JSON.stringify(config)], {
       cwd: '/',
       env: { ...process.env, NODE_OPTIONS: '', [secretVariable]: secret },

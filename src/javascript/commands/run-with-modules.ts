@@ -104,7 +104,7 @@ function startWatchdog(): Worker | null {
     message: `inbox-sim: ${message[currentLanguage()]}`,
     exitCode: exitCodes.unexpected,
   };
-  const worker = new Worker(new URL('./watchdog.js', import.meta.url), { workerData, execArgv: [] });
+  const worker = new Worker(new URL('./watchdog.ts', import.meta.url), { workerData, execArgv: [] });
   worker.on('message', restoreSignalHandlers).unref();
   return worker;
 }

@@ -86,7 +86,7 @@ export async function startLocalServer(
     locale: locale ?? null,
     trustsLogins,
   };
-  const job = { module: new URL('./server-job.js', import.meta.url).href, argument: plan };
+  const job = { module: new URL('./server-job.ts', import.meta.url).href, argument: plan };
   const reaper = new ProcessReaper({ folder: plan.folder, job });
   const stop = () => reaper.close();
   const stopOnAbort = () => void stop();

@@ -20,7 +20,7 @@ const branch = {
 /** `mistakes` lists the bugs detected in an external handler. */
 const programs = list(object({ process: text, mistakes: list(text), log: list(text) }));
 
-/** The JSON Schema (draft-07) of {@link import('./document.js').TraceDocument}. */
+/** The JSON Schema (draft-07) of {@link import('./document.ts').TraceDocument}. */
 export const traceSchema = {
   $schema: 'http://json-schema.org/draft-07/schema#',
   title: 'inbox-sim run trace',

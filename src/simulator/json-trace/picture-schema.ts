@@ -37,7 +37,7 @@ function byKind(
   };
 }
 
-/** The part of the trace's JSON Schema that describes {@link import('../picture/picture.js').Picture}. */
+/** The part of the trace's JSON Schema that describes {@link import('../picture/picture.ts').Picture}. */
 export const pictureDefinitions = {
   localText: object({ en: text, ru: text }),
   picture: object(

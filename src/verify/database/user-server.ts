@@ -12,7 +12,7 @@ import { createRunName, type Databases, openDatabases } from './databases.ts';
  */
 export async function openOnUserServer(url: string): Promise<Databases> {
   const plan: CleanupPlan = { run: createRunName(), cwd: process.cwd() };
-  const job = { module: new URL('./cleanup-job.js', import.meta.url).href, argument: plan };
+  const job = { module: new URL('./cleanup-job.ts', import.meta.url).href, argument: plan };
   const reaper = new ProcessReaper({ ...createFolder(), job }, url);
   void reaper.jobReport();
   try {

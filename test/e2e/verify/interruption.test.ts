@@ -7,7 +7,8 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test, vi } from 'vitest';
-import { bin, ended, inFolder } from '../../support/cli.ts';
+import { bin } from '../../support/built.ts';
+import { ended, inFolder } from '../../support/cli.ts';
 import { sharedServer, startServer } from '../../support/embedded-server.ts';
 import { timeout } from './own-server.ts';
 

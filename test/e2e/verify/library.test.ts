@@ -1,3 +1,4 @@
+import '../../support/built.ts';
 import { existsSync } from 'node:fs';
 import { Server } from 'node:net';
 import { join } from 'node:path';

@@ -3,8 +3,9 @@ import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, statSync, syml
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { bin } from '../../support/built.ts';
 import { bundledText, courseIds } from '../../support/bundled.ts';
-import { bin, cli, ended, inFolder, program, shell } from '../../support/cli.ts';
+import { cli, ended, inFolder, program, shell } from '../../support/cli.ts';
 import { smallWorld } from '../../support/play.ts';
 import { withPosixRows } from '../../support/tagged-rows.ts';
 

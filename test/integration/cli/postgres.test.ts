@@ -2,7 +2,8 @@ import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { bin, cli, ended, inFolder } from '../../support/cli.ts';
+import { bin } from '../../support/built.ts';
+import { cli, ended, inFolder } from '../../support/cli.ts';
 import { type EmbeddedServer, sharedServer, startServer } from '../../support/embedded-server.ts';
 
 let embedded: EmbeddedServer;

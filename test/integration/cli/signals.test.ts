@@ -4,7 +4,8 @@ import { spawn } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { bin, type CliResult, ended, inFolder, script } from '../../support/cli.ts';
+import { bin } from '../../support/built.ts';
+import { type CliResult, ended, inFolder, script } from '../../support/cli.ts';
 
 /** The beginning of a scenario without a database, which has a warning. */
 const head = `id: busy
@@ -47,7 +48,7 @@ test('a signal ends the program while it reads a large file', { tags: 'slow' }, 
 
 /** Runs code in a process that handles signals as the program does. */
 function withHandlers(text: string): Promise<CliResult> {
-  const file = new URL('../../../out/cli/interrupt.js', import.meta.url);
+  const file = new URL('../../../src/cli/interrupt.ts', import.meta.url);
   return script(
     `import { interruptSignal, watchInterrupts, withoutSignalHandlers } from '${file.href}'; watchInterrupts(); ${text}`,
   );

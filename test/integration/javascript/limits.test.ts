@@ -1,3 +1,4 @@
+import '../../support/built.ts';
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';

@@ -1,15 +1,11 @@
 // The floor of `run duplicate-900`: its SQL and nothing else.
-// `node bare-lesson.mjs initdb` starts with initdb, `node bare-lesson.mjs archive` from the archive of the build.
+// Without an argument it starts with initdb. `node bare-lesson.mjs ARCHIVE SETTING...` starts from the build's archive.
+// It imports none of our sources, because stripping their types would add to the floor.
 import { readFileSync } from 'node:fs';
 import { PGlite } from '@electric-sql/pglite';
-import { archivePath } from '../../../out/servers/postgres/pglite/archive.js';
-import { serverSettings } from '../../../out/servers/postgres/pglite/bootstrap.js';
 
-const fromArchive = {
-  loadDataDir: process.argv[2] === 'archive' ? new Blob([readFileSync(archivePath())]) : undefined,
-  postgresqlconf: serverSettings,
-};
-const db = await PGlite.create(process.argv[2] === 'archive' ? fromArchive : {});
+const [archive, ...postgresqlconf] = process.argv.slice(2);
+const db = await PGlite.create(archive ? { loadDataDir: new Blob([readFileSync(archive)]), postgresqlconf } : {});
 // The archive has no schema public.
 await db.exec(`
   CREATE SCHEMA IF NOT EXISTS public;

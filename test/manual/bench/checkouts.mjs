@@ -38,15 +38,11 @@ export function buildCommit(commit) {
   return folder;
 }
 
-/** Releases up to 0.4.0 have the compiler's output in `dist`. */
-const modulesIn = (checkout) => join(checkout, existsSync(join(checkout, 'out')) ? 'out' : 'dist');
-
 /** Returns a copy of the bench whose relative imports lead to `checkout`, so that the same code measures both. */
 export function benchFor(checkout) {
   const copy = temporaryFolder();
-  for (const name of ['bin', 'dist', 'examples', 'node_modules', 'scenarios'])
+  for (const name of ['bin', 'dist', 'examples', 'node_modules', 'scenarios', 'src'])
     symlinkSync(join(checkout, name), join(copy, name));
-  symlinkSync(modulesIn(checkout), join(copy, 'out'));
   for (const name of [relative(root, benchFolder), 'test/support/kafka/clients', 'test/support/programs'])
     cpSync(join(root, name), join(copy, name), { recursive: true });
   return join(copy, relative(root, benchFolder));
@@ -57,13 +53,14 @@ export function obstaclesIn(checkout) {
   const sources = readdirSync(benchFolder)
     .filter((name) => name.endsWith('.mjs'))
     .map((name) => readFileSync(join(benchFolder, name), 'utf8'));
-  const modules = sources.flatMap((text) => text.match(/(?<=from '[./]+out\/)[^']+/g) ?? []);
-  const missing = modules.find((path) => !existsSync(join(modulesIn(checkout), path)));
+  const modules = sources.flatMap((text) => text.match(/(?<=from '[./]+src\/)[^']+/g) ?? []);
+  const missing = modules.find((path) => !existsSync(join(checkout, 'src', path)));
+  const missingModule = missing ? `these figures import modules, and the other checkout has no ${missing}` : null;
   const help = (command) => execFileSync(process.execPath, [join(checkout, 'bin/inbox-sim.js'), command, '--help']);
   return {
-    modules: missing ? `these figures import modules, and the other checkout has no ${missing}` : null,
+    modules: existsSync(join(checkout, 'out')) ? 'Node cannot run the sources of the other checkout' : missingModule,
     solution: help('run').includes('--solution') ? null : 'the other checkout has no run --solution',
-    culprit: existsSync(join(checkout, 'out/course/challenge/culprit'))
+    culprit: existsSync(join(checkout, 'src/course/challenge/culprit'))
       ? null
       : 'the other checkout finds no faulty line',
     thorough: help('explore').includes('--thorough') ? null : 'the other checkout has no explore --thorough',

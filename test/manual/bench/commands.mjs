@@ -6,7 +6,12 @@ import { nodeCommand } from './programs.mjs';
 const scenarios = pathOf('../../../scenarios');
 const timeOf = async (args, options) => (await measureCommand(args, options)).milliseconds;
 const lesson = () => measureCommand(['run', 'duplicate-900']);
-const bareLesson = (start) => measure([pathOf('bare-lesson.mjs'), start]);
+
+async function bareLesson(start) {
+  const { archivePath } = await import('../../../src/servers/postgres/pglite/archive.ts');
+  const { serverSettings } = await import('../../../src/servers/postgres/pglite/bootstrap.ts');
+  return measure([pathOf('bare-lesson.mjs'), ...(start === 'archive' ? [archivePath(), ...serverSettings] : [])]);
+}
 
 /** The floor imports modules, which another checkout may lack. A comparison does not show it anyway. */
 const lessonAndFloor = async (start, isCompared) => [await lesson(), ...(isCompared ? [] : [await bareLesson(start)])];

@@ -1,11 +1,11 @@
 // Explores one world and prints the counts as JSON: `node explore-world.mjs CONSUMERS EVENTS CRASHES [naive]`.
 // `naive` runs every schedule to its end on PGlite.
 
-import { prepareSetup } from '../../../out/explore/free-run/setup.js';
-import { CachingServer } from '../../../out/explore/reply-cache/caching-server.js';
-import { Explorer } from '../../../out/explore/search/explorer.js';
-import { countSchedules } from '../../../out/explore/search/state-graph.js';
-import { PgliteServer } from '../../../out/servers/postgres/pglite/pglite-server.js';
+import { prepareSetup } from '../../../src/explore/free-run/setup.ts';
+import { CachingServer } from '../../../src/explore/reply-cache/caching-server.ts';
+import { Explorer } from '../../../src/explore/search/explorer.ts';
+import { countSchedules } from '../../../src/explore/search/state-graph.ts';
+import { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.ts';
 import { loadValidScenario } from './load.mjs';
 
 const [consumers, events, crashes] = process.argv.slice(2, 5).map(Number);
@@ -46,7 +46,7 @@ process.exit(0);
 /** A server that reports a new state every time, so that the explorer can neither cache nor merge. */
 function withoutCaches(real) {
   let state = 0;
-  /** @type {import('../../../out/explore/reply-cache/server-state.js').StateTracker} */
+  /** @type {import('../../../src/explore/reply-cache/server-state.ts').StateTracker} */
   const overrides = {
     get state() {
       return ++state;

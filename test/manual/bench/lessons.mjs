@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { runBranch } from '../../../out/simulator/engine/run.js';
+import { runBranch } from '../../../src/simulator/engine/run.ts';
 import { loadValidScenario } from './load.mjs';
 
 const folder = new URL('../../../scenarios/', import.meta.url);

@@ -1,5 +1,5 @@
 // Loads a scenario of many steps in this process. `node load-steps.mjs STEPS` prints the milliseconds.
-import { loadScenario } from '../../../out/simulator/scenario/load.js';
+import { loadScenario } from '../../../src/simulator/scenario/load.ts';
 
 const [steps] = process.argv.slice(2).map(Number);
 const rounds = Array.from({ length: steps / 5 }, (_, index) =>

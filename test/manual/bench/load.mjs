@@ -1,4 +1,4 @@
-import { loadScenario } from '../../../out/simulator/scenario/load.js';
+import { loadScenario } from '../../../src/simulator/scenario/load.ts';
 
 export function loadValidScenario(source) {
   const loaded = loadScenario(source);

@@ -1,6 +1,6 @@
 // Plays all lessons again and again in this process: `node play-lessons.mjs ROUNDS [LESSONS]`. Prints, as JSON, the
 // milliseconds of each round and the resident MiB after it.
-import { PgliteServer } from '../../../out/servers/postgres/pglite/pglite-server.js';
+import { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.ts';
 import { lessons, playScenario } from './lessons.mjs';
 import { timed } from './process.mjs';
 

@@ -69,7 +69,7 @@ class Recording {
       this.isAlone &&= this.#open.size < 2 && executed.answer.kind !== 'blocked';
       return { ...executed, resumed: this.#known(executed.resumed) };
     };
-    /** @type {import('../../../out/servers/postgres/database.js').Session} */
+    /** @type {import('../../../src/servers/postgres/database.ts').Session} */
     const own = {
       name: session.name,
       notifications: session.notifications,

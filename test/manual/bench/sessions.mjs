@@ -1,4 +1,4 @@
-import { PgliteServer } from '../../../out/servers/postgres/pglite/pglite-server.js';
+import { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.ts';
 import { timed } from './process.mjs';
 
 const schema = `

@@ -1,5 +1,5 @@
 import { PGlite } from '@electric-sql/pglite';
-import { PgliteServer } from '../../../out/servers/postgres/pglite/pglite-server.js';
+import { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.ts';
 import { bareWork } from './bare-work.mjs';
 import { lessons, playScenario } from './lessons.mjs';
 import { timed } from './process.mjs';

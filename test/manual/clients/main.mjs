@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { EXAMPLES } from '../../../out/cli/new/templates/template.js';
+import { EXAMPLES } from '../../../src/cli/new/templates/template.ts';
 import { clients, MissingTool } from '../../support/kafka/clients/builds.mjs';
 import { prepareKafka } from '../../support/kafka/clients/real-kafka.mjs';
 

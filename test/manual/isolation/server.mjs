@@ -2,12 +2,12 @@
 // its port to the parent process.
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { Cluster } from '../../../out/servers/postgres/backends/cluster.js';
-import { compilePostgres } from '../../../out/servers/postgres/backends/load-pglite.js';
-import { headerBytes, int32, sizeAt, withHeader } from '../../../out/servers/postgres/framing.js';
-import { serverSettings } from '../../../out/servers/postgres/pglite/bootstrap.js';
-import { readTar } from '../../../out/servers/postgres/pglite/tar.js';
-import { literal } from '../../../out/servers/postgres/sql/quote.js';
+import { Cluster } from '../../../src/servers/postgres/backends/cluster.ts';
+import { compilePostgres } from '../../../src/servers/postgres/backends/load-pglite.ts';
+import { headerBytes, int32, sizeAt, withHeader } from '../../../src/servers/postgres/framing.ts';
+import { serverSettings } from '../../../src/servers/postgres/pglite/bootstrap.ts';
+import { readTar } from '../../../src/servers/postgres/pglite/tar.ts';
+import { literal } from '../../../src/servers/postgres/sql/quote.ts';
 
 const requestCodes = { cancel: 80877102, tls: 80877103, gss: 80877104 };
 

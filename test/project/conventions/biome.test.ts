@@ -24,10 +24,10 @@ const usesNode = "import 'node:fs'; use(process.argv, Buffer, setTimeout);";
 const functionOf = (lines: number) => `export function f() {\n${'a();\n'.repeat(lines)}}`;
 
 const samples: readonly Sample[] = [
-  ['simulator/engine/a.ts', "import type { B } from './b.js'; export type A = B[];", 'noImportCycles'],
-  ['simulator/engine/b.ts', "import type { A } from './a.js'; export type B = A[];", 'noImportCycles'],
-  ['cli/c.ts', "export const d = import('./d.js');", 'noImportCycles'],
-  ['cli/d.ts', "import './c.js';", 'noImportCycles'],
+  ['simulator/engine/a.ts', "import type { B } from './b.ts'; export type A = B[];", 'noImportCycles'],
+  ['simulator/engine/b.ts', "import type { A } from './a.ts'; export type B = A[];", 'noImportCycles'],
+  ['cli/c.ts', "export const d = import('./d.ts');", 'noImportCycles'],
+  ['cli/d.ts', "import './c.ts';", 'noImportCycles'],
   ['simulator/engine/short.ts', 'a();\n'.repeat(400), null],
   ['simulator/engine/long.ts', 'a();\n'.repeat(401), 'noExcessiveLinesPerFile'],
   ['page/long.tsx', 'a(<b />);\n'.repeat(401), 'noExcessiveLinesPerFile'],
@@ -41,7 +41,7 @@ const samples: readonly Sample[] = [
   ['course/lazy.ts', "await import('node:fs/promises');", 'noRestrictedImports'],
   ['course/type.ts', "import type { Stats } from 'node:fs'; export type S = Stats;", 'noRestrictedImports'],
   ['course/bare.ts', "import 'fs';", 'useNodejsImportProtocol'],
-  ['course/direct.ts', "import '../common/platform/node/host.js';", 'noRestrictedImports'],
+  ['course/direct.ts', "import '../common/platform/node/host.ts';", 'noRestrictedImports'],
   ...globals.map((name): Sample => [`simulator/engine/${name}.ts`, `use(${name});`, 'noRestrictedGlobals']),
   ['simulator/engine/virtual.ts', 'for (const process of processes) process.alive = false;', null],
   ['common/platform/node/host.ts', usesNode, null],

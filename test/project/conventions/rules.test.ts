@@ -57,7 +57,7 @@ describe('the sources', () => {
   });
 
   it('import only files that exist, which shows that the scanner reads paths correctly', () => {
-    const paths = new Set(sources.map(({ path }) => path.replace(/\.tsx$/, '.ts')));
+    const paths = new Set(sources.map(({ path }) => path));
     const isStyle = (file: string) =>
       file.endsWith('.css') && existsSync(new URL(`../../../src/${file}`, import.meta.url));
     const files = sources.flatMap((source) => importsOf(source).flatMap(({ file }) => file ?? []));
@@ -79,18 +79,18 @@ const advice = 'move what both need to a folder that both may use, or hand it in
 describe('the level rule', () => {
   it('allows the same folder, lower levels, other products and packages', () => {
     const files = {
-      'servers/kafka/a.ts': "import { b } from './b.js'; import { c } from '../../common/model/c.js'; import 'yaml';",
-      'simulator/engine/a.ts': "import { b } from '../trace/b.js'; import { c } from '../../servers/kafka/c.js';",
-      'simulator/report/a.ts': "import { a } from '../stored/a.js';",
+      'servers/kafka/a.ts': "import { b } from './b.ts'; import { c } from '../../common/model/c.ts'; import 'yaml';",
+      'simulator/engine/a.ts': "import { b } from '../trace/b.ts'; import { c } from '../../servers/kafka/c.ts';",
+      'simulator/report/a.ts': "import { a } from '../stored/a.ts';",
     };
     expect(found(levelRule, files)).toEqual([]);
   });
 
   it('rejects a higher level, the same level and a folder without one, also for types', () => {
     const files = {
-      'common/base/a.ts': "import type { B } from '../model/b.js';",
-      'servers/kafka/a.ts': "\nexport { b } from '../postgres/b.js';",
-      'simulator/engine/a.ts': "const b = import('../report/b.js');",
+      'common/base/a.ts': "import type { B } from '../model/b.ts';",
+      'servers/kafka/a.ts': "\nexport { b } from '../postgres/b.ts';",
+      'simulator/engine/a.ts': "const b = import('../report/b.ts');",
     };
     expect(found(levelRule, files)).toEqual([
       `src/common/base/a.ts:1: common/base (level 0) may not import src/common/model/b.ts; ${advice}`,
@@ -103,21 +103,21 @@ describe('the level rule', () => {
 describe('the product rule', () => {
   it('allows the table, and any product for the commands and the API', () => {
     const files = {
-      'explore/a.ts': "import '../simulator/engine/a.js'; import '../common/api/a.js';",
-      'verify/report/a.ts': "import '../../simulator/picture/a.js';",
+      'explore/a.ts': "import '../simulator/engine/a.ts'; import '../common/api/a.ts';",
+      'verify/report/a.ts': "import '../../simulator/picture/a.ts';",
       'simulator/commands/a.ts':
-        "import '../../course/a.js'; import '../../cli/a.js'; import '../../explore/api/a.js';",
-      'index.ts': "import './verify/api/a.js';",
+        "import '../../course/a.ts'; import '../../cli/a.ts'; import '../../explore/api/a.ts';",
+      'index.ts': "import './verify/api/a.ts';",
     };
     expect(found(productRule, files)).toEqual([]);
   });
 
   it('rejects another product, a folder outside the table, and an import of a higher layer', () => {
     const files = {
-      'verify/a.ts': "import type { T } from '../simulator/trace/t.js';",
-      'helpers/a.ts': "import '../servers/a.js';",
-      'explore/a.ts': "import './api/a.js';",
-      'verify/api/a.ts': "import '../../cli/a.js';",
+      'verify/a.ts': "import type { T } from '../simulator/trace/t.ts';",
+      'helpers/a.ts': "import '../servers/a.ts';",
+      'explore/a.ts': "import './api/a.ts';",
+      'verify/api/a.ts': "import '../../cli/a.ts';",
     };
     expect(found(productRule, files)).toEqual([
       `src/verify/a.ts:1: verify may not import src/simulator/trace/t.ts; ${advice}`,
@@ -131,9 +131,9 @@ describe('the product rule', () => {
 describe('the Kafka client rule', () => {
   it('detects imports of broker code, including type imports, and allows protocol imports', () => {
     const files = {
-      'servers/kafka/consumer/a.ts': "import type { B } from '../broker/b.js';\nimport { p } from '../protocol/p.js';",
-      'servers/kafka/client/a.ts': "import { N } from '../network.js';",
-      'servers/kafka/broker/b.ts': "import { t } from './topics.js';",
+      'servers/kafka/consumer/a.ts': "import type { B } from '../broker/b.ts';\nimport { p } from '../protocol/p.ts';",
+      'servers/kafka/client/a.ts': "import { N } from '../network.ts';",
+      'servers/kafka/broker/b.ts': "import { t } from './topics.ts';",
     };
     expect(found(kafkaClientRule, files)).toEqual([
       "src/servers/kafka/consumer/a.ts:1: src/servers/kafka/broker/b.ts is the broker's side; send a request instead",
@@ -144,8 +144,8 @@ describe('the Kafka client rule', () => {
 
 it('the rule about names finds an import from outside the roles', () => {
   const files = {
-    'verify/compare/roles/a.ts': "import { n } from './names.js';",
-    'verify/compare/b.ts': "import { n } from './roles/names.js';",
+    'verify/compare/roles/a.ts': "import { n } from './names.ts';",
+    'verify/compare/b.ts': "import { n } from './roles/names.ts';",
   };
   expect(found(namesRule, files)).toEqual([
     'src/verify/compare/b.ts:1: only src/verify/compare/roles reads names; ask Roles instead',
@@ -155,9 +155,9 @@ it('the rule about names finds an import from outside the roles', () => {
 describe('the stored output rule', () => {
   it('finds the reports, their words and the texts of lower levels, and allows the other direction', () => {
     const files = {
-      'simulator/stored/a.ts': "import type { W } from '../messages/w.js';\nimport { r } from '../report/r.js';",
+      'simulator/stored/a.ts': "import type { W } from '../messages/w.ts';\nimport { r } from '../report/r.ts';",
       'simulator/stored/b.ts': 'use(limits.report, variant.summary, storedLimits);',
-      'simulator/report/r.ts': "import { a } from '../stored/a.js'; use(limits.report);",
+      'simulator/report/r.ts': "import { a } from '../stored/a.ts'; use(limits.report);",
     };
     const instead = 'may change in any release; write what you need in src/simulator/stored';
     expect(found(storedRule, files)).toEqual([
@@ -262,10 +262,10 @@ describe('the other rules', () => {
   it('find a file that only re-exports, unless it is the package entry', () => {
     const files = {
       'kafka/all.ts':
-        "// Everything.\nexport * from './a.js';\nexport type { B } from './b.js';\nexport * as c from './c.js';",
-      'kafka/again.ts': "import { a } from './a.js';\nexport { a };",
-      'kafka/own.ts': "export { a } from './a.js';\nexport const b = 1;",
-      'index.ts': "export { a } from './kafka/a.js';",
+        "// Everything.\nexport * from './a.ts';\nexport type { B } from './b.ts';\nexport * as c from './c.ts';",
+      'kafka/again.ts': "import { a } from './a.ts';\nexport { a };",
+      'kafka/own.ts': "export { a } from './a.ts';\nexport const b = 1;",
+      'index.ts': "export { a } from './kafka/a.ts';",
     };
     const instead = 'it only passes on what other files export; import from those files, and remove it';
     expect(found(barrelRule, files)).toEqual([`src/kafka/all.ts: ${instead}`, `src/kafka/again.ts: ${instead}`]);

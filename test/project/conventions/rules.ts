@@ -253,7 +253,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   commander: ['cli', '*/commands'],
   chokidar: ['cli', '*/commands'],
   'ci-info': ['cli'],
-  tinyglobby: ['cli', '*/commands'],
+  tinyglobby: ['cli', '*/commands', 'build'],
   '@inquirer/core': ['cli', '*/commands'],
   '@inquirer/prompts': ['cli', '*/commands'],
   chalk: ['cli', 'common/text'],

@@ -5,45 +5,45 @@ import { sourceOf } from '../../support/sources/source.ts';
 describe('the scanner', () => {
   it('finds every form of import with its line and its file', () => {
     const text = [
-      "import { a } from './a.js';",
-      "import type { B } from '../model/b.js';",
+      "import { a } from './a.ts';",
+      "import type { B } from '../model/b.ts';",
       'import {',
       '  c,',
       "} from 'yaml';",
-      "export { d } from './d.js';",
-      "export type * from './e.js';",
-      "export * as f from './f.js';",
-      "import './g.js';",
-      "const h = await import('./h.js');",
-      "type I = import('./i.js').I;",
-      'import j from "./j.js";',
+      "export { d } from './d.ts';",
+      "export type * from './e.ts';",
+      "export * as f from './f.ts';",
+      "import './g.ts';",
+      "const h = await import('./h.ts');",
+      "type I = import('./i.ts').I;",
+      'import j from "./j.ts";',
       'const k = import(/* lazily */',
-      "  './k.js');",
+      "  './k.ts');",
     ].join('\n');
     expect(importsOf(sourceOf('kafka/x.ts', text))).toEqual([
-      { specifier: './a.js', file: 'kafka/a.ts', line: 1 },
-      { specifier: '../model/b.js', file: 'model/b.ts', line: 2 },
+      { specifier: './a.ts', file: 'kafka/a.ts', line: 1 },
+      { specifier: '../model/b.ts', file: 'model/b.ts', line: 2 },
       { specifier: 'yaml', file: null, line: 5 },
-      { specifier: './d.js', file: 'kafka/d.ts', line: 6 },
-      { specifier: './e.js', file: 'kafka/e.ts', line: 7 },
-      { specifier: './f.js', file: 'kafka/f.ts', line: 8 },
-      { specifier: './g.js', file: 'kafka/g.ts', line: 9 },
-      { specifier: './h.js', file: 'kafka/h.ts', line: 10 },
-      { specifier: './i.js', file: 'kafka/i.ts', line: 11 },
-      { specifier: './j.js', file: 'kafka/j.ts', line: 12 },
-      { specifier: './k.js', file: 'kafka/k.ts', line: 14 },
+      { specifier: './d.ts', file: 'kafka/d.ts', line: 6 },
+      { specifier: './e.ts', file: 'kafka/e.ts', line: 7 },
+      { specifier: './f.ts', file: 'kafka/f.ts', line: 8 },
+      { specifier: './g.ts', file: 'kafka/g.ts', line: 9 },
+      { specifier: './h.ts', file: 'kafka/h.ts', line: 10 },
+      { specifier: './i.ts', file: 'kafka/i.ts', line: 11 },
+      { specifier: './j.ts', file: 'kafka/j.ts', line: 12 },
+      { specifier: './k.ts', file: 'kafka/k.ts', line: 14 },
     ]);
   });
 
   it('ignores the word import in comments, strings, templates and longer words', () => {
     const text = [
-      "// import { a } from './a.js';",
-      "/* import './b.js'; */",
-      'const c = "import \'./c.js\'";',
-      "const d = `import './d.js'`;",
+      "// import { a } from './a.ts';",
+      "/* import './b.ts'; */",
+      'const c = "import \'./c.ts\'";',
+      "const d = `import './d.ts'`;",
       'const e = import.meta.url;',
       "export const from = 'x';",
-      "export const f = Array.from('./f.js');",
+      "export const f = Array.from('./f.ts');",
     ].join('\n');
     expect(importsOf(sourceOf('kafka/x.ts', text))).toEqual([]);
   });

@@ -16,7 +16,8 @@ import { serveSite } from '../../../src/course/commands/pages/site-server.ts';
 import { currentCourseSite } from '../../../src/course/site/course-site.ts';
 import type { Site } from '../../../src/course/site/site.ts';
 import type { TraceDocument } from '../../../src/simulator/json-trace/document.ts';
-import { bin, cli, ended } from '../../support/cli.ts';
+import { bin } from '../../support/built.ts';
+import { cli, ended } from '../../support/cli.ts';
 
 export function tempFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-pages-'));

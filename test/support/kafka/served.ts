@@ -4,7 +4,8 @@ import { createBatch } from '../../../src/servers/kafka/protocol/record-text.ts'
 import type { Address } from '../../../src/servers/wire/kafka/cluster.ts';
 import { encodeBatches } from '../../../src/servers/wire/kafka/codec/batches.ts';
 import { errorName } from '../../../src/servers/wire/kafka/codec/error-codes.ts';
-import { bin, ended, pathWithInboxSim } from '../cli.ts';
+import { bin } from '../built.ts';
+import { ended, pathWithInboxSim } from '../cli.ts';
 import { rawClient } from './scripted-cluster.ts';
 
 export function addressIn(output: string): Address {

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { lineOf, type Source } from './source.ts';
 
 export interface Import {
-  /** As written: `../base/assert.js`, `yaml`, `node:fs`. */
+  /** As written: `../base/assert.ts`, `yaml`, `node:fs`. */
   readonly specifier: string;
   /** The imported file, relative to `src`; null for a package. */
   readonly file: string | null;
@@ -22,7 +22,7 @@ export function importsOf(source: Source): Import[] {
 
 function fileOf(importer: string, specifier: string): string | null {
   if (!specifier.startsWith('.')) return null;
-  return posix.join(posix.dirname(importer), specifier).replace(/\.js$/, '.ts');
+  return posix.join(posix.dirname(importer), specifier);
 }
 
 export function isPackage({ file, specifier }: Import): boolean {

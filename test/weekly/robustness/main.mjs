@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { Argument, program } from 'commander';
 import { stringify } from 'yaml';
-import { quoteForPosix } from '../../../out/common/text/visible.js';
+import { quoteForPosix } from '../../../src/common/text/visible.ts';
 import { sample } from './sample.mjs';
 
 const bin = fileURLToPath(new URL('../../../bin/inbox-sim.js', import.meta.url));

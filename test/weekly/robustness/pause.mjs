@@ -1,7 +1,7 @@
 // Preloaded into a service: blocks its only thread at seeded random moments, like a long garbage collection. SIGSTOP and
 // SIGCONT would interfere with the schedules in which verify itself pauses the service.
 import { appendFileSync, statSync } from 'node:fs';
-import { seededRandom } from '../../../out/common/base/random.js';
+import { seededRandom } from '../../../src/common/base/random.ts';
 
 const maxPauseMilliseconds = 7000;
 const maxGapMilliseconds = 15_000;

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { assertDefined } from '../../base/assert.ts';
 import type { Files } from '../platform.ts';
 
-// This module is at different depths in the bundle and in the compiler's output.
+// This module is at different depths in the bundle and in the sources.
 const packageRoot = assertDefined(findUp('package.json', dirname(fileURLToPath(import.meta.url))), 'package root');
 
 export const nodeFiles: Files = {

@@ -60,7 +60,7 @@ async function handle(message: ToWorker): Promise<void> {
 // The main process handles a signal to the whole group, and then ends its workers.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
 const parentId = Number(process.argv[2]);
-new Worker(new URL('./parent-watch.js', import.meta.url), { workerData: parentId, execArgv: [], env: {} }).unref();
+new Worker(new URL('./parent-watch.ts', import.meta.url), { workerData: parentId, execArgv: [], env: {} }).unref();
 enableYielding(nodeHost);
 setInterval(() => send({ kind: 'memory', bytes: nodeHost.residentBytes() }), memoryReportMilliseconds);
 process.on('message', (message: ToWorker) => void handle(message));

@@ -58,7 +58,7 @@ export class WorkerProcess implements SubtestWorker {
 
   constructor(setup: WorkerSetup, listener: WorkerListener) {
     this.listener = listener;
-    const child = fork(fileURLToPath(new URL('./subtest-worker.js', import.meta.url)), [String(process.pid)], {
+    const child = fork(fileURLToPath(new URL('./subtest-worker.ts', import.meta.url)), [String(process.pid)], {
       execArgv: selectNodeOptions(process.execArgv),
       serialization: 'advanced',
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],

@@ -84,7 +84,7 @@ export class PgliteServer implements DatabaseServer {
   /** Starts PostgreSQL in the background; the first request waits for it. */
   constructor({ worker, useArchive = true, host, limits: overrides = {}, onFailure }: PgliteOptions = {}) {
     const limits: EngineLimits = { ...defaultLimits.engine, ...overrides };
-    this.#file = worker ?? new URL('./worker.js', import.meta.url);
+    this.#file = worker ?? new URL('./worker.ts', import.meta.url);
     this.#startOptions = { useArchive, limits };
     this.#overrides = overrides;
     this.#onFailure = onFailure;

@@ -10,7 +10,7 @@ import { findHostSockets } from './host-sockets.ts';
 import { CannotIsolate, findPrograms, type ProgramPaths } from './programs.ts';
 import type { Routes } from './routes.ts';
 
-const holderScript = fileURLToPath(new URL('./holder.js', import.meta.url));
+const holderScript = fileURLToPath(new URL('./holder.ts', import.meta.url));
 const maxErrorChars = 1000;
 
 const isolationError = (detail: string) => new CannotIsolate({ reason: 'refused', detail: detail.trim() });

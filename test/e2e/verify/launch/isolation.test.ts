@@ -14,7 +14,8 @@ import { planRoutes } from '../../../../src/verify/launch/isolation/routes.ts';
 import { openLauncher } from '../../../../src/verify/launch/launcher.ts';
 import { instancesSharePort, schedulesSharePort } from '../../../../src/verify/service-file/fixed-ports.ts';
 import type { Service } from '../../../../src/verify/service-file/service.ts';
-import { bin, cli, ended, inFolder, pathWithInboxSim, program } from '../../../support/cli.ts';
+import { bin } from '../../../support/built.ts';
+import { cli, ended, inFolder, pathWithInboxSim, program } from '../../../support/cli.ts';
 import { sharedServer } from '../../../support/embedded-server.ts';
 import { skipWithoutNamespaces } from '../../../support/namespaces.ts';
 import { childrenOf, stateOf } from '../../../support/processes.ts';
@@ -98,7 +99,7 @@ process.exit();`;
 
 /** Prints the holder's process id, and dies when a listener arrives, before Node acknowledges it to the holder. */
 const dyingParent = `import { subscribe } from 'node:diagnostics_channel';
-import { Namespace } from ${JSON.stringify(new URL('../../../../out/verify/launch/isolation/namespace.js', import.meta.url))};
+import { Namespace } from ${JSON.stringify(new URL('../../../../src/verify/launch/isolation/namespace.ts', import.meta.url))};
 subscribe('child_process', ({ process: holder }) => holder.on('internalMessage', () => {
   console.log(holder.pid);
   process.kill(process.pid, 'SIGKILL');

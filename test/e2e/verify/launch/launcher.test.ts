@@ -130,7 +130,7 @@ test.each([
   ['exit', "process.stdin.on('data', () => process.exit());"],
   ['close', "process.stdin.once('data', () => launcher.close().then(() => process.stdin.destroy()));"],
 ])('no process or file is left after %s', async (end, then) => {
-  const module = new URL('../../../../out/verify/launch/launcher.js', import.meta.url);
+  const module = new URL('../../../../src/verify/launch/launcher.ts', import.meta.url);
   const service = serviceWith({ processes: [processOf('one', `echo $TMPDIR; touch "$TMPDIR/file"\n${script}`)] });
   const text = `import { openLauncher } from '${module}';
     const launcher = await openLauncher(${JSON.stringify({ ports })});

@@ -3,7 +3,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { showStepProgress } from '../../../../src/simulator/commands/run/run-progress.ts';
-import { bin, ended, inFolder } from '../../../support/cli.ts';
+import { bin } from '../../../support/built.ts';
+import { ended, inFolder } from '../../../support/cli.ts';
 
 const { stderr } = Object.getOwnPropertyDescriptors(process);
 

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeState } from '../../../../src/cli/files/state-folder.ts';
 import { challengeWordings } from '../../../../src/course/messages/challenge-wordings.ts';
-import { bin, cli, inFolder } from '../../../support/cli.ts';
+import { bin } from '../../../support/built.ts';
+import { cli, inFolder } from '../../../support/cli.ts';
 import { Student, textPrompt } from '../../../support/student.ts';
 import { writeFiles } from '../../../support/write-files.ts';
 

@@ -2,7 +2,8 @@ import { spawn, spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
 import { exploreScenario } from '../../../../src/index.ts';
-import { bin, type CliResult, cli, ended, inFolder, plain } from '../../../support/cli.ts';
+import { bin } from '../../../support/built.ts';
+import { type CliResult, cli, ended, inFolder, plain } from '../../../support/cli.ts';
 import { withWorkersAhead } from '../../../support/modules/workers.ts';
 import { writeFiles } from '../../../support/write-files.ts';
 

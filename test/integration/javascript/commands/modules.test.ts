@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
-import { bin, type CliResult, cli, ended, inFolder, program } from '../../../support/cli.ts';
+import { bin } from '../../../support/built.ts';
+import { type CliResult, cli, ended, inFolder, program } from '../../../support/cli.ts';
 import { charges } from '../../../support/modules/scenarios.ts';
 import { writeFiles } from '../../../support/write-files.ts';
 

@@ -1,3 +1,4 @@
+import '../../../support/built.ts';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import pg from 'pg';

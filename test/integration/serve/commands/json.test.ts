@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';
-import { bin } from '../../../support/cli.ts';
+import { bin } from '../../../support/built.ts';
 import { sharedServer } from '../../../support/embedded-server.ts';
 import { startPendingFetch } from '../../../support/kafka/scripted-cluster.ts';
 import { clientOf } from '../../../support/kafka/served.ts';

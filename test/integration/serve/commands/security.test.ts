@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { bin, cli } from '../../../support/cli.ts';
+import { bin } from '../../../support/built.ts';
+import { cli } from '../../../support/cli.ts';
 import { Running } from '../../../support/kafka/clients/running.ts';
 import { rawClient } from '../../../support/kafka/scripted-cluster.ts';
 

@@ -9,7 +9,8 @@ import { expect, test } from 'vitest';
 import { findPackage } from '../../../../src/servers/local-postgres/embedded-package.ts';
 import { startLocalServer } from '../../../../src/servers/local-postgres/local-server.ts';
 import { pickServerUser } from '../../../../src/servers/local-postgres/server-user.ts';
-import { bin, cli, ended, inFolder } from '../../../support/cli.ts';
+import { bin } from '../../../support/built.ts';
+import { cli, ended, inFolder } from '../../../support/cli.ts';
 import { listCommandLines } from '../../../support/processes.ts';
 
 const local = ['--postgres', 'local'];

@@ -1,3 +1,4 @@
+import '../../../support/built.ts';
 import { exploreScenario, runScenario, ScenarioError, validateScenario, verifyService } from 'inbox-sim';
 import { expect, test } from 'vitest';
 import { SEARCH_FAULTS } from '../../../../src/common/model/fault.ts';

@@ -1,3 +1,4 @@
+import '../../../support/built.ts';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assertScenario, runScenario, ScenarioError, type ScenarioOptions } from 'inbox-sim';

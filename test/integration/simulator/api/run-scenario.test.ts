@@ -1,3 +1,4 @@
+import '../../../support/built.ts';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,3 +1,4 @@
+import '../../../support/built.ts';
 import { getEventListeners } from 'node:events';
 import { join } from 'node:path';
 import { exploreScenario, runScenario, ScenarioError, validateScenario } from 'inbox-sim';

@@ -5,7 +5,8 @@ import { launchCommand } from '../../../../src/common/api/launcher.ts';
 import { wrap } from '../../../../src/common/text/layout.ts';
 import { quoteForPosix } from '../../../../src/common/text/visible.ts';
 import { suggestCommand } from '../../../../src/simulator/api/suggest-command.ts';
-import { bin, cli, inFolder, shell } from '../../../support/cli.ts';
+import { bin } from '../../../support/built.ts';
+import { cli, inFolder, shell } from '../../../support/cli.ts';
 
 test.each([
   ['postgres://ann:p@ss@db/shop?password=x&sslmode=require', {}, "'postgres://ann@db/shop?sslmode=require'"],

@@ -1,9 +1,9 @@
 // The simulated broker on a port, for SimulatedBroker.java. Arguments: its port, the port to give to clients, and
 // settings as NAME=VALUE. Each line of the input changes the replication of a topic or a broker, and gets a line back.
 import { createInterface } from 'node:readline';
-import { Broker } from '../../../../out/servers/kafka/broker/broker.js';
-import { openKafkaPort } from '../../../../out/servers/wire/kafka/port.js';
-import { simulatedCluster } from '../../../../out/servers/wire/kafka/simulated/simulated-cluster.js';
+import { Broker } from '../../../../src/servers/kafka/broker/broker.ts';
+import { openKafkaPort } from '../../../../src/servers/wire/kafka/port.ts';
+import { simulatedCluster } from '../../../../src/servers/wire/kafka/simulated/simulated-cluster.ts';
 
 const [own, advertised, ...pairs] = process.argv.slice(2);
 const settings = pairs.map((pair) => pair.split('=')).map(([name, value]) => [name, JSON.parse(value)]);

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import kafkajs, { type Admin } from 'kafkajs';
 import { expect, onTestFinished } from 'vitest';
 import { decodeBatches } from '../../../../src/servers/wire/kafka/codec/batches.ts';
-import { bin } from '../../../support/cli.ts';
+import { bin } from '../../../support/built.ts';
 import { KafkaUser } from '../kafka-user.ts';
 import { Client, type Delivery, type Feature, partitionOf } from './client.ts';
 import { pollOptions, Running } from './running.ts';

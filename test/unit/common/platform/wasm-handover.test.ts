@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { script } from '../../../support/cli.ts';
 
-const importPlatform = `import { platform } from '${new URL('../../../../out/common/platform/node/platform.js', import.meta.url)}';`;
+const importPlatform = `import { platform } from '${new URL('../../../../src/common/platform/node/platform.ts', import.meta.url)}';`;
 
 const thread = `${importPlatform}
   const parent = await platform.parentThread();
@@ -31,7 +31,7 @@ test('a thread reuses the module of the previous one, and compiles it if that on
 test('a debugger in the main thread does not see the code of PostgreSQL', { tags: 'slow' }, async () => {
   const result = await script(`
     import { Session } from 'node:inspector';
-    import { startPglite } from '${new URL('../../../../out/servers/engine.js', import.meta.url)}';
+    import { startPglite } from '${new URL('../../../../src/servers/engine.ts', import.meta.url)}';
     await startPglite({}).startedFromArchive();
     const session = new Session();
     session.connect();

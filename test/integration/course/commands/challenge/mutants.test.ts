@@ -2,7 +2,8 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { bin, cli, ended, inFolder } from '../../../../support/cli.ts';
+import { bin } from '../../../../support/built.ts';
+import { cli, ended, inFolder } from '../../../../support/cli.ts';
 import { writeFiles } from '../../../../support/write-files.ts';
 
 const seats = `id: seats

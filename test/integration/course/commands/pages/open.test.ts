@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { browserCommand } from '../../../../../src/course/commands/pages/browser.ts';
 import { serveSite } from '../../../../../src/course/commands/pages/site-server.ts';
-import { bin, cli, ended, inFolder } from '../../../../support/cli.ts';
+import { bin } from '../../../../support/built.ts';
+import { cli, ended, inFolder } from '../../../../support/cli.ts';
 
 test('the server renders each page once, on demand, and serves only its own routes and host', async () => {
   const makePage = vi.fn(() => 'page');

@@ -3,7 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { bin, cli, ended, inFolder } from '../../../../support/cli.ts';
+import { bin } from '../../../../support/built.ts';
+import { cli, ended, inFolder } from '../../../../support/cli.ts';
 import { writeFiles } from '../../../../support/write-files.ts';
 
 const losing = 'code: { billing: commit offset }';

@@ -1,6 +1,6 @@
 // PGlite's worker with a fault: a replay passes other arguments to its system calls than the first run did.
-import { Recording } from '../../../../../out/servers/postgres/backends/recording.js';
-import '../../../../../out/servers/postgres/pglite/worker.js';
+import { Recording } from '../../../../../src/servers/postgres/backends/recording.ts';
+import '../../../../../src/servers/postgres/pglite/worker.ts';
 
 const { call } = Recording.prototype;
 Recording.prototype.call = function (systemCall, args) {

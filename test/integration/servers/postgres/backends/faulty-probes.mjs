@@ -1,6 +1,6 @@
 // The build's probes of PGlite, with the fault that the URL's query names.
-import { Backend } from '../../../../../out/servers/postgres/backends/backend.js';
-import { offsets, pgliteBuild } from '../../../../../out/servers/postgres/backends/pglite-build.js';
+import { Backend } from '../../../../../src/servers/postgres/backends/backend.ts';
+import { offsets, pgliteBuild } from '../../../../../src/servers/postgres/backends/pglite-build.ts';
 
 const faults = {
   binary: () => Object.assign(pgliteBuild, { wasmBytes: pgliteBuild.wasmBytes + 1 }),
@@ -14,4 +14,4 @@ const faults = {
   },
 };
 faults[new URL(import.meta.url).search.slice(1)]();
-await import('../../../../../out/build/pglite-probes.js');
+await import('../../../../../src/build/pglite-probes.ts');

@@ -54,7 +54,7 @@ describe('parseRowText', () => {
   // In a new process, because an endless loop cannot be stopped from inside.
   it('rejects an open quote, and text after the row', () => {
     const texts = ['("a)', '("a\\)', '(a)b)', '(a),(b)'];
-    const module = JSON.stringify(new URL('../../../../../out/servers/postgres/changes/row-text.js', import.meta.url));
+    const module = JSON.stringify(new URL('../../../../../src/servers/postgres/changes/row-text.ts', import.meta.url));
     const script = `
       const { parseRowText } = await import(${module});
       for (const text of ${JSON.stringify(texts)}) {

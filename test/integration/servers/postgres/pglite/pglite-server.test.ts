@@ -35,9 +35,9 @@ afterEach(async () => {
   for (const server of opened.splice(0)) await server.close();
 });
 
-/** The path of a built file, quoted for an import. */
-function built(path: string): string {
-  return JSON.stringify(new URL(`../../../../../out/${path}`, import.meta.url));
+/** The URL of a source file, quoted for an import. */
+function sourceUrl(path: string): string {
+  return JSON.stringify(new URL(`../../../../../src/${path}`, import.meta.url));
 }
 
 /** The value of `promise`, or a note that it timed out. A lost thread never replies. */
@@ -149,7 +149,7 @@ describe('close', () => {
 
   it('leaves no unhandled rejection, which would end the process', { tags: 'slow' }, async () => {
     const ended = await script(`
-      const { PgliteServer } = await import(${built('servers/postgres/pglite/pglite-server.js')});
+      const { PgliteServer } = await import(${sourceUrl('servers/postgres/pglite/pglite-server.ts')});
       const server = new PgliteServer();
       const database = await server.createDatabase('d', ${JSON.stringify(schema)});
       // Replies that arrive while the thread is ending must not let the process exit early.
@@ -165,8 +165,8 @@ describe('close', () => {
 describe('the process', { tags: 'slow' }, () => {
   it('stays alive while a reply is pending or a thread is replaced, and exits when the server is idle', async () => {
     const ended = await script(`
-      const { PgliteServer } = await import(${built('servers/postgres/pglite/pglite-server.js')});
-      const { nodeHost } = await import(${built('common/platform/node/host.js')});
+      const { PgliteServer } = await import(${sourceUrl('servers/postgres/pglite/pglite-server.ts')});
+      const { nodeHost } = await import(${sourceUrl('common/platform/node/host.ts')});
       const server = new PgliteServer({ host: nodeHost, limits: { statementMilliseconds: 1000 } });
       const session = (await server.createDatabase('d', '')).session('S');
       console.log(await session.execute('DO $$ BEGIN LOOP END LOOP; END $$').catch(({ limit }) => limit));

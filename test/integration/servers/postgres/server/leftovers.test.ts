@@ -131,11 +131,11 @@ describe('the leftovers of a killed program', () => {
   async function killOne(): Promise<void> {
     const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-killed-'));
     const file = join(folder, 'main.mjs');
-    const built = (path: string) => JSON.stringify(new URL(`../../../../../out/${path}`, import.meta.url));
+    const sourceUrl = (path: string) => JSON.stringify(new URL(`../../../../../src/${path}`, import.meta.url));
     writeFileSync(
       file,
-      `import { nodeHost } from ${built('common/platform/node/host.js')};
-       import { openPostgres } from ${built('servers/postgres/server/open-postgres.js')};
+      `import { nodeHost } from ${sourceUrl('common/platform/node/host.ts')};
+       import { openPostgres } from ${sourceUrl('servers/postgres/server/open-postgres.ts')};
        const server = await openPostgres(${JSON.stringify(embedded.url)}, { host: nodeHost });
        const shop = await server.createDatabase('shop', 'CREATE TABLE t(id int PRIMARY KEY)');
        const [a, b] = [shop.session('A'), shop.session('B')];

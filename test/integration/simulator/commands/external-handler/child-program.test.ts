@@ -158,7 +158,7 @@ describe('nothing outlives the run', { tags: 'posix' }, () => {
   });
 
   test.each(['SIGINT', 'SIGKILL'] as const)('%s to the simulator ends a grandchild', async (signal) => {
-    const module = new URL('../../../../../out/simulator/commands/external-handler/process-group.js', import.meta.url);
+    const module = new URL('../../../../../src/simulator/commands/external-handler/process-group.ts', import.meta.url);
     const script = `import { ProcessGroup } from '${module}';
       process.on('SIGINT', () => process.exit(130));
       new ProcessGroup('${withGrandchild}; wait', process.env).child.stdout.pipe(process.stdout);`;
@@ -171,7 +171,7 @@ describe('nothing outlives the run', { tags: 'posix' }, () => {
   test('SIGKILL to the simulator ends a frozen program, and removes the build folder of go run', {
     tags: 'slow',
   }, async () => {
-    const module = new URL('../../../../../out/simulator/commands/external-handler/process-group.js', import.meta.url);
+    const module = new URL('../../../../../src/simulator/commands/external-handler/process-group.ts', import.meta.url);
     const script = `import { ProcessGroup } from '${module}';
       new ProcessGroup('echo $$ $GOTMPDIR; sleep 600 # go run', process.env).child.stdout.pipe(process.stdout);`;
     const parent = spawn(process.execPath, ['--input-type=module', '--eval', script]);

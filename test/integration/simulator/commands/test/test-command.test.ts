@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { declaredCases } from '../../../../../src/simulator/suite/cases.ts';
+import { bin } from '../../../../support/built.ts';
 import { bundledChallengeIds, bundledScenarios, bundledText } from '../../../../support/bundled.ts';
-import { bin, type CliResult, cli, ended, inFolder } from '../../../../support/cli.ts';
+import { type CliResult, cli, ended, inFolder } from '../../../../support/cli.ts';
 import { withPosixRows } from '../../../../support/tagged-rows.ts';
 
 const root = fileURLToPath(new URL('../../../../../', import.meta.url));

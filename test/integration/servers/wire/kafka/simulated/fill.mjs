@@ -1,12 +1,12 @@
 // Fills a simulated broker with one kind of thing until it refuses, and prints the memory that this really took, as a
 // share of the limit. Needs --expose-gc.
 import { setImmediate } from 'node:timers/promises';
-import { Broker } from '../../../../../../out/servers/kafka/broker/broker.js';
-import { createBatch } from '../../../../../../out/servers/kafka/protocol/record-text.js';
-import { encodeBatches } from '../../../../../../out/servers/wire/kafka/codec/batches.js';
-import { decodeRequest, encodeRequest } from '../../../../../../out/servers/wire/kafka/codec/frames.js';
-import { portLimits } from '../../../../../../out/servers/wire/kafka/port-limits.js';
-import { simulatedCluster } from '../../../../../../out/servers/wire/kafka/simulated/simulated-cluster.js';
+import { Broker } from '../../../../../../src/servers/kafka/broker/broker.ts';
+import { createBatch } from '../../../../../../src/servers/kafka/protocol/record-text.ts';
+import { encodeBatches } from '../../../../../../src/servers/wire/kafka/codec/batches.ts';
+import { decodeRequest, encodeRequest } from '../../../../../../src/servers/wire/kafka/codec/frames.ts';
+import { portLimits } from '../../../../../../src/servers/wire/kafka/port-limits.ts';
+import { simulatedCluster } from '../../../../../../src/servers/wire/kafka/simulated/simulated-cluster.ts';
 
 const storedBytes = 8 * 2 ** 20;
 
