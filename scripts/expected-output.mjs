@@ -16,8 +16,7 @@ const list = (patterns, ignore) => globSync(patterns, { cwd: root, ignore: ['**/
 
 /** The words may be wrapped, also inside a table's cell. */
 export function findFilesWith(texts) {
-  const escapeWord = (word) => word.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-  const patterns = texts.map((text) => text.trim().split(/\s+/).map(escapeWord).join('(?: +|(?: .*)?\\n.*?)'));
+  const patterns = texts.map((text) => text.trim().split(/\s+/).map(RegExp.escape).join('(?: +|(?: .*)?\\n.*?)'));
   const pattern = new RegExp(patterns.join('|'));
   return list(['{test,docs,scenarios}/**', 'README*.md'], ['test/compat/**']).filter((file) =>
     pattern.test(read(file)),

@@ -16,7 +16,8 @@ const commonOptions = {
   bundle: true,
   minify: true,
   charset: 'utf8',
-  target: ['chrome112', 'firefox125', 'safari17'],
+  // esbuild lowers only syntax. `lib` in src/page/tsconfig.json limits the built-ins to what these browsers have.
+  target: ['chrome119', 'firefox125', 'safari17.4'],
   metafile: true,
 } satisfies BuildOptions;
 

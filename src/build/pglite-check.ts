@@ -11,23 +11,17 @@ export async function checkPglite(
   probes = new URL('./pglite-probes.ts', import.meta.url),
   timeout = probeTimeoutMilliseconds,
 ): Promise<void> {
-  const worker = new Worker(probes);
+  await using worker = new Worker(probes);
   let assumption = 'it can be loaded';
-  let timer: NodeJS.Timeout | undefined;
-  try {
-    await new Promise<void>((resolve, reject) => {
-      const fail = (cause: string) => reject(new Error(`${falseAssumptionMessage(assumption)}\n${cause}`));
-      timer = setTimeout(() => fail(`The check did not end within ${timeout / 1000} s.`), timeout);
-      worker.on('error', (error) => fail(Object(error).message));
-      worker.on('exit', () => fail('The thread exited.'));
-      worker.on('message', (nextAssumption: string | null) => {
-        if (nextAssumption === null) resolve();
-        else assumption = nextAssumption;
-        timer?.refresh();
-      });
-    });
-  } finally {
-    clearTimeout(timer);
-    await worker.terminate();
-  }
+  const { promise, resolve, reject } = Promise.withResolvers<void>();
+  const fail = (cause: string) => reject(new Error(`${falseAssumptionMessage(assumption)}\n${cause}`));
+  using timer = setTimeout(() => fail(`The check did not end within ${timeout / 1000} s.`), timeout);
+  worker.on('error', (error) => fail(Object(error).message));
+  worker.on('exit', () => fail('The thread exited.'));
+  worker.on('message', (nextAssumption: string | null) => {
+    if (nextAssumption === null) resolve();
+    else assumption = nextAssumption;
+    timer.refresh();
+  });
+  await promise;
 }

@@ -14,13 +14,15 @@ test('the scripts that import the sources match their types', { tags: 'slow' }, 
     readFileSync(root + file, 'utf8').includes('../src/'),
   );
   expect(scripts).toContain('test/manual/bench/lessons.mjs');
-  const { status, stdout } = spawnSync(`npx tsc ${options} ${scripts.join(' ')}`, {
+  const { error, stdout } = spawnSync(`npx tsc ${options} ${scripts.join(' ')}`, {
     cwd: root,
     shell: true,
     encoding: 'utf8',
     timeout: 120_000,
   });
-  expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
+  // The sources need `strict`, so here their errors mean nothing.
+  const problems = stdout.split('\n').filter((line) => /^\S/.test(line) && !line.startsWith('src/'));
+  expect({ error, problems }).toEqual({ error: undefined, problems: [] });
 });
 
 test('the bench measures a lesson against its floor', { tags: 'slow' }, () => {

@@ -4,12 +4,6 @@ export function addTo<K, V>(groups: Map<K, V[]>, key: K, value: V): void {
   else group.push(value);
 }
 
-export function groupBy<K, V>(values: Iterable<V>, keyOf: (value: V) => K): Map<K, V[]> {
-  const groups = new Map<K, V[]>();
-  for (const value of values) addTo(groups, keyOf(value), value);
-  return groups;
-}
-
 export function isSameMultiset(one: readonly (string | number)[], other: readonly (string | number)[]): boolean {
   if (one.length !== other.length) return false;
   const sorted = other.toSorted();

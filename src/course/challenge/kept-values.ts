@@ -1,7 +1,6 @@
 // Code can also make an SQL invariant hold by erasing the initial values that it reads. Correct code changes some of
 // them, so only the author's solution shows which ones must stay.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { withoutModules } from '../../common/model/program-module.ts';
 import type { LocalText } from '../../common/model/text.ts';
 import type { DatabaseServer } from '../../servers/postgres/database.ts';
@@ -77,7 +76,7 @@ async function runAuthorsSolution(loaded: LoadedScenario, server: DatabaseServer
     if (error instanceof StudentCodeError || error instanceof ScenarioFailed) return [];
     throw error;
   }
-  return [...groupBy(checks, ({ name }) => name)].flatMap(([name, all]) =>
+  return [...Map.groupBy(checks, ({ name }) => name)].flatMap(([name, all]) =>
     all.every(({ holds }) => holds) ? name : [],
   );
 }

@@ -1,7 +1,6 @@
 // Decides which grades of one assignment still count after a regrade.
 
 import { compareStrings } from '../../common/base/compare.ts';
-import { groupBy } from '../../common/base/groups.ts';
 import type { GradedFile, GradeReport } from './grade-reports.ts';
 import { splitPath } from './moodle-participant.ts';
 
@@ -29,7 +28,7 @@ export function selectGrades(reports: readonly GradeReport[], currentVersion: st
       ...otherSolutions.map(({ file }) => ({ file, grade: null, isCurrent })),
     ];
   });
-  return [...groupBy(entries, ({ file }) => splitPath(file).join('/')).values()].flatMap((ownEntries) => {
+  return [...Map.groupBy(entries, ({ file }) => splitPath(file).join('/')).values()].flatMap((ownEntries) => {
     const finished = ownEntries.filter(({ grade }) => !grade?.isInterrupted);
     const entry = finished.find(({ isCurrent }) => isCurrent) ?? finished[0] ?? ownEntries[0];
     if (!entry?.grade) return [];

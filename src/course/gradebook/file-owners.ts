@@ -1,6 +1,5 @@
 // Finds out whose work a graded file is. Only a results file contains a name, so the other files are known by path.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { cleanName } from '../results-file.ts';
 import { nameKey, type StudentResult } from './class-results.ts';
 import { findCommonKeys, findGroupFolders, isFullName, type Segment } from './folder-layout.ts';
@@ -99,7 +98,7 @@ export class FileOwners {
     const ownerByFile = new Map<string, FileOwner | undefined>();
     // Paths with different roots may spell the same folder in different ways.
     const findRoot = (file: string) => pathRoot.exec(file.replace(/^\.[/\\]/, ''))?.[0];
-    for (const tree of groupBy(new Set(files), findRoot).values()) {
+    for (const tree of Map.groupBy(new Set(files), findRoot).values()) {
       const owners = this.identifyInTree(tree, { studentFolders, commonKeys });
       for (const [index, file] of tree.entries()) ownerByFile.set(file, owners[index]);
     }

@@ -1,7 +1,5 @@
 // Tells the folders of groups from those of students, by the shape of the folder tree.
 
-import { groupBy } from '../../common/base/groups.ts';
-
 /** A folder or a file in a path. */
 export interface Segment {
   /** The path up to and including this segment. */
@@ -36,7 +34,7 @@ export function findGroupFolders(paths: readonly Path[]): string[] {
 }
 
 export function findCommonKeys(paths: readonly Path[]): Set<string> {
-  const segmentsByKey = groupBy(paths.flat(), ({ key }) => key);
+  const segmentsByKey = Map.groupBy(paths.flat(), ({ key }) => key);
   const isCommon = (segments: Path) => new Set(segments.map(({ path }) => path)).size >= minFoldersOfCommonName;
   return new Set([...segmentsByKey].flatMap(([key, segments]) => (isCommon(segments) ? key : [])));
 }
@@ -47,7 +45,7 @@ function findFoldersAboveNames(paths: readonly Path[]): string[] {
     const own = path.find(isFullName);
     return own ? path.slice(0, path.indexOf(own)).map((folder) => ({ folder: folder.path, key: own.key })) : [];
   });
-  return [...groupBy(pairs, ({ folder }) => folder)].flatMap(([folder, below]) =>
+  return [...Map.groupBy(pairs, ({ folder }) => folder)].flatMap(([folder, below]) =>
     new Set(below.map(({ key }) => key)).size > 1 ? folder : [],
   );
 }
@@ -58,7 +56,7 @@ function findFoldersAboveNames(paths: readonly Path[]): string[] {
  * number of segments from a student's name to the end of a path.
  */
 function findCrowdedFolders(paths: readonly Path[], studentDepth = 1): string[] {
-  const entries = [...groupBy(paths, ([first]) => first?.path ?? '')].flatMap(([path, members]) => {
+  const entries = [...Map.groupBy(paths, ([first]) => first?.path ?? '')].flatMap(([path, members]) => {
     const head = members[0]?.[0];
     const below = members.map((member) => member.slice(1)).filter((rest) => rest.length > 0);
     return head ? { path, head, below, children: below.flatMap(([child]) => child ?? []) } : [];

@@ -1,6 +1,5 @@
 // Separates students who have the same name, by the ids in Moodle's folder names.
 
-import { groupBy } from '../../common/base/groups.ts';
 import type { Submission } from './class-results.ts';
 import { type FileOwner, wordsKey } from './file-owners.ts';
 import { findParticipant, isSameDownload, type Participant } from './moodle-participant.ts';
@@ -48,9 +47,9 @@ export class Namesakes {
         toMoodleWork({ file, assignment: null }).map((work) => ({ ...work, typedName: results.name })),
       ),
     ];
-    for (const [download, works] of groupBy(this.works, (work) => work.download))
+    for (const [download, works] of Map.groupBy(this.works, (work) => work.download))
       if (holdsSeveralAssignments(works)) this.mixedDownloads.add(download);
-    for (const [key, works] of groupBy(this.works, (work) => work.key)) {
+    for (const [key, works] of Map.groupBy(this.works, (work) => work.key)) {
       const groups = works.map((work) => works.filter((other) => this.isSameAssignment(work, other)));
       const [largest = []] = groups.sort((one, other) => countIds(other) - countIds(one));
       if (countIds(largest) > 1) this.byName.set(key, largest);
@@ -106,9 +105,9 @@ function toMoodleWork({ file, assignment }: Work): MoodleWork[] {
 
 /** If several Moodle assignments were unpacked into one folder, most names have another id in each. */
 function holdsSeveralAssignments(works: readonly MoodleWork[]): boolean {
-  const names = [...groupBy(works, ({ key }) => key).values()];
+  const names = [...Map.groupBy(works, ({ key }) => key).values()];
   const withChangingIds = names.filter((own) =>
-    [...groupBy(own, ({ assignment }) => assignment).values()].every((part) => countIds(part) < countIds(own)),
+    [...Map.groupBy(own, ({ assignment }) => assignment).values()].every((part) => countIds(part) < countIds(own)),
   );
   return withChangingIds.length > names.length / 2;
 }

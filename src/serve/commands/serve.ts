@@ -177,10 +177,7 @@ function describeOmitted(counts: OmittedCounts, narrator: PortNarrator): ServeLi
  */
 async function untilStopped(signal: AbortSignal, begin: (stop: (code: number) => void) => () => void): Promise<number> {
   const { stdout } = process;
-  let stop: (code: number) => void = () => {};
-  const stopped = new Promise<number>((resolve) => {
-    stop = resolve;
-  });
+  const { promise: stopped, resolve: stop } = Promise.withResolvers<number>();
   const onError = (error: NodeJS.ErrnoException) => {
     const isClosed = ['EPIPE', 'ECONNRESET', 'EIO'].includes(error.code ?? '');
     if (!isClosed) writeStderr(`inbox-sim: ${cliWords().cannotWriteStdout(fileErrorText(error))}\n`);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../common/base/groups.ts';
 import type { Step } from '../scenario/scenario.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { eventsOf } from '../trace/steps.ts';
@@ -58,7 +57,7 @@ export function createEventFinder(
   trace: readonly TraceEvent[],
 ): (open: OpenStep) => readonly TraceEvent[] {
   const operations = eventsOf(trace.slice(steps[0]?.firstEvent ?? trace.length), 'operation');
-  const operationsById = groupBy(operations, ({ id }) => id);
+  const operationsById = Map.groupBy(operations, ({ id }) => id);
   return ({ step, plan, firstEvent }) => {
     const isPlainSend = steps.length > 1 && step.action === 'produce' && !step.expect?.outcome;
     return isPlainSend ? [...plan.operationIds].flatMap((id) => operationsById.get(id) ?? []) : trace.slice(firstEvent);

@@ -1,7 +1,6 @@
 // Secrets are masked in the report data rather than in the output, where wrapping, truncation and escaping would hide
 // them from a search.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { CannotVerify } from '../model/setup-error.ts';
 import type { TextReport } from '../report/text-report.ts';
 import { listSavedTokens } from '../service-file/saved-tokens.ts';
@@ -28,7 +27,6 @@ const shortSetting = /^(?:[a-z]{1,7}|[A-Z]{1,7}|\d{1,7})$/;
 const booleanText = /^(?:true|false)$/i;
 const alphanumeric = /[A-Za-z0-9]/;
 const base64Padding = /=+$/;
-const regExpSyntax = /[\\^$.*+?()[\]{}|]/g;
 
 /** Masks the values of the service file's variables and env files, and the tokens saved up to the time of each call. */
 export function createSecretMask(service: Service, userEnv = process.env): SecretMask {
@@ -151,9 +149,9 @@ function secretVariants(value: string): string[] {
 /** Searches by prefix, because every schedule may add a long token, and one pattern for all of them would be too large. */
 function createTextMask(templateBySecret: ReadonlyMap<string, string>): (text: string) => string {
   const forms = [...templateBySecret.keys()].sort((one, other) => other.length - one.length);
-  const byPrefix = groupBy(forms, (form) => form.slice(0, distinctiveLength));
+  const byPrefix = Map.groupBy(forms, (form) => form.slice(0, distinctiveLength));
   const shortForms = forms.filter((form) => form.length < distinctiveLength);
-  const prefixes = [...byPrefix.keys()].map((prefix) => prefix.replace(regExpSyntax, '\\$&'));
+  const prefixes = [...byPrefix.keys()].map((prefix) => RegExp.escape(prefix));
   const anyPrefix = new RegExp(`(?=${prefixes.join('|')})`, 'g');
   const findSecret = (text: string, start: number) => {
     const longForms =

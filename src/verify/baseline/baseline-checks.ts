@@ -1,6 +1,5 @@
 // Sanity checks for the baseline itself, before any fault is injected.
 
-import { groupBy } from '../../common/base/groups.ts';
 import type { Difference } from '../compare/difference.ts';
 import { duplicatesEntry } from '../compare/roles/comparison-rules.ts';
 import type { StateChecker } from '../compare/state-checker.ts';
@@ -111,8 +110,8 @@ export function mayRepeatEvents({ ignore }: Service, topic: string, start: State
  * rows as sent would otherwise pass.
  */
 function findRepublishedEvents(service: Service, start: State, end: State): BaselineWarning[] {
-  return [...groupBy(end.records, ({ topic }) => topic)].flatMap(([topic, records]) => {
-    const byContent = groupBy(records, ({ key, value }) => JSON.stringify([key, value]));
+  return [...Map.groupBy(end.records, ({ topic }) => topic)].flatMap(([topic, records]) => {
+    const byContent = Map.groupBy(records, ({ key, value }) => JSON.stringify([key, value]));
     const copies = [...byContent.values()].reduce((max, { length }) => Math.max(max, length), 0);
     return copies > Math.max(2, service.input.length) && !mayRepeatEvents(service, topic, start)
       ? { kind: 'sent-again', topic, copies }

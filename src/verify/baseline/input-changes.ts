@@ -1,6 +1,5 @@
 // What each input of the baseline did, taken from the states before and after it.
 
-import { groupBy } from '../../common/base/groups.ts';
 import type { LogRecord } from '../../common/model/record.ts';
 import type { Row } from '../../common/model/sql.ts';
 import type { Roles } from '../compare/roles/roles.ts';
@@ -40,13 +39,13 @@ export const primaryKeyText = ({ columns }: Table, row: Row): string =>
 /** In a table without a primary key, a removed row and an added row count as one update. */
 function diffRows(table: Table, oldRows: readonly Row[]): NetRowChange[] {
   if (table.rows === oldRows) return [];
-  const unmatchedOldRows = groupBy(oldRows, (row) => JSON.stringify(row));
+  const unmatchedOldRows = Map.groupBy(oldRows, (row) => JSON.stringify(row));
   const added: Row[] = [];
   for (const row of table.rows) {
     const equalOldRow = unmatchedOldRows.get(JSON.stringify(row))?.pop();
     if (!equalOldRow) added.push(row);
   }
-  const removed = groupBy([...unmatchedOldRows.values()].flat(), (row) => primaryKeyText(table, row));
+  const removed = Map.groupBy([...unmatchedOldRows.values()].flat(), (row) => primaryKeyText(table, row));
   const insertsAndUpdates = added.map((after) => ({
     table,
     before: removed.get(primaryKeyText(table, after))?.pop() ?? null,
@@ -62,15 +61,15 @@ export function countEffects({ rows, records, calls }: InputChanges, roles: Role
     if (before) return after ? 'update' : 'delete';
     return 'insert';
   };
-  const byTable = groupBy(
+  const byTable = Map.groupBy(
     rows.toSorted((one, other) => rank(one.table.name) - rank(other.table.name)),
     ({ table }) => table.name,
   );
   return {
     rows: [...byTable].flatMap(([table, tableRows]) =>
-      [...groupBy(tableRows, changeKind)].map(([change, { length }]) => ({ table, change, count: length })),
+      [...Map.groupBy(tableRows, changeKind)].map(([change, { length }]) => ({ table, change, count: length })),
     ),
-    events: [...groupBy(records, ({ topic }) => topic)].map(([topic, { length }]) => ({ topic, count: length })),
-    calls: [...groupBy(calls, ({ stub }) => stub)].map(([stub, { length }]) => ({ stub, count: length })),
+    events: [...Map.groupBy(records, ({ topic }) => topic)].map(([topic, { length }]) => ({ topic, count: length })),
+    calls: [...Map.groupBy(calls, ({ stub }) => stub)].map(([stub, { length }]) => ({ stub, count: length })),
   };
 }

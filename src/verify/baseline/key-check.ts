@@ -1,7 +1,6 @@
 // Finds events of one entity that can land in different partitions. No schedule would show their reordering, because
 // a consumer under test keeps up with all partitions.
 
-import { groupBy } from '../../common/base/groups.ts';
 import type { LogRecord } from '../../common/model/record.ts';
 import { type Entry, type Leaf, recordEntry, rowEntry } from '../compare/entries.ts';
 import { findRowReference } from '../compare/roles/entities.ts';
@@ -27,7 +26,7 @@ export function checkKeys(
   roles: Roles,
   skippedTopics: readonly string[] = [],
 ): KeyWarning[] {
-  const byTopic = groupBy(
+  const byTopic = Map.groupBy(
     inputs.flatMap(({ records }) => records),
     ({ topic }) => topic,
   );
@@ -38,7 +37,7 @@ export function checkKeys(
 
 /** Detects a partitioner that ignores the key. */
 function findSplitKey(topic: string, records: readonly LogRecord[]): KeyWarning | null {
-  for (const [key, keyRecords] of groupBy(records, (record) => record.key))
+  for (const [key, keyRecords] of Map.groupBy(records, (record) => record.key))
     if (key && keyRecords.some(({ partition }) => partition !== keyRecords[0]?.partition))
       return { kind: 'partition-key', topic, keys: [key, key], entity: null };
   return null;

@@ -1,6 +1,5 @@
 // Describes the statements of the baseline for the report.
 
-import { groupBy } from '../../common/base/groups.ts';
 import type { JournalStatement } from '../harness/journal.ts';
 import type { BaselineRun, Checkpoint } from '../model/checkpoint.ts';
 import type { BaselineStatement } from '../model/result.ts';
@@ -19,7 +18,7 @@ export function summarizeStatements(runs: readonly Pick<BaselineRun, 'checkpoint
       })),
     ),
   );
-  return [...groupBy(executions, ({ statement }) => statement.shape)].map(([shape, group]) => ({
+  return [...Map.groupBy(executions, ({ statement }) => statement.shape)].map(([shape, group]) => ({
     shape,
     text: formatWithConstants(group.map(({ statement }) => statement)) ?? shape,
     commits: group.flatMap(({ commits }) => commits),

@@ -1,4 +1,3 @@
-import { groupBy } from '../../common/base/groups.ts';
 import { sum } from '../../common/base/sum.ts';
 import type { Difference, Item, Question } from './difference.ts';
 import { sinkKey } from './entries.ts';
@@ -18,7 +17,7 @@ export interface BatchingContext {
  * fetch, one call per batch or a batch counter. Returns null if batching cannot explain every difference.
  */
 export function batchingQuestions(differences: readonly Difference[], batching: BatchingContext): Question[] | null {
-  const groups = [...groupBy(differences, ({ sink }) => sinkKey(sink)).values()];
+  const groups = [...Map.groupBy(differences, ({ sink }) => sinkKey(sink)).values()];
   const isExplained = (group: readonly Difference[]) =>
     isMerged(group, batching) || group.every((difference) => isBatchIdOrCount(difference, batching));
   if (!groups.every(isExplained)) return null;
@@ -60,7 +59,7 @@ function isMerged(group: readonly Difference[], { values, inputs }: BatchingCont
     const isSmallNumber = Number(word) <= inputs;
     return !isSmallNumber && values.some((value) => value === word || Number(value) === Number(word));
   };
-  return [...groupBy(removed, ([field]) => field)].every(([field, cells]) => {
+  return [...Map.groupBy(removed, ([field]) => field)].every(([field, cells]) => {
     const lostWords = splitWords(itemValues(cells)).filter((word) => isFromInput(word) && !keptWords.has(word));
     if (lostWords.length === 0) return true;
     const addedCells = added.filter(([name]) => name === field);

@@ -1,6 +1,5 @@
 // Decodes binary values as far as is possible without a schema.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { type ProtobufField, protobufFields } from './protobuf.ts';
 
 interface DecodedField {
@@ -131,7 +130,7 @@ function decodeMessage(bytes: Buffer, mayBeId = hasIdLength(bytes)): DecodedByte
   const time = decodeTimestamp(fields);
   if (time !== null) return { kind: 'time', text: time };
   // The order of different fields has no meaning. For example, Go writes a oneof last.
-  const groups = [...groupBy(fields, ({ number }) => number)].sort(([one], [other]) => one - other);
+  const groups = [...Map.groupBy(fields, ({ number }) => number)].sort(([one], [other]) => one - other);
   return {
     kind: 'message',
     fields: groups.flatMap(([number, items]) => {

@@ -1,6 +1,5 @@
 // A dead letter excuses only its own work. This file finds missing work that belongs to another record.
 
-import { groupBy } from '../../common/base/groups.ts';
 import type { DiagnosisInput } from './diagnosis-input.ts';
 import { type Entry, fieldKey, type Leaf, sinkKey, splitName } from './entries.ts';
 import { isTrivialValue } from './known-values.ts';
@@ -71,9 +70,9 @@ function listIdFields({ input, entries, readTopics, roles }: DiagnosisInput): Re
       return id === null ? [] : { field: `${topic} ${leaf.field}`, id, leaves };
     }),
   );
-  return [...groupBy(ids, ({ field }) => field).values()].map(
+  return [...Map.groupBy(ids, ({ field }) => field).values()].map(
     (fieldIds) =>
-      new Map([...groupBy(fieldIds, ({ id }) => id)].map(([id, uses]) => [id, uses.map(({ leaves }) => leaves)])),
+      new Map([...Map.groupBy(fieldIds, ({ id }) => id)].map(([id, uses]) => [id, uses.map(({ leaves }) => leaves)])),
   );
 }
 

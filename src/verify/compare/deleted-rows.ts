@@ -1,4 +1,3 @@
-import { groupBy } from '../../common/base/groups.ts';
 import type { State, Table } from '../model/state.ts';
 import type { Entry, Row } from './entries.ts';
 import type { Mismatch } from './mismatches.ts';
@@ -37,7 +36,7 @@ export function findUndeletedRows(
   listChanges: () => [expected: readonly Mismatch[], found: readonly Mismatch[]],
 ): Set<Mismatch> {
   const rowsByTable = (changes: readonly Mismatch[], wanted: Mismatch['kind']) =>
-    groupBy(
+    Map.groupBy(
       changes.filter(({ kind, fact }) => kind === wanted && fact.entry.table !== null),
       ({ fact }) => fact.entry.sink.name,
     );

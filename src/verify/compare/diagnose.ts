@@ -1,4 +1,3 @@
-import { groupBy } from '../../common/base/groups.ts';
 import { findRow, isUnchangedRow } from './checkpoint-rows.ts';
 import { hasLostOtherRecord } from './dead-letter-scope.ts';
 import type { DiagnosisInput } from './diagnosis-input.ts';
@@ -36,8 +35,8 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
     .filter(({ fact }) => !evidence.roles.isDeadLettered(fact.entry, { isWaiting: true }));
   const events = [...extra, ...mismatches.filter(({ kind }) => kind === 'changed')];
   const phantoms = new Set(events.filter(phantomEventFilter(evidence)));
-  const missingBySink = groupBy(missing, sinkOf);
-  const extraBySink = groupBy(extra, sinkOf);
+  const missingBySink = Map.groupBy(missing, sinkOf);
+  const extraBySink = Map.groupBy(extra, sinkOf);
   const isSurplus = (mismatch: Mismatch) =>
     (extraBySink.get(sinkOf(mismatch))?.length ?? 0) > (missingBySink.get(sinkOf(mismatch))?.length ?? 0);
   const duplicates = extra.filter(
@@ -132,14 +131,14 @@ function isPublishedWithoutWrites(evidence: DiagnosisInput): boolean {
     if (mismatch.kind === 'missing') return findRow(after, mismatch.fact.entry) !== undefined;
     return undeleted.has(mismatch) || isUnchangedRow(mismatch, before);
   };
-  const undoneRowsBySink = groupBy(mismatches.filter(isRow).slice(0, MAX_CHANGED_ROWS).filter(isUndone), sinkOf);
-  const mismatchesBySink = groupBy(mismatches, sinkOf);
+  const undoneRowsBySink = Map.groupBy(mismatches.filter(isRow).slice(0, MAX_CHANGED_ROWS).filter(isUndone), sinkOf);
+  const mismatchesBySink = Map.groupBy(mismatches, sinkOf);
   const writes = touchedSinks.filter(({ kind }) => kind === 'table');
   const events = touchedSinks.filter(({ kind, name }) => kind === 'topic' && !readTopics.includes(name));
-  const areAllWritesUndone = [...groupBy(writes, sinkKey)].every(
+  const areAllWritesUndone = [...Map.groupBy(writes, sinkKey)].every(
     ([table, tableWrites]) => (undoneRowsBySink.get(table)?.length ?? 0) >= tableWrites.length,
   );
-  const isAnyEventPublished = [...groupBy(events, sinkKey)].some(
+  const isAnyEventPublished = [...Map.groupBy(events, sinkKey)].some(
     ([topic, topicEvents]) => (mismatchesBySink.get(topic)?.length ?? 0) < topicEvents.length,
   );
   return writes.length > 0 && areAllWritesUndone && isAnyEventPublished;

@@ -1,4 +1,3 @@
-import { groupBy } from '../../common/base/groups.ts';
 import { sinkKey } from './entries.ts';
 import { type Cell, cellIds, type Fact, normalizeCell, normalizeFact, wildcardPart } from './facts.ts';
 import { resourceKey } from './resources.ts';
@@ -38,7 +37,7 @@ export interface MergedFacts {
 
 /** Merges the duplicates of rows, events and calls that their roles allow. */
 export function mergeDuplicates(allFacts: readonly Fact[], roles: Roles, isTrustedRole: RoleFilter): MergedFacts {
-  const factsByRole = groupBy(allFacts, (fact): DuplicatesRole['kind'] => {
+  const factsByRole = Map.groupBy(allFacts, (fact): DuplicatesRole['kind'] => {
     const role = roles.duplicatesRole(fact);
     return role.kind === 'each' || isTrustedRole(role) ? role.kind : 'each';
   });
@@ -67,7 +66,7 @@ export function mergeDuplicates(allFacts: readonly Fact[], roles: Roles, isTrust
 function mergeEqual(facts: readonly Fact[], roles: Roles): Fact[] {
   const hasRole = ({ entry, cells }: Fact, ...kinds: string[]) =>
     cells.some(({ leaf }) => kinds.includes(roles.fieldRole(entry, leaf).kind));
-  const groups = groupBy(facts, (fact) => {
+  const groups = Map.groupBy(facts, (fact) => {
     // A duplicate row gets a new generated key, so the key is not compared.
     const isGeneratedKey = (cell: Cell) =>
       (cell.leaf.column?.isKey || cell.leaf.column?.sequence) && cellIds(cell).length > 0;
@@ -86,7 +85,7 @@ function mergeEqual(facts: readonly Fact[], roles: Roles): Fact[] {
 
 /** Returns the distinct calls of each URL. The last one in each list is the one that took effect last. */
 function mergeOverwritingCalls(calls: readonly Fact[], roles: Roles): Fact[][] {
-  const resources = groupBy(calls, ({ entry }) => resourceKey(entry));
+  const resources = Map.groupBy(calls, ({ entry }) => resourceKey(entry));
   return [...resources.values()].map((facts) => {
     const keyOf = (fact: Fact) =>
       JSON.stringify([

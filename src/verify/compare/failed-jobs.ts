@@ -1,6 +1,5 @@
 // Recognizes a job that a worker marked as failed, in a business table that is also its queue.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { isUnchangedRow } from './checkpoint-rows.ts';
 import type { DiagnosisInput } from './diagnosis-input.ts';
 import { type Entry, sinkKey } from './entries.ts';
@@ -12,7 +11,7 @@ import { isFailureStatus } from './roles/dead-letters.ts';
  * well: a payment that is charged but marked as failed is wrong, not parked.
  */
 export function findFailedJobs(evidence: DiagnosisInput): Entry[] {
-  const rowsByTable = groupBy(evidence.mismatches, ({ fact }) => sinkKey(fact.entry.sink));
+  const rowsByTable = Map.groupBy(evidence.mismatches, ({ fact }) => sinkKey(fact.entry.sink));
   return [...rowsByTable.values()]
     .filter((rows) => rows.every((row) => isFailedJob(row, evidence)))
     .flatMap((rows) => rows.map(({ fact }) => fact.entry))
@@ -37,9 +36,9 @@ function hasEffect({ sink }: Entry, { mismatches, touchedSinks, roles, before }:
   const newRows = roles.evidence.observed.newRows.get(sink.name) ?? [];
   const insertedTables = [sink.name, ...newRows.flatMap(({ insertedWith }) => insertedWith)];
   const laterSinks = touchedSinks.filter(({ kind, name }) => kind !== 'table' || !insertedTables.includes(name));
-  const undone = groupBy(
+  const undone = Map.groupBy(
     mismatches.filter((mismatch) => mismatch.kind === 'missing' || isUnchangedRow(mismatch, before)),
     ({ fact }) => sinkKey(fact.entry.sink),
   );
-  return [...groupBy(laterSinks, sinkKey)].some(([key, writes]) => (undone.get(key)?.length ?? 0) < writes.length);
+  return [...Map.groupBy(laterSinks, sinkKey)].some(([key, writes]) => (undone.get(key)?.length ?? 0) < writes.length);
 }

@@ -1,7 +1,6 @@
 // Without a schema, a Protobuf map, whose order is undefined, looks the same as an ordered list of pairs.
 
 import { compareStrings } from '../../common/base/compare.ts';
-import { groupBy } from '../../common/base/groups.ts';
 import type { Pair } from './entries.ts';
 import { type Cell, normalizeCell } from './facts.ts';
 
@@ -14,12 +13,12 @@ const withoutIndexes = (cell: Cell): Cell => ({
 export function sortMaps(cells: readonly Cell[], isMap: (pair: Pair) => boolean, depth = 0): readonly Cell[] {
   const pairAt = (cell: Cell | undefined) => cell?.leaf.pairs?.[depth];
   if (!cells.some(pairAt)) return cells;
-  const fields = [...groupBy(cells, (cell) => pairAt(cell)?.message ?? cell).values()].flatMap((message) => [
-    ...groupBy(message, (cell) => pairAt(cell)?.field),
+  const fields = [...Map.groupBy(cells, (cell) => pairAt(cell)?.message ?? cell).values()].flatMap((message) => [
+    ...Map.groupBy(message, (cell) => pairAt(cell)?.field),
   ]);
   return fields.flatMap(([, fieldCells]) => {
     const firstPair = pairAt(fieldCells[0]);
-    const pairs = [...groupBy(fieldCells, pairAt).values()].map((pair) => sortMaps(pair, isMap, depth + 1));
+    const pairs = [...Map.groupBy(fieldCells, pairAt).values()].map((pair) => sortMaps(pair, isMap, depth + 1));
     if (firstPair === undefined || !isMap(firstPair)) return pairs.flat();
     return pairs
       .map((pair) => pair.map(withoutIndexes))

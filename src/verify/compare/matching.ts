@@ -1,4 +1,4 @@
-import { addTo, groupBy, isSameMultiset } from '../../common/base/groups.ts';
+import { addTo, isSameMultiset } from '../../common/base/groups.ts';
 import { cellIds, type Fact, normalizeFact } from './facts.ts';
 
 interface Node {
@@ -161,7 +161,7 @@ class Matcher {
     followIds: (() => void) | null,
   ): void {
     const groupByColor = (nodes: readonly Node[]) =>
-      groupBy(
+      Map.groupBy(
         nodes.filter(({ partner }) => partner === null),
         ({ colors }) => colors[level],
       );

@@ -1,4 +1,3 @@
-import { groupBy } from '../../common/base/groups.ts';
 import type { Difference, Item } from './difference.ts';
 import { isData, sinkKey } from './entries.ts';
 import { type Cell, cellIds, type Fact, normalizeCell, normalizeFact } from './facts.ts';
@@ -41,8 +40,8 @@ export function findMismatches({ pairs, missing, extra, renames }: Matching, exp
     return normalizeCell(expectedCell) === normalizeCell(foundCell) && cellIds(expectedCell).every(isRenamed);
   };
   const unpaired = new Set(extra);
-  const byKey = groupBy(unpaired, (fact) => primaryKey(fact, (id) => (mappedFoundIds.has(id) ? id : undefined)));
-  const bySink = groupBy(unpaired, ({ entry }) => sinkKey(entry.sink));
+  const byKey = Map.groupBy(unpaired, (fact) => primaryKey(fact, (id) => (mappedFoundIds.has(id) ? id : undefined)));
+  const bySink = Map.groupBy(unpaired, ({ entry }) => sinkKey(entry.sink));
   const pairAsChanged = (expectedFact: Fact, foundFact: Fact | undefined): boolean => {
     if (foundFact === undefined || !unpaired.delete(foundFact)) return false;
     const changes = findChangedFields(expectedFact, foundFact, isSameCell);
@@ -119,8 +118,8 @@ function findChangedFields(
   foundFact: Fact,
   isSame: (expected: Cell, found: Cell) => boolean,
 ): ChangedField[] {
-  const left = groupBy(expectedFact.cells, ({ leaf }) => leaf.path);
-  const right = groupBy(foundFact.cells, ({ leaf }) => leaf.path);
+  const left = Map.groupBy(expectedFact.cells, ({ leaf }) => leaf.path);
+  const right = Map.groupBy(foundFact.cells, ({ leaf }) => leaf.path);
   return [...new Set([...left.keys(), ...right.keys()])].flatMap((path) => {
     const expectedCells = left.get(path) ?? [];
     const foundCells = right.get(path) ?? [];

@@ -1,4 +1,3 @@
-import { groupBy } from '../../common/base/groups.ts';
 import type { Difference } from './difference.ts';
 import { type Fact, normalizeFact } from './facts.ts';
 import type { Matching } from './matching.ts';
@@ -12,7 +11,7 @@ export function findReorderings(expected: readonly Fact[], found: readonly Fact[
   const positions = new Map(found.map((fact, index) => [fact, index]));
   const positionOf = (fact: Fact) => positions.get(partners.get(fact) ?? fact) ?? -1;
   const keyedEvents = expected.filter((fact) => recordKey(fact) !== null && partners.has(fact));
-  return [...groupBy(keyedEvents, (fact) => `${fact.entry.sink.name} ${recordKey(fact)}`).values()].flatMap(
+  return [...Map.groupBy(keyedEvents, (fact) => `${fact.entry.sink.name} ${recordKey(fact)}`).values()].flatMap(
     (expectedOrder): Difference[] => {
       // Events that differ only in generated ids may have been paired either way, so compare their normalized content.
       const actualOrder = expectedOrder.toSorted((one, other) => positionOf(one) - positionOf(other));

@@ -1,6 +1,5 @@
 // A PUT or a DELETE sets the state of a remote resource, so only the last one for each URL matters.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { type Entry, sinkKey } from './entries.ts';
 import { cellIds, type Fact, normalizeCell } from './facts.ts';
 import { isDelete, isReadMethod } from './roles/call-roles.ts';
@@ -17,7 +16,7 @@ interface Resource {
 
 function listResources(facts: readonly Fact[]): Resource[] {
   const writingCalls = facts.filter(({ entry: { call } }) => call !== null && !isReadMethod(call.method));
-  return [...groupBy(writingCalls, ({ entry }) => resourceKey(entry)).values()].flatMap((writes) => {
+  return [...Map.groupBy(writingCalls, ({ entry }) => resourceKey(entry)).values()].flatMap((writes) => {
     const last = writes.at(-1);
     if (!last) return [];
     const url = last.cells.filter(({ leaf }) => leaf.field === 'request' || leaf.field.startsWith('query'));
@@ -40,7 +39,7 @@ export interface UndoneCalls {
 }
 
 export function findUndoneCalls(expected: readonly Fact[], found: readonly Fact[]): UndoneCalls {
-  const expectedByPattern = groupBy(listResources(expected), ({ pattern }) => pattern);
+  const expectedByPattern = Map.groupBy(listResources(expected), ({ pattern }) => pattern);
   const certain: Fact[] = [];
   const ifUnmatched: Fact[] = [];
   for (const { writes, isDeleted, pattern, hasGeneratedId } of listResources(found)) {

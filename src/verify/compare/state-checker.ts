@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { compareStrings } from '../../common/base/compare.ts';
-import { groupBy } from '../../common/base/groups.ts';
 import { findOperation } from '../model/call-operation.ts';
 import type { PeriodicRule } from '../model/periodic-rows.ts';
 import type { State, Table } from '../model/state.ts';
@@ -310,8 +309,8 @@ function toDifferences({ mismatches, matching, expected }: Comparison, state: St
   if (mismatches.length === 0) return [];
   const counterparts = mapIdsToFound(matching);
   const sinkKeyOf = ({ entry }: Fact) => sinkKey(entry.sink);
-  const facts = groupBy(expected, sinkKeyOf);
-  return [...groupBy(mismatches, ({ fact }) => sinkKeyOf(fact))]
+  const facts = Map.groupBy(expected, sinkKeyOf);
+  return [...Map.groupBy(mismatches, ({ fact }) => sinkKeyOf(fact))]
     .flatMap(([key, group]) => {
       const table = state.tables.find(({ name }) => key === `table ${name}`);
       const count = table?.rows.length ?? (facts.get(key) ?? []).reduce((sum, { copies }) => sum + copies, 0);

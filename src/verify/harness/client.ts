@@ -1,5 +1,4 @@
 import { assertDefined } from '../../common/base/assert.ts';
-import { groupBy } from '../../common/base/groups.ts';
 import { createBatch } from '../../servers/kafka/protocol/record-text.ts';
 import type { SchemaFiles } from '../../servers/wire/registry/schema-files.ts';
 import type { ServiceInstance } from '../launch/service-instance.ts';
@@ -76,7 +75,7 @@ export class Client {
    */
   async produceTogether(inputs: readonly SendInput[], whileOpen?: () => Promise<unknown>): Promise<void> {
     const { client } = this.servers;
-    const groups = groupBy(inputs, (input) => `${input.topic} ${this.partitionOf(input)}`);
+    const groups = Map.groupBy(inputs, (input) => `${input.topic} ${this.partitionOf(input)}`);
     const writes = [...groups.values()].map((group) => {
       const first = assertDefined(group[0], 'record');
       const records = group.map((input, offsetDelta) => ({ ...this.#toRecord(input), offsetDelta }));

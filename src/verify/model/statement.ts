@@ -1,6 +1,5 @@
 // Inspects the text and parameters of SQL statements.
 
-import { groupBy } from '../../common/base/groups.ts';
 import type { RowChange } from '../../common/model/sql.ts';
 import type { Statement } from '../../servers/wire/postgres-proxy/statements.ts';
 import { localName, qualifyStatement, splitStatement } from './database-names.ts';
@@ -39,7 +38,7 @@ const splitWords = (text: string): string[] => text.toLowerCase().split(/[^\p{L}
 
 /** Returns the tables whose names appear in the statements for their database. */
 export function referencedTables(texts: string | readonly string[], tables: readonly string[]): string[] {
-  const statementsByDatabase = groupBy([texts].flat().map(splitStatement), ({ database }) => database);
+  const statementsByDatabase = Map.groupBy([texts].flat().map(splitStatement), ({ database }) => database);
   const referencedNames = [...statementsByDatabase].flatMap(([database, statements]) => {
     const words = new Set(splitWords(statements.map(({ sql }) => sql).join(' ')));
     return tables.filter((name) => {

@@ -1,6 +1,5 @@
 // Splits the side effects of an input into operations: the work of one request handler, consumer, job worker or relay.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { inputKindKey, isRequest } from '../model/inputs.ts';
 import type { BaselineSummary } from '../model/result.ts';
 import type { FaultPoint, SideEffect } from '../model/schedule.ts';
@@ -43,7 +42,7 @@ export function findOperations(input: number, baselineSummary: BaselineSummary, 
     if (isWorker(faultPoint)) return { key, source, role: 'worker', isDownstream: true };
     return { key, source, role: isRequest(service.input[input]) ? 'request' : 'consumer', isDownstream: false };
   };
-  return [...groupBy(faultPoints, (faultPoint) => identify(faultPoint).key).values()].flatMap((ownFaultPoints) =>
+  return [...Map.groupBy(faultPoints, (faultPoint) => identify(faultPoint).key).values()].flatMap((ownFaultPoints) =>
     ownFaultPoints.slice(0, 1).map((first) => ({ ...identify(first), faultPoints: ownFaultPoints })),
   );
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../common/base/groups.ts';
 import { pausedAfter } from '../model/checkpoint.ts';
 import { sharePartition, uniqueInputValues } from '../model/inputs.ts';
 import type { GarbageFault, PoisonFault } from '../model/schedule.ts';
@@ -41,7 +40,7 @@ export function planPoisonRecords(planning: PlanningContext): ScheduleDraft<Pois
 /** Plans a tombstone and an empty object for each input topic, before its second record if it has one. */
 export function planOddRecords({ service, baseline }: PlanningContext): ScheduleDraft<GarbageFault>[] {
   const records = service.input.flatMap((input, index) => (input.kind === 'send' ? { topic: input.topic, index } : []));
-  return [...groupBy(records, ({ topic }) => topic)].flatMap(([topic, [first, second = first]]) => {
+  return [...Map.groupBy(records, ({ topic }) => topic)].flatMap(([topic, [first, second = first]]) => {
     if (!second || pausedAfter(baseline, second.index).includes(topic)) return [];
     const input = second.index;
     return (['tombstone', 'empty'] as const).map((content) => ({

@@ -1,6 +1,5 @@
 // The content of one bug's report entry, shared by the text and HTML reports. The text is not escaped yet.
 
-import { groupBy } from '../../common/base/groups.ts';
 import type { Explanation } from '../causes/explain.ts';
 import type { Difference } from '../compare/difference.ts';
 import { ignoreEntriesFor } from '../compare/roles/comparison-rules.ts';
@@ -162,7 +161,7 @@ export function settingHints(bugs: readonly FoundBug[], baselineSummary: Baselin
 /** Lists the bug's schedules. Those with a lower severity than the bug come last, with a label. */
 export function listSchedules({ reproductions, severity }: FoundBug, limit: number, view: ReportView): string {
   const labels: Partial<Record<Severity, string>> = view.words.bug.countedAs;
-  const byLabel = groupBy(reproductions, (result) =>
+  const byLabel = Map.groupBy(reproductions, (result) =>
     severity === 'known' || scheduleSeverity(result) === severity ? undefined : labels[scheduleSeverity(result)],
   );
   const lists = [undefined, ...Object.values(labels)].flatMap((label) => {

@@ -1,6 +1,5 @@
 // The end of the report: what was ignored, what was tested, the bugs and the totals.
 
-import { groupBy } from '../../common/base/groups.ts';
 import type { IgnoredItem } from '../compare/difference.ts';
 import type { ScheduleResult } from '../model/result.ts';
 import { effectiveSeverity, type FoundBug, groupIntoBugs } from '../verdict/bugs.ts';
@@ -127,7 +126,7 @@ export function ignoredItemLines(ignoredItems: readonly IgnoredItem[], view: Rep
   const sectionLines = (heading: string, items: readonly IgnoredItem[]) => {
     const lines = Object.entries(words.ignoreReasons).flatMap(([reason, label]) => {
       const entries = items.filter((item) => item.why === reason);
-      const sinks = [...groupBy(entries, ({ sink }) => sink.name)].map(([name, group]) => fieldsText(name, group));
+      const sinks = [...Map.groupBy(entries, ({ sink }) => sink.name)].map(([name, group]) => fieldsText(name, group));
       return sinks.length > 0 ? view.item(`${label}: ${sinks.join(', ')}`) : [];
     });
     return lines.length > 0 ? [...view.prose(heading, 0), ...lines] : [];
@@ -153,7 +152,7 @@ function outcomeListLines(results: readonly ScheduleResult[], bugs: readonly Fou
   const showsAll = subject.isVerbose || subject.replay !== null;
   const isCoveredBelow = (result: ScheduleResult) =>
     outcomeName(result) === 'question' || bugs.some(({ reproductions }) => reproductions.includes(result));
-  const resultsByOutcome = groupBy(
+  const resultsByOutcome = Map.groupBy(
     showsAll ? results : results.filter((result) => !isCoveredBelow(result)),
     outcomeName,
   );
@@ -161,7 +160,7 @@ function outcomeListLines(results: readonly ScheduleResult[], bugs: readonly Fou
     (name) => name !== 'same' && name !== 'kept',
   );
   return listedNames.flatMap((name) => {
-    const bySeverity = groupBy(resultsByOutcome.get(name) ?? [], (result) => effectiveSeverity(bugs, result));
+    const bySeverity = Map.groupBy(resultsByOutcome.get(name) ?? [], (result) => effectiveSeverity(bugs, result));
     return [...bySeverity].flatMap(([severity, group]) => outcomeGroupLines(name, severity, group, view));
   });
 }
@@ -176,7 +175,7 @@ function outcomeGroupLines(
   const { words } = view;
   const { sign, color } = severityStyle(severity, view);
   const generalReason = name === 'out-of-time' ? words.evidence.outOfTime : '';
-  const byReason = groupBy(results, ({ outcome, schedule }) =>
+  const byReason = Map.groupBy(results, ({ outcome, schedule }) =>
     isUntested(outcome) ? untestedText(outcome, schedule, view) : generalReason,
   );
   return [...byReason].flatMap(([reason, group]) => {

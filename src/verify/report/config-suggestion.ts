@@ -1,6 +1,5 @@
 // Formats suggested configuration changes, as service file lines or as an equivalent command line.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { yamlText } from '../../common/yaml/yaml-text.ts';
 import type { Service } from '../service-file/service.ts';
 import type { Invocation, ReportView } from './view.ts';
@@ -58,7 +57,7 @@ export function splitSend(send: string): { topic: string; path: string } {
 }
 
 function toServiceFileLines({ target, send, schema = [], setup }: Invocation): string[] {
-  const topicLines = [...groupBy(schema.map(splitSend), ({ topic }) => topic)].map(
+  const topicLines = [...Map.groupBy(schema.map(splitSend), ({ topic }) => topic)].map(
     ([topic, files]) => `  ${yamlText(topic)}: { schema: [${files.map(({ path }) => yamlText(path)).join(', ')}] }`,
   );
   return [

@@ -1,6 +1,5 @@
 // What a verification tested, and what the user can do to test more.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { mayRepeat, usesOnePartition } from '../model/inputs.ts';
 import type { ScheduleResult } from '../model/result.ts';
 import { scheduleKinds } from '../model/schedule.ts';
@@ -22,7 +21,7 @@ export function coverageLines(
 ): string[] {
   const { results } = verification;
   const { words, subject } = view;
-  const firedByKind = groupBy(results.filter(hasFired), ({ schedule }) => schedule.kind);
+  const firedByKind = Map.groupBy(results.filter(hasFired), ({ schedule }) => schedule.kind);
   const testedKindTexts = scheduleKinds.flatMap((kind) => {
     const count = firedByKind.get(kind)?.length ?? 0;
     if (count === 0) return [];
@@ -110,7 +109,7 @@ export function exitLines(results: readonly ScheduleResult[], view: ReportView):
     .flatMap(({ schedule, timeline }) =>
       timeline.flatMap((event) => (event.kind === 'exited' ? { process: event.process, schedule } : [])),
     );
-  return [...groupBy(exits, ({ process }) => process)].flatMap(([process, processExits]) => {
+  return [...Map.groupBy(exits, ({ process }) => process)].flatMap(([process, processExits]) => {
     const ids = view.truncateList([...new Set(processExits.map(({ schedule }) => schedule.id))], maxListedIds);
     const example = processExits
       .slice(0, 1)

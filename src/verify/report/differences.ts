@@ -1,4 +1,3 @@
-import { groupBy } from '../../common/base/groups.ts';
 import type { Difference, Item } from '../compare/difference.ts';
 import { flattenValue } from '../compare/entries.ts';
 import { ellipsize, type ReportView } from './view.ts';
@@ -21,7 +20,7 @@ export interface SinkDifferences {
 /** Groups differences by table, topic or stub, keeping the first few groups and items. The text is not escaped. */
 export function differencesBySink(differences: readonly Difference[], view: ReportView): SinkDifferences[] {
   const { words } = view;
-  const groups = [...groupBy(differences, ({ sink }) => words.sink(sink))];
+  const groups = [...Map.groupBy(differences, ({ sink }) => words.sink(sink))];
   const sinks = groups.slice(0, displayLimits.sinks).map(([name, group]): SinkDifferences => {
     const [first] = group;
     const countDiffers = first !== undefined && first.count.found !== first.count.expected;

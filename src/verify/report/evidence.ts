@@ -1,6 +1,5 @@
 // Explains why a schedule is not a pass, and what limits a pass has.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { durationText } from '../../common/text/duration.ts';
 import type { Bound, UntestedOutcome } from '../model/evidence.ts';
 import type { ScheduleResult } from '../model/result.ts';
@@ -40,7 +39,7 @@ export function limitLines(results: readonly ScheduleResult[], view: ReportView)
       : [],
   );
   // A replay prints each bound with its schedule.
-  const groups = view.subject.replay === null ? [...groupBy(bounds, ({ text }) => text)] : [];
+  const groups = view.subject.replay === null ? [...Map.groupBy(bounds, ({ text }) => text)] : [];
   return [
     ...groups.map(([text, group]) => `${group.map(({ id }) => id).join(', ')}: ${text}`),
     view.words.evidence.watchTimes(

@@ -1,6 +1,5 @@
 // Summarizes what each input did, so that a developer notices work that the baseline itself lacks.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { sum } from '../../common/base/sum.ts';
 import type { InputEffects } from '../model/input-effects.ts';
 import { inputKindKey } from '../model/inputs.ts';
@@ -43,7 +42,7 @@ export function groupInputs(effects: readonly InputEffects[], view: ReportView):
     hasEvents: inputEffects.events.length > 0,
     summary: effectsText(inputEffects, view),
   }));
-  const groups = groupBy(inputs, ({ index, summary }) => `${inputKindKey(view.service.input[index])} ${summary}`);
+  const groups = Map.groupBy(inputs, ({ index, summary }) => `${inputKindKey(view.service.input[index])} ${summary}`);
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (!first) return [];
     const indexes = [first, ...others].map(({ index }) => index);

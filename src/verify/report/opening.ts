@@ -1,6 +1,5 @@
 // The start of the report: the baseline results and the plan.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { yamlText } from '../../common/yaml/yaml-text.ts';
 import type { Hint } from '../model/hint.ts';
 import type { BaselineSummary } from '../model/result.ts';
@@ -56,7 +55,7 @@ export function scheduleLines(schedules: readonly Schedule[], view: ReportView):
     // The id replaces the indentation of the first row.
     return rows.map((row, index) => (index === 0 ? idColumn + row.slice(idColumn.length) : row));
   };
-  const byKind = groupBy(schedules, ({ kind }) => kind);
+  const byKind = Map.groupBy(schedules, ({ kind }) => kind);
   return scheduleKinds.flatMap((kind) => {
     const rows = (byKind.get(kind) ?? []).flatMap(scheduleRows);
     return rows.length > 0 ? [`  ${view.paint.heading(kind)}`, ...rows] : [];
@@ -88,7 +87,7 @@ function sideEffectLines(baselineSummary: BaselineSummary, view: ReportView): st
   const listedPoints = numberedPoints
     .map((faultPoint, index) => ({ number: index + 1, faultPoint }))
     .sort((one, other) => compare(one.faultPoint, other.faultPoint));
-  const faultPointsByInput = groupBy(listedPoints, ({ faultPoint }) => faultPoint.input);
+  const faultPointsByInput = Map.groupBy(listedPoints, ({ faultPoint }) => faultPoint.input);
   const keylessContent = (index: number) => inputContent(index, view, { withKey: false });
   const heading = (inputs: readonly number[]) => {
     const numbers = view.truncateList(
@@ -105,7 +104,7 @@ function sideEffectLines(baselineSummary: BaselineSummary, view: ReportView): st
   }
   const inputsWithSideEffects = new Set(faultPoints.map(({ input }) => input));
   const unlistedInputs = [...service.input.keys()].filter((index) => !faultPointsByInput.has(index));
-  const similarInputs = groupBy(
+  const similarInputs = Map.groupBy(
     unlistedInputs,
     (index) => `${inputsWithSideEffects.has(index)} ${keylessContent(index)}`,
   );

@@ -1,6 +1,5 @@
 // Formats run-level warnings, and the "Is this a bug?" questions.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { yamlText } from '../../common/yaml/yaml-text.ts';
 import type { Difference, Question } from '../compare/difference.ts';
 import { duplicatesEntry, orderPrefix } from '../compare/roles/comparison-rules.ts';
@@ -115,7 +114,7 @@ function questionKey({ entry, bookkeeping, command, differences }: Question): st
 
 /** Merges the changes that several questions report in one row. */
 function mergeByRow(differences: readonly Difference[]): Difference[] {
-  const byRow = groupBy(differences, (difference) =>
+  const byRow = Map.groupBy(differences, (difference) =>
     difference.kind === 'changed' ? JSON.stringify([difference.sink, difference.item]) : difference,
   );
   return [...byRow.values()].flatMap((parts) => {
@@ -130,7 +129,7 @@ export function questionLines(results: readonly ScheduleResult[], view: ReportVi
   const askedQuestions = results.flatMap(({ schedule, questions }) =>
     questions.map((question) => ({ id: schedule.id, question })),
   );
-  return [...groupBy(askedQuestions, ({ question }) => questionKey(question)).values()].map((occurrences) => {
+  return [...Map.groupBy(askedQuestions, ({ question }) => questionKey(question)).values()].map((occurrences) => {
     const ids = [...new Set(occurrences.map(({ id }) => id))];
     const idList = view.truncateList(ids, maxListedIds).join(', ');
     const sentence = `${view.words.names.question} (${idList}): ${view.words.question.heading}`;
@@ -142,10 +141,10 @@ export function questionLines(results: readonly ScheduleResult[], view: ReportVi
 /** Formats each question: the baseline and actual values, and the `ignore` and `compare` lines that would answer it. */
 export function questionDetails(questions: readonly Question[], view: ReportView): string[][] {
   const { question } = view.words;
-  const distinctQuestions = [...groupBy(questions, ({ entry }) => entry).values()].flatMap((group) =>
+  const distinctQuestions = [...Map.groupBy(questions, ({ entry }) => entry).values()].flatMap((group) =>
     group.slice(0, 1),
   );
-  return [...groupBy(distinctQuestions, questionKey).values()].map((parts) => {
+  return [...Map.groupBy(distinctQuestions, questionKey).values()].map((parts) => {
     const { text, ifHarmlessLine, ifBugLine } = explainQuestion(parts, view);
     const differences = mergeByRow(parts.flatMap((part) => part.differences));
     return [

@@ -1,4 +1,3 @@
-import { groupBy } from '../../common/base/groups.ts';
 import type { ScheduleResult } from '../model/result.ts';
 import { sideEffectKey, toCommitEffect } from '../model/side-effect.ts';
 import type { TimelineEvent } from '../model/timeline.ts';
@@ -14,7 +13,7 @@ export function collapseBackgroundCommits(result: ScheduleResult, background: Ba
     event.kind === 'commit' && event.rows.length > 0 && isBackground(toCommitEffect(event.rows), background)
       ? sideEffectKey(toCommitEffect(event.rows))
       : null;
-  const groups = groupBy(timeline, backgroundKey);
+  const groups = Map.groupBy(timeline, backgroundKey);
   groups.delete(null);
   const collapsed = timeline.flatMap((event) => {
     const group = groups.get(backgroundKey(event));

@@ -1,6 +1,5 @@
 // A long downtime cannot be waited for, so the heartbeats that it would have stopped are moved into the past.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { rowEntry } from '../compare/entries.ts';
 import type { Harness } from '../harness/harness.ts';
 import { columnNames, type TimeColumn } from '../model/aging.ts';
@@ -16,7 +15,7 @@ export async function ageHeartbeats(harness: Harness, columns: readonly TimeColu
     .flatMap((table) => table.rows.flatMap((row) => findClockTimes(table, row, period.from, new Set())))
     .filter((time) => columns.some(({ table, column }) => table === time.table && column === time.column));
   const movedTimes: TimeColumn[] = [];
-  for (const [table, moves] of groupBy(planMoves(times, Date.now()), (move) => move.table)) {
+  for (const [table, moves] of Map.groupBy(planMoves(times, Date.now()), (move) => move.table)) {
     // The sessions of the killed process may still hold their locks.
     await harness.waitWhile(async () => {
       const result = await servers.database?.moveTimes(table, moves);

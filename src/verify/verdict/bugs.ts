@@ -1,7 +1,6 @@
 // Groups schedules into the entries of a report.
 
 import { assertDefined } from '../../common/base/assert.ts';
-import { groupBy } from '../../common/base/groups.ts';
 import { type Explanation, explain, scopeOf } from '../causes/explain.ts';
 import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
 import { isOverlapWorkload, scheduleTrigger, type Trigger } from '../model/schedule.ts';
@@ -58,7 +57,7 @@ export function groupIntoBugs(
     ...traced,
     explanation: explain(traced.result, summary, service),
   }));
-  const lookAlikes = groupBy(groupSymptoms(symptoms), (group) => findAppearanceKey(group) ?? group);
+  const lookAlikes = Map.groupBy(groupSymptoms(symptoms), (group) => findAppearanceKey(group) ?? group);
   const entries = [...lookAlikes.values()]
     .map((groups) => symptoms.filter((symptom) => groups.some((group) => group.includes(symptom))))
     .flatMap((group) => splitByItem(group, service.known, summary));
@@ -135,7 +134,7 @@ function splitByItem(group: readonly Symptom[], items: readonly KnownBug[], summ
       candidates.find(({ accepted }) => accepted.some(explains));
     return candidate?.item ?? null;
   };
-  return [...groupBy(group, findItem)].map(([known, symptoms]) => ({ known, symptoms }));
+  return [...Map.groupBy(group, findItem)].map(([known, symptoms]) => ({ known, symptoms }));
 }
 
 /** A fault or a repeated input (cost 0) is easier to follow than overlapping inputs, and a stress run is the hardest. */

@@ -1,6 +1,5 @@
 // Suggests the `known` items that accept an entry of the report.
 
-import { groupBy } from '../../common/base/groups.ts';
 import { scopeOf } from '../causes/explain.ts';
 import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
 import { type KnownBug, knownOutcomes } from '../service-file/service.ts';
@@ -40,7 +39,7 @@ export function suggestKnownItems(entry: readonly Symptom[], context: Suggestion
   for (const item of unusedItems) suggest(correctOutcomes(item, context), item);
   // A bug of the whole service has unrelated effects, and one item would accept all their combinations.
   const isOfService = entry.some(({ explanation }) => scopeOf(explanation) === 'service');
-  for (const part of groupBy(remaining, ({ result }) => isOfService && impactName(result)).values()) {
+  for (const part of Map.groupBy(remaining, ({ result }) => isOfService && impactName(result)).values()) {
     if (part.some((symptom) => needsOrigin(symptom, others))) suggest(toOriginItem(part));
     suggest(toKnownBug(part.flatMap((symptom) => (remaining.includes(symptom) ? symptom.result : []))));
   }

@@ -247,7 +247,6 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   'node-forge': ['servers/wire'],
   hysnappy: ['servers/wire'],
   lz4js: ['servers/wire'],
-  zstddec: ['servers/wire'],
   yaml: ['common/yaml', 'simulator/scenario', 'verify/service-file'],
   'fastest-levenshtein': ['common/yaml', 'cli', '*/commands'],
   commander: ['cli', '*/commands'],

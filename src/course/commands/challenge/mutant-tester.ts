@@ -59,22 +59,13 @@ export class MutantTester {
       this.status.show(mutantTexts.progress(result.name, graded.length, planned.length, count('won'))[lang]);
     };
     const deadline = new AbortController();
-    const timer = 'count' in budget ? undefined : setTimeout(() => deadline.abort(), budget.milliseconds);
-    try {
+    using _timer = 'count' in budget ? null : setTimeout(() => deadline.abort(), budget.milliseconds);
+    reportProgress();
+    for await (const mutant of gradeMutants(loaded, planned, server, AbortSignal.any([this.signal, deadline.signal]))) {
+      graded.push(mutant);
+      const survivor = describeSurvivor(mutant, lang);
+      if (survivor) survivors.push(survivor);
       reportProgress();
-      for await (const mutant of gradeMutants(
-        loaded,
-        planned,
-        server,
-        AbortSignal.any([this.signal, deadline.signal]),
-      )) {
-        graded.push(mutant);
-        const survivor = describeSurvivor(mutant, lang);
-        if (survivor) survivors.push(survivor);
-        reportProgress();
-      }
-    } finally {
-      clearTimeout(timer);
     }
     return summarize();
   }

@@ -1,6 +1,5 @@
 // Decides which tool a folder belongs to, and so which of its files run, and in what order.
 
-import { groupBy } from '../../../common/base/groups.ts';
 import type { SkipReason } from '../../../common/model/diagnostic.ts';
 import { planByName } from './plain.ts';
 import { downName, type Folder, InvalidMigration, isSql, padNumbers, sortBy, type Tool } from './tool.ts';
@@ -106,7 +105,7 @@ function planPlainFiles(paths: readonly string[], folder: Folder): FolderPlan {
 
 /** `folder` is at `outerPrefix`, with which the paths in the result start. */
 function findToolFolders(folder: Folder, outerPrefix: string): (FolderPlan & { readonly prefix: string })[] {
-  const groups = groupBy(folder.paths, (path) => path.slice(0, path.indexOf('/') + 1));
+  const groups = Map.groupBy(folder.paths, (path) => path.slice(0, path.indexOf('/') + 1));
   return [...groups].flatMap(([name, paths]) => {
     if (name === '' || downFolder.test(name)) return [];
     const prefix = outerPrefix + name;

@@ -1,6 +1,5 @@
 // Facts about inputs that overlap.
 
-import { groupBy } from '../../../common/base/groups.ts';
 import type { RowChange } from '../../../common/model/sql.ts';
 import { attributeToInput } from '../../model/fault-timeline.ts';
 import { sharePartition } from '../../model/inputs.ts';
@@ -16,7 +15,7 @@ function findSharedRow({ origin, result, events }: CauseContext): string | undef
     const columns = result.start?.tables.find((table) => table.name === name)?.columns ?? [];
     const keyOf = ({ before, after }: RowChange) =>
       JSON.stringify((before ?? after)?.filter((_, index) => columns[index]?.isKey));
-    const changesByRow = groupBy(
+    const changesByRow = Map.groupBy(
       changes.filter(({ table }) => table === name),
       keyOf,
     );

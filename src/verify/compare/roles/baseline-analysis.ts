@@ -1,4 +1,4 @@
-import { addTo, groupBy } from '../../../common/base/groups.ts';
+import { addTo } from '../../../common/base/groups.ts';
 import type { RowChange } from '../../../common/model/sql.ts';
 import { splitTable } from '../../model/database-names.ts';
 import type { Shift, State, Table } from '../../model/state.ts';
@@ -100,7 +100,7 @@ export class BaselineAnalysis {
 
   /** Whether the field has numbers that differ from row to row, and are too large to be the same in every run by chance. */
   isComputed(entry: Entry, leaf: Leaf): boolean {
-    const leavesByNumber = groupBy(this.fieldValues(entry, leaf), ({ text }) => Number(text));
+    const leavesByNumber = Map.groupBy(this.fieldValues(entry, leaf), ({ text }) => Number(text));
     const isSameInEveryRun = [...leavesByNumber.values()].every(({ length }) => length % this.entries.length === 0);
     return (
       isSameInEveryRun &&
@@ -124,7 +124,7 @@ export class BaselineAnalysis {
     if (added.length > 0 || removed.size > 0) this.writtenSinks.add(`table ${table.name}`);
     // Skip a repeated input: an inbox may count its deliveries.
     if (this.knownValues.messages[input]?.isRepeat) return;
-    const oldRows = groupBy(
+    const oldRows = Map.groupBy(
       [...removed.keys()].map((text): Row => JSON.parse(text)),
       (row) => rowKey(table, row),
     );

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../common/base/groups.ts';
 import { callEntry, type Entry } from '../entries.ts';
 import { callSignature, holdsInput, holdsStoredValue } from './call-roles.ts';
 import { mayBeIdempotencyKey } from './libraries.ts';
@@ -23,7 +22,7 @@ export class BaselineCalls {
     const calls = entries.flat().filter(({ call }) => call !== null);
     this.signatures = entries.length > 0 ? new Set(calls.map(callSignature)) : null;
     const startupCalls = new Set(observations.runs.flatMap(([start]) => start?.calls ?? []));
-    this.startupCallsByShape = groupBy(
+    this.startupCallsByShape = Map.groupBy(
       [...startupCalls].map((call) => callEntry(call, mayBeIdempotencyKey)),
       callShape,
     );

@@ -1,13 +1,12 @@
 // Inspects the structured documents, such as JSON, in a row's columns.
 
-import { groupBy } from '../../../common/base/groups.ts';
 import type { Entry, Leaf } from '../entries.ts';
 import { isWholeColumn } from '../entries.ts';
 import { isTrivialValue } from '../known-values.ts';
 import type { NewRow } from './baseline-analysis.ts';
 import { type MessageIndex, payloadLeaves } from './messages.ts';
 
-export const groupByColumn = ({ leaves }: Entry): Leaf[][] => [...groupBy(leaves, ({ column }) => column).values()];
+export const groupByColumn = ({ leaves }: Entry): Leaf[][] => [...Map.groupBy(leaves, ({ column }) => column).values()];
 
 export const isDocument = ([first]: readonly Leaf[]): boolean => first !== undefined && !isWholeColumn(first);
 

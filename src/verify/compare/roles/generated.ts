@@ -1,4 +1,4 @@
-import { addTo, groupBy, isSameMultiset } from '../../../common/base/groups.ts';
+import { addTo, isSameMultiset } from '../../../common/base/groups.ts';
 import { isBinary } from '../binary.ts';
 import { type Entry, fieldKey, type Leaf } from '../entries.ts';
 import { anyTimePart, cellIds, idPart, literalPart, normalizeCell, type ValuePart, wildcardPart } from '../facts.ts';
@@ -175,7 +175,7 @@ export class GeneratedValues {
     });
     const labelTime = matchTimes(timedRuns.flat());
     const bySlot = timedRuns.map((words) =>
-      groupBy(
+      Map.groupBy(
         words.map((word): ParsedWord => ({ ...word, parts: word.parts.map(labelTime) })),
         ({ slot }) => slot,
       ),

@@ -1,6 +1,5 @@
 // A scratch row, such as a workflow's checkpoint, is created and deleted while the service handles one input.
 
-import { groupBy } from '../../../common/base/groups.ts';
 import type { State } from '../../model/state.ts';
 import { findDeletedRows } from '../deleted-rows.ts';
 import type { Difference, Question } from '../difference.ts';
@@ -24,7 +23,7 @@ export function leftoverQuestions(
     return roles.kindOf(sink) !== 'outbox' || countCreated(found, sink.name) <= countCreated(expected, sink.name);
   };
   if (!differences.every(isLeftover)) return [];
-  return [...groupBy(differences, ({ sink }) => sink.name)].map(([entry, rows]) => ({
+  return [...Map.groupBy(differences, ({ sink }) => sink.name)].map(([entry, rows]) => ({
     entry,
     isByName: false,
     bookkeeping: 'scratch',

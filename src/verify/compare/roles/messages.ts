@@ -1,4 +1,4 @@
-import { addTo, groupBy } from '../../../common/base/groups.ts';
+import { addTo } from '../../../common/base/groups.ts';
 import { type Entry, isData, isInArray, type Leaf, sinkKey } from '../entries.ts';
 import { cellIds } from '../facts.ts';
 import { type InputMessage, isTrivialValue } from '../known-values.ts';
@@ -41,7 +41,7 @@ export class MessageIndex {
     this.received = [...knownValues.messages.map(({ content }) => content), ...consumedByService.map(payloadLeaves)];
     for (const entry of this.sent) for (const value of this.entryLinks(entry)) addTo(this.sentByValue, value, entry);
     const ids = knownValues.messages.flatMap((message) => (message.isRepeat ? [] : (findMessageId(message) ?? [])));
-    const occurrences = groupBy(ids, (id) => id);
+    const occurrences = Map.groupBy(ids, (id) => id);
     this.inputIds = new Set(ids.filter((id) => occurrences.get(id)?.length === 1));
   }
 

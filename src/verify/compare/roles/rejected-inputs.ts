@@ -1,4 +1,4 @@
-import { addTo, groupBy } from '../../../common/base/groups.ts';
+import { addTo } from '../../../common/base/groups.ts';
 import type { State } from '../../model/state.ts';
 import type { Sink } from '../difference.ts';
 import { type Entry, isWholeColumn, type Leaf, sinkKey } from '../entries.ts';
@@ -33,7 +33,7 @@ export class RejectedInputs {
     );
     if (namedEntries.length === 0) return;
 
-    const candidates = groupBy(namedEntries, ({ sink }) => sinkKey(sink));
+    const candidates = Map.groupBy(namedEntries, ({ sink }) => sinkKey(sink));
     const isWork = (sink: Sink) => !candidates.has(sinkKey(sink)) && !this.isBookkeeping(sink);
     const sinksByInput = listChangedSinks(observed.observations.runs[0] ?? []);
     if (!sinksByInput.flat().some(isWork)) return;
@@ -88,8 +88,8 @@ function listChangedSinks(run: readonly State[]): Sink[][] {
       const { added, removed } = diffRows(oldRows, table.rows);
       return added.length > 0 || removed.size > 0;
     });
-    const oldRecords = groupBy(before.records, ({ topic }) => topic);
-    const topics = [...groupBy(after.records, ({ topic }) => topic)].filter(
+    const oldRecords = Map.groupBy(before.records, ({ topic }) => topic);
+    const topics = [...Map.groupBy(after.records, ({ topic }) => topic)].filter(
       ([topic, records]) => records.length !== oldRecords.get(topic)?.length,
     );
     return [

@@ -2,7 +2,7 @@
 // shifted run, the offsets and each sequence start higher by a unique amount, which reveals where an integer comes
 // from.
 
-import { addTo, groupBy } from '../../../common/base/groups.ts';
+import { addTo } from '../../../common/base/groups.ts';
 import type { Column, Shift, Table } from '../../model/state.ts';
 import type { Entry } from '../entries.ts';
 import { idPart, literalPart, type ValuePart } from '../facts.ts';
@@ -142,8 +142,8 @@ export class Sequences {
       const origin = { kind: 'sequence', name, last } as const;
       for (const step of steps) origins.set(BigInt(step), origin);
     }
-    const firstRunIntegers = groupBy(extractIntegers(this.observed.entries[0] ?? []), ({ slot }) => slot);
-    for (const [slot, integers] of groupBy(shifted, (integer) => integer.slot)) {
+    const firstRunIntegers = Map.groupBy(extractIntegers(this.observed.entries[0] ?? []), ({ slot }) => slot);
+    for (const [slot, integers] of Map.groupBy(shifted, (integer) => integer.slot)) {
       const values = new Set(firstRunIntegers.get(slot)?.map(({ value }) => value));
       const byOrigin = new Map<Origin | null, ShiftSample[]>();
       for (const { value, entry } of integers) {

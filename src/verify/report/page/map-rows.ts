@@ -1,6 +1,5 @@
 // Assigns each schedule to one row of the fault map.
 
-import { groupBy } from '../../../common/base/groups.ts';
 import type { BaselineSummary } from '../../model/result.ts';
 import { type FaultPoint, faultedInput, firstFaultPoint, type Schedule } from '../../model/schedule.ts';
 import { isSameSideEffect } from '../../model/side-effect.ts';
@@ -35,7 +34,7 @@ export function buildMapRows(
   const sortKey = ({ input }: MapRow) => input ?? Number.MAX_SAFE_INTEGER;
   const compare = byBaselineOrder(baselineSummary);
   rows.sort((one, other) => sortKey(one) - sortKey(other) || compare(one.faultPoint, other.faultPoint));
-  return groupBy(rows, ({ input }) => input);
+  return Map.groupBy(rows, ({ input }) => input);
 }
 
 /** A schedule belongs to its first fault, unless its faults are random. */

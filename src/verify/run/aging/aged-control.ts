@@ -1,4 +1,3 @@
-import { groupBy } from '../../../common/base/groups.ts';
 import type { AgedColumns } from '../../model/aging.ts';
 import { firstInputs } from '../../model/inputs.ts';
 import { ExpectedState } from '../expected-state.ts';
@@ -22,7 +21,7 @@ export function runAgedControl(pool: InstancePool, permit: RunPermit, input: num
       .filter((time) => columns.some(({ table, column }) => table === time.table && column === time.column));
     if (times.length === 0) return false;
     const moves = planMoves(times, Date.now());
-    for (const [table, tableMoves] of groupBy(moves, (move) => move.table)) {
+    for (const [table, tableMoves] of Map.groupBy(moves, (move) => move.table)) {
       const isLocked = async () => (await servers.database?.moveTimes(table, tableMoves)) === 'locked';
       await harness.waitWhile(isLocked, service.recoveryTimeout);
     }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../common/base/groups.ts';
 import type { Difference } from '../../compare/difference.ts';
 import { type AgingProblem, columnNames, type StoredTime, type TimeMove } from '../../model/aging.ts';
 import type { State } from '../../model/state.ts';
@@ -49,7 +48,7 @@ export class Aging {
     const abandonedTimes = this.#waitingTimes.filter(
       (time) => !handledIds.has(timeId(time)) && this.#isAbandoned(time),
     );
-    for (const [table, times] of groupBy(abandonedTimes, (time) => time.table)) await this.#age(table, times);
+    for (const [table, times] of Map.groupBy(abandonedTimes, (time) => time.table)) await this.#age(table, times);
   }
 
   /** Writes back the original values that the service has not overwritten, so that they cause no difference. */

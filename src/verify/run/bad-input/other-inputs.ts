@@ -1,6 +1,5 @@
 // Tells what became of the other inputs, in a state where one bad input may have left anything of its own.
 
-import { groupBy } from '../../../common/base/groups.ts';
 import type { Difference } from '../../compare/difference.ts';
 import { sinkKey } from '../../compare/entries.ts';
 import type { StateChecker } from '../../compare/state-checker.ts';
@@ -53,7 +52,7 @@ export function findDamage(expectation: Expectation, state: State): Damage {
   };
   // Without an input's values, only the count shows that not all of a sink's differences are the refused input's own.
   const selectOthers = (candidates: readonly Difference[]) =>
-    [...groupBy(candidates, sinkOf)].flatMap(([sink, group]) => {
+    [...Map.groupBy(candidates, sinkOf)].flatMap(([sink, group]) => {
       const ownCount = refused?.changes.filter((change) => sinkOf(change) === sink).length ?? 0;
       const ofLaterInputs = group.filter((difference) => isOfInputs(difference, laterInputs));
       return ofLaterInputs.length === 0 && group.length > ownCount ? group : ofLaterInputs;

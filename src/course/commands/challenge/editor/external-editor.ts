@@ -1,7 +1,7 @@
 // Opens the student's text editor on a file that contains only the editable parts.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { decodeText } from '../../../../common/base/encoding.ts';
@@ -22,10 +22,9 @@ export function configuredEditor(): string | undefined {
  * so that no prompt consumes the editor's keystrokes.
  */
 export function editInFile(editor: string, notes: readonly string[], texts: PartTexts): PartTexts | null {
-  let folder: string | undefined;
   try {
-    folder = mkdtempSync(join(tmpdir(), 'inbox-sim-'));
-    const path = join(folder, 'challenge.sql');
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'inbox-sim-'));
+    const path = join(folder.path, 'challenge.sql');
     const sections = Object.entries(texts).map(([id, text]) => `\n${partHeading(id)}\n${text.trimEnd()}\n`);
     writeFileSync(path, [...notes.map((line) => `${notePrefix} ${line}\n`), ...sections].join(''));
     const quoted = process.platform === 'win32' ? `"${path}"` : quoteForPosix(path);
@@ -34,8 +33,6 @@ export function editInFile(editor: string, notes: readonly string[], texts: Part
     return typeof saved === 'string' ? splitIntoParts(saved, Object.keys(texts)) : null;
   } catch {
     return null;
-  } finally {
-    if (folder) rmSync(folder, { recursive: true, force: true });
   }
 }
 

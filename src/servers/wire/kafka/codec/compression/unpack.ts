@@ -6,10 +6,10 @@ type Unpacker = (packed: Uint8Array, limit: number) => Uint8Array;
 
 /** The codecs, keyed by the compression type in the batch attributes. Each loads its library on first use. */
 const formats: Readonly<Record<number, { readonly name: string; load(): Promise<{ unpack: Unpacker }> }>> = {
-  1: { name: 'gzip', load: () => import('./gzip.ts') },
+  1: { name: 'gzip', load: async () => (await import('./zlib.ts')).gzip },
   2: { name: 'snappy', load: () => import('./snappy.ts') },
   3: { name: 'lz4', load: () => import('./lz4.ts') },
-  4: { name: 'zstd', load: async () => (await import('./zstd.ts')).initialize() },
+  4: { name: 'zstd', load: async () => (await import('./zlib.ts')).zstd },
 };
 const loadedUnpackers = new Map<number, Unpacker>();
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { gzipSync } from 'node:zlib';
+import { gzipSync, zstdCompressSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { seededRandom } from '../../../../../../src/common/base/random.ts';
 import { batchBytes } from '../../../../../../src/servers/kafka/protocol/batch-size.ts';
@@ -134,6 +134,12 @@ describe('batches', () => {
       'MESSAGE_TOO_LARGE',
     ],
     ['zstd of zeros', withBody(4, hex(`28b52ffd 00 58 ${'020010 00'.repeat(20_000)} 030010 00`)), 'MESSAGE_TOO_LARGE'],
+    ['zstd that is cut off', withBody(4, zstdCompressSync(body).subarray(0, -1)), 'INVALID_RECORD'],
+    [
+      'zstd with bytes after its end',
+      withBody(4, Buffer.concat([zstdCompressSync(body), hex('0102')])),
+      'INVALID_RECORD',
+    ],
   ])('are rejected for %s', async (_name, bytes, error) => {
     expect(await outcomeOf(bytes)).toBe(error);
   });
