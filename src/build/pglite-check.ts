@@ -2,7 +2,7 @@
 // thread, so that one that hangs can be stopped.
 
 import { Worker } from 'node:worker_threads';
-import { falseAssumptionMessage } from '../servers/postgres/backends/pglite-build.ts';
+import { falseAssumptionMessage } from '../servers/postgres/backends/assumptions.ts';
 
 const probeTimeoutMilliseconds = 60_000;
 

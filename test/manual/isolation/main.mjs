@@ -13,7 +13,7 @@ const usage = `Usage: npm run test:isolation -- PATH [SPEC...] [--tester FILE] [
 
   PATH           src/test/isolation in PostgreSQL's source
   --tester FILE  the isolationtester program (default: Debian's)
-  --native URL   a PostgreSQL 18 server, for the specs that differ from their expected file.
+  --native URL   a PostgreSQL 19 server, for the specs that differ from their expected file.
                  It needs a superuser, who creates and drops the database isolation_regression`;
 
 const specMilliseconds = 600_000;

@@ -60,7 +60,7 @@ function handleStartup(socket, packet) {
   const [, name = ''] = /\0application_name\0([^\0]*)/.exec(packet.toString()) ?? [];
   backend.send(message('Q', Buffer.from(`SET application_name = ${literal(name)}\0`)), { onData: () => {} }, false);
   socket.write(message('R', int32(0)));
-  socket.write(message('S', Buffer.from('server_version\x0018.0\0')));
+  socket.write(message('S', Buffer.from('server_version\x0019.0\0')));
   socket.write(message('K', int32(backend.pid), int32(0)));
   socket.write(message('Z', Buffer.from('I')));
   return backend;

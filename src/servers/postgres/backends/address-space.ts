@@ -1,6 +1,8 @@
+import { assume } from './assumptions.ts';
+import { stackBytes } from './c-definitions.ts';
 import { Image } from './image.ts';
 import type { Memory, Range } from './memory.ts';
-import { assume, pgliteBuild } from './pglite-build.ts';
+import { pgliteBuild } from './pglite-build.ts';
 
 const mebibyte = 1024 * 1024;
 
@@ -41,7 +43,7 @@ export class AddressSpace {
     this.memory = memory;
     this.#stackTop = memory.addressOf('__heap_base');
     assume(memory.stackPointer === this.#stackTop, 'the heap starts at the top of the stack');
-    this.#globals = [pgliteBuild.globalsStart, this.#stackTop - pgliteBuild.stackBytes];
+    this.#globals = [pgliteBuild.globalsStart, this.#stackTop - stackBytes];
     this.#librariesEnd = this.#stackTop;
     const sharedStart = this.#stackTop + libraryBytes;
     const heapStart = sharedStart + sharedBytes;

@@ -1,5 +1,5 @@
+import { offsets } from './c-definitions.ts';
 import type { Memory } from './memory.ts';
-import { offsets } from './pglite-build.ts';
 
 const lockPartitions = 16;
 const listHeadBytes = 8;

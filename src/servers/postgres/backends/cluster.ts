@@ -1,11 +1,14 @@
 import { assert, assertDefined } from '../../../common/base/assert.ts';
 import { PrivateImage } from './address-space.ts';
+import { assume } from './assumptions.ts';
 import { Backend } from './backend.ts';
+import { backendTypes, offsets } from './c-definitions.ts';
 import type { Image } from './image.ts';
 import { wrapImports } from './imports.ts';
 import { Kernel } from './kernel.ts';
 import { type Imports, loadPglite } from './load-pglite.ts';
-import { assume, backendTypes, offsets, pgliteBuild } from './pglite-build.ts';
+import { letLockTablesGrow } from './lock-tables.ts';
+import { pgliteBuild } from './pglite-build.ts';
 import { Process, type TransactionEvent } from './process.ts';
 import { Recording } from './recording.ts';
 import { readSerializableState, type SerializableState } from './serializable.ts';
@@ -15,8 +18,8 @@ const dataDirectory = '/pglite/data';
 /** The status with which PGlite leaves `main()` when the backend is ready. */
 const readyStatus = 99;
 
-/** Room into which the lock tables can grow. A checkpoint copies only the part that they use. */
-const spareSharedBytes = 16 * 1024 * 1024;
+/** Room for about 90,000 more locks. A checkpoint copies only the part that the lock tables use. */
+const spareSharedBytes = 17 * 1024 * 1024;
 
 /** The first backend gets this pid, so the second has 42, which is what PGlite alone reports. */
 const firstPid = 41;
@@ -51,6 +54,7 @@ export class Cluster {
   /** The shared memory of the running backends, while a new one replays the startup. */
   #liveShared: Image | null = null;
   readonly #transactionCallbacks: { readonly transaction: number; readonly subtransaction: number };
+  readonly #sharedAllocator: number;
 
   static async start({ module, dataFiles, settings, maxBackends }: ClusterOptions): Promise<Cluster> {
     let kernel: Kernel | null = null;
@@ -79,6 +83,7 @@ export class Cluster {
       transaction: runtime.addFunction((event) => this.#report(transactionEvents[event]), 'vii'),
       subtransaction: runtime.addFunction((event) => this.#report(subtransactionEvents[event]), 'viiii'),
     };
+    this.#sharedAllocator = runtime.addFunction((size) => kernel.shared.allocate(size), 'iii');
     const requestSharedMemory = () => memory.call('RequestAddinShmemSpace', spareSharedBytes);
     const joinServer = () => this.#joinServer();
     memory.set('shmem_request_hook', runtime.addFunction(requestSharedMemory, 'v'));
@@ -191,6 +196,7 @@ export class Cluster {
     const { pid } = assertDefined(kernel.current, 'process');
     memory.set('MyProcPid', pid);
     memory.write(memory.get('MyLatch') + offsets.Latch.owner_pid, pid);
+    letLockTablesGrow(memory, this.#sharedAllocator);
     if (!this.#liveShared) {
       this.#inheritedFiles = [...kernel.runtime.FS.streams];
       return;

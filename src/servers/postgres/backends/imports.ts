@@ -1,9 +1,9 @@
 // Connects the functions that PostgreSQL imports to the kernel.
 
 import { type Hook, hookImport, hooks } from './binary-patch.ts';
+import { offsets } from './c-definitions.ts';
 import type { Kernel } from './kernel.ts';
 import type { Imports } from './load-pglite.ts';
-import { offsets } from './pglite-build.ts';
 import type { SystemCall } from './recording.ts';
 import { sendSignal } from './signals.ts';
 import { describeSystemCall, isRepeatable, rangeAt } from './system-calls.ts';

@@ -1,10 +1,10 @@
 import { assertDefined } from '../../../common/base/assert.ts';
 import { EngineBroken } from '../database.ts';
 import type { AddressSpace } from './address-space.ts';
+import { emscriptenPid, offsets } from './c-definitions.ts';
 import { type Image, ImagePool } from './image.ts';
 import type { Runtime } from './load-pglite.ts';
 import type { Memory } from './memory.ts';
-import { emscriptenPid, offsets } from './pglite-build.ts';
 import type { Process, Request } from './process.ts';
 import type { SystemCall } from './recording.ts';
 import { SharedMemory } from './shared-memory.ts';
@@ -36,7 +36,7 @@ export class Kernel {
     this.lastLogLine = lastLogLine;
     this.memory = space.memory;
     this.shared = new SharedMemory(this.memory, space.shared);
-    this.exitCallback = runtime.addFunction((_status, pid) => this.#prepareExit(pid), 'vii');
+    this.exitCallback = runtime.addFunction((_status, pid) => this.#prepareExit(Number(pid)), 'vij');
     const read = this.#addSocketFunction({
       name: 'recv',
       run: (buffer = 0, size = 0) => this.#readInput(buffer, size),

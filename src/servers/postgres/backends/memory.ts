@@ -1,4 +1,5 @@
-import { assume, privateVariables } from './pglite-build.ts';
+import { assume } from './assumptions.ts';
+import { privateVariables } from './pglite-build.ts';
 
 /** `end` is exclusive. */
 export type Range = readonly [start: number, end: number];
@@ -65,11 +66,11 @@ export class Memory {
     this.write(this.addressOf(variable), value);
   }
 
-  /** Calls a C function. Strings are passed on the stack. */
-  call(name: string, ...values: readonly (number | string)[]): number {
+  /** Calls a C function. Strings are passed on the stack, and a `Datum` is a bigint. */
+  call(name: string, ...values: readonly (number | bigint | string)[]): number {
     const target = this.exports[name];
     assume(typeof target === 'function', `it exports the function ${name}`);
-    if (values.every((value) => typeof value === 'number')) return target(...values);
+    if (values.every((value) => typeof value !== 'string')) return target(...values);
     const stack = this.stackPointer;
     const result = target(...values.map((value) => (typeof value === 'string' ? this.#pushString(value) : value)));
     this.stackPointer = stack;

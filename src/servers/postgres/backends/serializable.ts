@@ -1,7 +1,7 @@
 // Reads the state of Serializable Snapshot Isolation, which no view shows. The structs are in predicate_internals.h.
 
+import { offsets } from './c-definitions.ts';
 import type { Memory } from './memory.ts';
-import { offsets } from './pglite-build.ts';
 
 const { PredXactListData: listOffsets, SERIALIZABLEXACT: xactOffsets, RWConflictData: conflictOffsets } = offsets;
 const flagBits = { committed: 0x01, doomed: 0x08, conflictOut: 0x10, readOnly: 0x20 };

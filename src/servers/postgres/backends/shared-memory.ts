@@ -1,12 +1,14 @@
+import { assertDefined } from '../../../common/base/assert.ts';
+import { offsets } from './c-definitions.ts';
 import type { Memory, Range } from './memory.ts';
-import { offsets } from './pglite-build.ts';
 
 /** Emscripten's error numbers. */
 export const errors = { EEXIST: 20, EINVAL: 28, ENOENT: 44, ENOMEM: 48, ESRCH: 71 } as const;
 
 const flags = { IPC_CREAT: 0o1000, IPC_EXCL: 0o2000 };
 const commands = { IPC_RMID: 0, IPC_STAT: 2 };
-const alignment = 4096;
+const pageBytes = 4096;
+const cacheLineBytes = 128;
 
 interface Segment {
   /** Null once the segment is removed. A later segment of the same size then reuses it. */
@@ -33,9 +35,27 @@ export class SharedMemory {
   /** The ranges in use. The unallocated end of the main segment, into which the lock tables grow, is left out. */
   get ranges(): Range[] {
     return this.#segments.flatMap(({ key, start, size }, index): Range[] => {
-      const usedBytes = index === 0 ? this.memory.read(start + offsets.PGShmemHeader.freeoffset) : size;
+      const usedBytes = index === 0 ? this.memory.read(this.#freeOffsetAddress(start)) : size;
       return key === null ? [] : [[start, start + alignUp(usedBytes)]];
     });
+  }
+
+  /** Takes memory from the end of the main segment, like `ShmemAllocNoError()`. Returns 0 if there is no room. */
+  allocate(size: number): number {
+    const { memory } = this;
+    const { start } = assertDefined(this.#segments[0], 'main segment');
+    const freeOffsetAddress = this.#freeOffsetAddress(start);
+    const offset = alignUp(memory.read(freeOffsetAddress), cacheLineBytes);
+    if (offset + size > memory.read(start + offsets.PGShmemHeader.totalsize)) return 0;
+    memory.write(freeOffsetAddress, offset + size);
+    return start + offset;
+  }
+
+  /** The allocator's state follows the header of the main segment. */
+  #freeOffsetAddress(start: number): number {
+    return (
+      start + this.memory.read(start + offsets.PGShmemHeader.content_offset) + offsets.ShmemAllocatorData.free_offset
+    );
   }
 
   /** Like `shmget()`, but returns an error as a negative number. */
@@ -73,6 +93,6 @@ export class SharedMemory {
   }
 }
 
-function alignUp(size: number): number {
+function alignUp(size: number, alignment = pageBytes): number {
   return Math.ceil(size / alignment) * alignment;
 }

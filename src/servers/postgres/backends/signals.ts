@@ -1,5 +1,5 @@
+import { emscriptenPid } from './c-definitions.ts';
 import type { Kernel } from './kernel.ts';
-import { emscriptenPid } from './pglite-build.ts';
 import { errors } from './shared-memory.ts';
 
 export const signals = { SIGINT: 2, SIGUSR1: 10, SIGALRM: 14, SIGTERM: 15 } as const;
@@ -32,6 +32,6 @@ export function deliverSignal({ memory, exitCallback }: Kernel, signal: number):
   const pid = memory.get('MyProcPid');
   memory.set('MyProcPid', emscriptenPid);
   memory.callPointer(handler, signal);
-  if (signal === signals.SIGTERM) memory.call('before_shmem_exit', exitCallback, pid);
+  if (signal === signals.SIGTERM) memory.call('before_shmem_exit', exitCallback, BigInt(pid));
   else memory.set('MyProcPid', pid);
 }

@@ -1,6 +1,7 @@
 import { assertDefined } from '../../../common/base/assert.ts';
 import { EngineBroken } from '../database.ts';
 import { expiresBeforeCheck, unparkTimeouts } from '../wait-timeouts.ts';
+import { offsets } from './c-definitions.ts';
 import { Image } from './image.ts';
 import type { Kernel } from './kernel.ts';
 import type { Memory } from './memory.ts';
@@ -10,8 +11,6 @@ import { deliverSignal } from './signals.ts';
 const events = { WL_LATCH_SET: 1, WL_TIMEOUT: 8 };
 /** `PG_WAIT_LOCK`, the top byte of a wait event. */
 const lockWaitClass = 0x03;
-/** `DS_NOT_YET_CHECKED`. */
-const deadlockNotYetChecked = 0;
 /** The `ERROR` level of `ereport()`. */
 const errorLevel = 21;
 
@@ -37,9 +36,12 @@ export function waitLatch(
   const readTimeout = (name: string) => Number(memory.readString(memory.call('GetConfigOption', name, 0, 0)));
   const timeouts = unparkTimeouts(readTimeout('lock_timeout'), readTimeout('statement_timeout'));
   const { skipsDeadlockCheck } = request.wakeUps[request.wakeUpsPassed - 1] ?? request;
-  const isUnchecked = waitClass === lockWaitClass && memory.get('deadlock_state') === deadlockNotYetChecked;
+  // PostgreSQL clears this flag when a lock wait begins.
+  const hasTimerFired = memory.addressOf('all_timeouts[DEADLOCK_TIMEOUT]') + offsets.timeout_params.indicator;
+  const isUnchecked = waitClass === lockWaitClass && memory.bytes[hasTimerFired] === 0;
   if (isUnchecked && !skipsDeadlockCheck && !expiresBeforeCheck(timeouts)) {
     // This is all that the timer of `deadlock_timeout` does. So the backend that closes a cycle finds it.
+    memory.bytes[hasTimerFired] = 1;
     memory.set('got_deadlock_timeout', 1);
     return events.WL_LATCH_SET;
   }

@@ -48,7 +48,7 @@ const sharedMemorySettings = [
   'autovacuum_worker_slots=1',
   'max_wal_senders=0',
   'track_activity_query_size=256',
-  // The lock table grows beyond this when it has to.
+  // backends/lock-tables.ts lets the lock tables grow beyond this.
   'max_locks_per_transaction=10',
   'max_pred_locks_per_transaction=32',
   // These two would otherwise follow the sizes above, and differ from a server with the default configuration.

@@ -17,7 +17,7 @@ const fixedSettings = {
   integer_datetimes: 'on',
   is_superuser: 'off',
   server_encoding: 'UTF8',
-  server_version: '18.0',
+  server_version: '19.0',
 };
 
 const changeableSettings = {

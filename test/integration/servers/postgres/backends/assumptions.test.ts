@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { checkPglite } from '../../../../../src/build/pglite-check.ts';
-import { falseAssumptionMessage } from '../../../../../src/servers/postgres/backends/pglite-build.ts';
+import { falseAssumptionMessage } from '../../../../../src/servers/postgres/backends/assumptions.ts';
 
 const readSource = (path: string) => readFileSync(new URL(`../../../../../src/${path}`, import.meta.url), 'utf8');
 

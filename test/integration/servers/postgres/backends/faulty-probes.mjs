@@ -1,6 +1,7 @@
 // The build's probes of PGlite, with the fault that the URL's query names.
 import { Backend } from '../../../../../src/servers/postgres/backends/backend.ts';
-import { offsets, pgliteBuild } from '../../../../../src/servers/postgres/backends/pglite-build.ts';
+import { offsets } from '../../../../../src/servers/postgres/backends/c-definitions.ts';
+import { pgliteBuild } from '../../../../../src/servers/postgres/backends/pglite-build.ts';
 
 const faults = {
   binary: () => Object.assign(pgliteBuild, { wasmBytes: pgliteBuild.wasmBytes + 1 }),
