@@ -1,6 +1,7 @@
 // Explains a result by the history of its row: which read became stale, who changed the row, and in which order.
 
 import type { Row } from '../../common/model/sql.ts';
+import { selectsOnConflict } from '../../servers/postgres/sql/statement.ts';
 import { isSameRow } from '../../simulator/picture/scene.ts';
 import { type ExecutedLine, type Iteration, rowCount } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
@@ -9,12 +10,16 @@ import { eventOf, findCheck, isQuery, listWrites, sqlWords, type Write, writesTo
 
 /** Returns a clause that says whether a statement found or changed a row. */
 export function describeResult(explainer: LossExplainer, line: ExecutedLine): string {
-  const words = sqlWords(line.instruction);
-  const isInsert = words[0] === 'insert' && !words.includes('update');
-  const writeKind = isInsert ? 'insert' : 'change';
-  const results = explainer.texts.result[isQuery(line) ? 'query' : writeKind];
+  const results = explainer.texts.result[classifyResult(line)];
   const lineNumber = explainer.mention(line);
   return rowCount(line) ? results.some(lineNumber) : results.none(lineNumber);
+}
+
+function classifyResult(line: ExecutedLine): 'query' | 'insertOrSelect' | 'insert' | 'change' {
+  if (isQuery(line)) return 'query';
+  if (selectsOnConflict(line.operation.sql?.text ?? '')) return 'insertOrSelect';
+  const words = sqlWords(line.instruction);
+  return words[0] === 'insert' && !words.includes('update') ? 'insert' : 'change';
 }
 
 const formatRow = (row: Row | null) => (row ?? []).map((value) => value ?? 'NULL').join(', ');

@@ -59,6 +59,10 @@ export const challengeFeedback = {
         some: (line: number) => `line ${line} inserted a row`,
         none: (line: number) => `line ${line} inserted nothing`,
       },
+      insertOrSelect: {
+        some: (line: number) => `line ${line} returned a row`,
+        none: (line: number) => `line ${line} returned no row`,
+      },
       change: {
         some: (line: number) => `line ${line} changed a row`,
         none: (line: number) => `line ${line} changed nothing`,

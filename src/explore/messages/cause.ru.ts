@@ -59,6 +59,10 @@ export const challengeFeedback: FeedbackWording = {
         some: (line) => `INSERT в строке ${line} сработал`,
         none: (line) => `INSERT в строке ${line} ничего не вставил`,
       },
+      insertOrSelect: {
+        some: (line) => `INSERT в строке ${line} вернул данные`,
+        none: (line) => `INSERT в строке ${line} ничего не вернул`,
+      },
       change: {
         some: (line) => `запрос в строке ${line} изменил данные`,
         none: (line) => `запрос в строке ${line} ничего не изменил`,

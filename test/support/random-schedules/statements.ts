@@ -75,6 +75,15 @@ export const markers = [
     event,
     fc.constantFrom('', ' WHERE p.processed_at IS NOT NULL'),
   ),
+  form(
+    3,
+    (id: string, lock: string, condition: string) =>
+      `INSERT INTO processed_events AS p VALUES ('${id}', NULL) ON CONFLICT (event_id)
+         DO SELECT${lock}${condition} RETURNING p.processed_at`,
+    event,
+    fc.constantFrom('', ' FOR UPDATE', ' FOR KEY SHARE'),
+    fc.constantFrom('', ' WHERE p.processed_at IS NOT NULL'),
+  ),
   form(2, (id: string) => `INSERT INTO leases VALUES ('${id}', 'me')`, fc.constantFrom('l1', 'l2')),
   form(
     1,

@@ -11,6 +11,7 @@ import {
 } from '../../../explore/cause/iterations.ts';
 import { isQuery } from '../../../explore/cause/writes.ts';
 import type { CachingServerPool } from '../../../explore/reply-cache/caching-server-pool.ts';
+import { selectsOnConflict } from '../../../servers/postgres/sql/statement.ts';
 import type { Instruction } from '../../../simulator/programs/inline/code.ts';
 import { type Culprit, type CulpritLink, type LineResult, listCulpritLines } from '../../messages/challenge-culprit.ts';
 import type { PartTexts } from '../edited-challenge.ts';
@@ -89,7 +90,7 @@ function listEarlierOfOthers(statement: Statement, run: readonly Statement[], ot
   );
 }
 
-/** Null for a command without rows, and for a statement that a fault has hit. */
+/** Null for a command without rows, for a statement that a fault has hit, and if the reply does not show a write. */
 function describeResult(line: ExecutedLine): LineResult | null {
   const { client, fault, error } = line.operation;
   if (line.instruction.kind !== 'sql' || fault) return null;
@@ -98,5 +99,6 @@ function describeResult(line: ExecutedLine): LineResult | null {
   const count = rowCount(line);
   if (count === null) return null;
   if (isQuery(line)) return count > 0 ? 'finds' : 'finds-nothing';
-  return count > 0 ? 'writes' : 'writes-nothing';
+  if (count === 0) return 'writes-nothing';
+  return selectsOnConflict(line.operation.sql?.text ?? '') ? null : 'writes';
 }

@@ -51,6 +51,12 @@ export function isQuery(text: string): boolean {
   return !hasDataModifyingWith && isWord(findMainKeyword(tokens), 'select', 'values', 'table');
 }
 
+/** Whether the statement has `ON CONFLICT DO SELECT`. Its row count then includes the rows that already existed. */
+export function selectsOnConflict(text: string): boolean {
+  const tokens = splitStatements(text)[0]?.tokens ?? [];
+  return tokens.some((token, index) => isWord(token, 'do') && isWord(tokens[index + 1], 'select'));
+}
+
 /** The keyword that starts the main statement after a WITH clause. */
 function findMainKeyword(tokens: readonly Token[]): Token | undefined {
   let depth = 0;

@@ -3,6 +3,7 @@
 import { effectOnRequest } from '../../../common/model/fault.ts';
 import { isCommit, isKafkaOperation, isLocalCall, TRANSACTION_OPERATIONS } from '../../../common/model/names.ts';
 import { parseRowCount } from '../../../common/model/sql.ts';
+import { selectsOnConflict } from '../../../servers/postgres/sql/statement.ts';
 import type { Wording } from '../../messages/wordings.ts';
 import { statementKindOf } from '../../programs/operations.ts';
 import type { OperationDone, ServerView } from '../../trace/event.ts';
@@ -130,9 +131,9 @@ export function describeServerView(facts: OperationFacts, format: Formatter): st
   }
 }
 
-function isRead({ name, result }: OperationDone): boolean {
+function isRead({ name, sql, result }: OperationDone): boolean {
   if (name === 'fetch' || name === 'read-changes') return true;
-  return result?.kind === 'sql' && /^(?:SELECT|FETCH) /.test(result.tag);
+  return result?.kind === 'sql' && (/^(?:SELECT|FETCH) /.test(result.tag) || selectsOnConflict(sql?.text ?? ''));
 }
 
 /** Describes a read result. A batch is only counted, because the moment's sentence already lists its records. */

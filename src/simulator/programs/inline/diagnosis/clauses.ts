@@ -35,7 +35,7 @@ export const clauseMistakes: readonly Pattern[] = [
   },
   { pattern: /\b(?<at>values) [[{]?(:\w+(?:, *[:\w']+)*)[\]}]?/, fix: '$1 ($2)', cause: needsParentheses },
   { pattern: /\b(?<at>on conflict) (\w+(?:, *\w+)*)(?=\s+do\b)/, fix: '$1 ($2)', cause: needsParentheses },
-  { pattern: /\b(on conflict(?: ?\([^()]*\))?)(?= (?:nothing|update)\b)/, fix: '$1 DO', cause: missing('DO') },
+  { pattern: /\b(on conflict(?: ?\([^()]*\))?)(?= (?:nothing|update|select)\b)/, fix: '$1 DO', cause: missing('DO') },
   { pattern: /\b(on conflict(?: ?\([^()]*\))?)$/, fix: '$1 DO NOTHING', cause: missing('DO NOTHING') },
   {
     pattern: /\bon conflict(?=\s+do\s+update\b)/,
@@ -43,6 +43,17 @@ export const clauseMistakes: readonly Pattern[] = [
       en: 'DO UPDATE needs the columns of the unique key: ON CONFLICT (column) DO UPDATE',
       ru: 'для DO UPDATE нужно указать колонки уникального ключа: ON CONFLICT (колонка) DO UPDATE',
     },
+  },
+  {
+    pattern: /\bon conflict(?=\s+do\s+select\b)/,
+    cause: {
+      en: 'DO SELECT needs the columns of the unique key: ON CONFLICT (column) DO SELECT',
+      ru: 'для DO SELECT нужно указать колонки уникального ключа: ON CONFLICT (колонка) DO SELECT',
+    },
+  },
+  {
+    pattern: /\bdo\s+select\b(?![\s\S]*\breturning\b)/,
+    cause: { en: 'DO SELECT needs a RETURNING clause', ru: 'после DO SELECT нужен RETURNING' },
   },
   {
     pattern: /^(?:update|delete|select)\b[\s\S]*\b(?<at>on conflict)\s*(?:\(|do\b)/,

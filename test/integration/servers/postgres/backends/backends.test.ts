@@ -117,6 +117,19 @@ describe('a statement that waits', () => {
   });
 });
 
+describe('the lock tables', () => {
+  it('grow to 90,000 locks, and fail with 53200 when they are full', async () => {
+    const own = openNewServer({ limits: patient });
+    onTestFinished(() => own.close());
+    const [holder, other] = await withHolder(own);
+    const takeLocks = (count: number) =>
+      `SELECT count(pg_advisory_xact_lock(-n)) AS v FROM generate_series(1, ${count}) n`;
+    expect(await other.execute(takeLocks(200_000))).toEqual(failed('53200'));
+    expect(await holder.execute(takeLocks(90_000))).toEqual(value('90000'));
+    expect(await other.execute(`SELECT ${lock(-90_000)}`)).toEqual(blocked('A'));
+  });
+});
+
 describe('a statement that exhausts the heap', { tags: 'slow' }, () => {
   it('fails with 53200, and other sessions keep their work', async () => {
     server.setLimits({ ...patient, residentBytes: 2 ** 33 });
