@@ -1,4 +1,5 @@
-// `node .ci/publish.mjs TAG [--dry-run]` checks the release in the current folder, and publishes its tarball to npm.
+// `node .ci/publish.mjs TAG [--dry-run]` checks the release in the current folder, and stages its tarball on npm.
+// It becomes public when the owner approves it with a second factor.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -28,5 +29,5 @@ if (problems.length > 0) {
 if (/^[\d.]+-/.test(version)) flags.push('--tag next');
 
 // npm creates provenance for a new package only with explicit public access.
-const command = ['npm publish', tarball, '--provenance --access public', ...flags].join(' ');
+const command = ['npm stage publish', tarball, '--provenance --access public', ...flags].join(' ');
 process.exitCode = spawnSync(command, { shell: true, stdio: 'inherit', timeout: 10 * 60_000 }).status ?? 1;

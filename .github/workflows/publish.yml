@@ -22,13 +22,13 @@ jobs:
       contents: read
       id-token: write
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          # Its npm supports trusted publishing.
+          # Its npm supports staged and trusted publishing.
           node-version: "26"
           registry-url: https://registry.npmjs.org
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: tarball
       - run: node .ci/publish.mjs "$GITHUB_REF_NAME"

@@ -97,13 +97,13 @@ function publish(files: Record<string, string>, ...args: string[]) {
   });
 }
 
-test('a complete release is published with provenance', { tags: 'posix' }, async () => {
+test('a complete release is staged with provenance', { tags: 'posix' }, async () => {
   const files = {
     'package.json': '{ "version": "1.2.0", "repository": "https://example.com/a.git" }',
     'CHANGELOG.md': '# Changelog\n\n## 1.2.0 (2027-03-04)\n',
     'inbox-sim-1.2.0.tgz': '',
   };
-  const out = 'publish ./inbox-sim-1.2.0.tgz --provenance --access public --dry-run\n';
+  const out = 'stage publish ./inbox-sim-1.2.0.tgz --provenance --access public --dry-run\n';
   expect(await publish(files, 'v1.2.0', '--dry-run')).toMatchObject({ code: 0, out, err: '' });
   expect(await publish(files, 'v1.2.0', '--dryrun')).toMatchObject({ code: 2, out: '' });
 });
@@ -117,7 +117,7 @@ test.each([
     'CHANGELOG.md': `## ${version} (2027-03-04)\n`,
     [`inbox-sim-${version}.tgz`]: '',
   };
-  const out = `publish ./inbox-sim-${version}.tgz --provenance --access public${tag}\n`;
+  const out = `stage publish ./inbox-sim-${version}.tgz --provenance --access public${tag}\n`;
   expect(await publish(files, `v${version}`)).toMatchObject({ code: 0, out, err: '' });
 });
 

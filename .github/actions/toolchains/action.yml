@@ -4,14 +4,14 @@ description: Installs Go, Python, Java and Maven, which build the examples and t
 runs:
   using: composite
   steps:
-    - uses: actions/setup-go@v6
+    - uses: actions/setup-go@v7
       with:
         go-version-file: examples/service-go/go.mod
         cache-dependency-path: "**/go.sum"
-    - uses: actions/setup-python@v6
+    - uses: actions/setup-python@v7
       with:
         python-version: "3.15"
-    - uses: actions/setup-java@v5
+    - uses: actions/setup-java@v6
       with:
         distribution: temurin
         java-version: "25"
