@@ -72,25 +72,7 @@ export class UnsupportedError extends Error {
   readonly sessions: readonly string[];
   override readonly name = 'UnsupportedError';
 
-  constructor(
-    reason: /** A session changed a protected setting, such as the search path or the clock. */
-      | 'setting'
-      /** Every backend of the embedded PostgreSQL belongs to a session that needs it. */
-      | 'too-many'
-      /** Dynamic SQL names a schema that has another name here. */
-      | 'renamed-schema'
-      /** A driver or a function ran SQL that neither engine runs. Details: the SQL words and an `UnsupportedSqlCode`. */
-      | 'refused-sql'
-      /** A table cannot be read because a session holds an ACCESS EXCLUSIVE lock on it. */
-      | 'locked-table'
-      /** The engine cannot determine which of a waiting statement's timers expires first. */
-      | 'timeout-order'
-      /** Only the embedded engine can reproduce this timeout. */
-      | 'server-timeout'
-      /** A real server does not support `save`, `restore` and `inspect`. */
-      | 'saved-state',
-    sessions: readonly string[],
-  ) {
+  constructor(reason: UnsupportedError['reason'], sessions: readonly string[]) {
     super(`${reason}: ${sessions.join(', ')}`);
     this.reason = reason;
     this.sessions = sessions;

@@ -2,15 +2,20 @@ import type { Row, SqlResult } from '../../common/model/sql.ts';
 import type { RelocatedIds } from './relocated-ids.ts';
 
 /** The types whose values come from server-wide counters, by type OID. Each is followed by its array type. */
-const kindOfType = new Map<number, 'transaction' | 'object'>([
+const kindOfType = new Map<number, 'transaction' | 'object' | 'position'>([
   // xid, xid8, pg_snapshot and txid_snapshot: one transaction has the same number in all of them.
   ...[28, 1011, 5069, 271, 5038, 5039, 2970, 2949].map((type) => [type, 'transaction'] as const),
   // oid and oidvector. The reg* types, such as regclass, print names and need no renumbering.
   ...[26, 1028, 30, 1013].map((type) => [type, 'object'] as const),
+  // pg_lsn
+  ...[3220, 3221].map((type) => [type, 'position'] as const),
 ]);
 
 /** The bounds that an array may begin with, such as `[0:1]=`. */
 const arrayBounds = /^\[[^=]*\]=/;
+
+/** PostgreSQL 19 pads the low half of a WAL position, as in `0/00000002`. The versions before it do not. */
+const positionPadding = /(?<=\/)0+(?=[\dA-F])/g;
 
 /** A result with its column types, before ids are renumbered. */
 export interface TypedResult extends SqlResult {
@@ -22,6 +27,7 @@ export interface TypedResult extends SqlResult {
  * Replaces transaction ids and OIDs with stable numbers, from 1 in order of appearance, because the real values depend
  * on the server's history. Zero means "no id" and is kept. A transaction id that the scenario writes as a literal is
  * kept too. Any other transaction id gets the first free number above the numbers of all smaller ids seen so far.
+ * A WAL position keeps its value, and gets one spelling for all versions of PostgreSQL.
  */
 export class ServerIds {
   /** If set, transaction ids are relocated instead, in columns of any type. */
@@ -85,7 +91,8 @@ export class ServerIds {
     if (!holdsIds(types)) return row;
     return row.map((value, index) => {
       const kind = kindOfType.get(types[index] ?? 0);
-      return value === null || kind === undefined ? value : this.#renumberText(value, kind);
+      if (value === null || kind === undefined) return value;
+      return kind === 'position' ? value.replaceAll(positionPadding, '') : this.#renumberText(value, kind);
     });
   }
 

@@ -40,8 +40,8 @@ async function listUnused(faults: 'lost-reply'[]) {
 }
 
 test('each pass lists the writes that never ran in it, with their lines in the source', async () => {
-  expect(await listUnused(['lost-reply'])).toEqual(['held', '22 UPDATE accounts, 15 DELETE inbox']);
-  expect(await listUnused([])).toEqual(['held', '22 UPDATE accounts, 25 effect, 15 DELETE inbox']);
+  expect(await listUnused(['lost-reply'])).toEqual(['held', '26 UPDATE accounts, 19 DELETE inbox']);
+  expect(await listUnused([])).toEqual(['held', '26 UPDATE accounts, 29 effect, 19 DELETE inbox']);
 });
 
 test.each([

@@ -33,6 +33,7 @@ export const extensionBundles: ReadonlyMap<string, string> = new Map([
     'pg_buffercache',
     'pg_freespacemap',
     'pg_logicalinspect',
+    'pg_stash_advice',
     'pg_stat_statements',
     'pg_surgery',
     'pg_trgm',

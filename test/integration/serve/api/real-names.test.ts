@@ -106,7 +106,7 @@ describe('on a temporary server', { tags: 'posix' }, () => {
   const run = (...steps: Step[]) => runSteps(postgres.url, steps);
 
   beforeAll(async () => {
-    postgres = await startPostgres({ version: 18, waitTimeout: 60_000 });
+    postgres = await startPostgres({ version: 19, waitTimeout: 60_000 });
   });
   afterAll(() => postgres.close());
 

@@ -125,7 +125,7 @@ test('serve --postgres local supports replication slots, and logs the confirmed 
 test('serve passes the version, the locale and the mapping to its server, and stops when its input closes', {
   tags: ['slow', 'posix'],
 }, async () => {
-  const flags = ['--postgres-version', '18', '--postgres-locale', 'en-US', '--postgres-map-names', '--stop-on-eof'];
+  const flags = ['--postgres-version', '19', '--postgres-locale', 'en-US', '--postgres-map-names', '--stop-on-eof'];
   const { opening, shown, child, end } = await served(['--postgres', 'local', ...flags]);
   const client = new pg.Client({ connectionString: /^DATABASE_URL=(.*)/m.exec(opening)?.[1] }).on('error', () => {});
   await client.connect();
@@ -136,7 +136,7 @@ test('serve passes the version, the locale and the mapping to its server, and st
   child.stdin.end();
   const { code } = await end;
   const { data, ...settings } = rows[0];
-  expect([code, settings, existsSync(data)]).toEqual([0, { version: 18, is_alphabetical: true }, false]);
+  expect([code, settings, existsSync(data)]).toEqual([0, { version: 19, is_alphabetical: true }, false]);
 });
 
 test.each([

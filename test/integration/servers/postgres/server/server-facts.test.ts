@@ -19,8 +19,8 @@ afterAll(async () => {
 test('a server with other settings and a national collation gives the same replies as PGlite', async () => {
   const server = await openPostgres(embedded.url.replace(/postgres$/, 'lands'), { host: nodeHost });
   expect(server.facts).toEqual({
-    version: expect.stringMatching(/^18\./),
-    majorVersion: 18,
+    version: expect.stringMatching(/^19\./),
+    majorVersion: 19,
     collation: 'en-US',
     hasSeparateRoles: true,
     hasLockNotices: true,
