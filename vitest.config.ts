@@ -3,7 +3,6 @@ import { fileURLToPath } from 'node:url';
 import { convertPathToPattern } from 'tinyglobby';
 import { configDefaults, defineConfig, mergeConfig, type TestUserConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { steps } from './src/build/steps.ts';
 import { freshBuild, projectConfig, rootOptions } from './test/support/base-config.ts';
 
 const root = convertPathToPattern(fileURLToPath(new URL('.', import.meta.url)));
@@ -106,7 +105,9 @@ export default defineConfig({
     // One more worker would load all modules and start PostgreSQL again, which costs more than the waits that it fills.
     maxWorkers: cores,
     // vitest does not see which tests depend on a source file, so a change reruns all that the filter selects.
-    forceRerunTriggers: steps.content.inputs.map((pattern) => `${root}${pattern}`),
+    forceRerunTriggers: ['src/**', 'scenarios/**/*.yaml', 'course.yaml', 'package*.json'].map(
+      (pattern) => `${root}${pattern}`,
+    ),
     coverage: {
       include: ['src/**/*.ts'],
       exclude: ['src/build.ts', 'src/build/**', 'src/page/**'],

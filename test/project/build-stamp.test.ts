@@ -1,17 +1,21 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { build } from 'esbuild';
-import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { isStepFresh, runStep, stepNames, steps } from '../../src/build/steps.ts';
+import { isStepFresh, runStep, stepNames } from '../../src/build/steps.ts';
 import { inFolder } from '../support/cli.ts';
-import { root as repository } from '../support/pages.ts';
 import { writeFiles } from '../support/write-files.ts';
 
 const outputs = { 'dist/scenarios.json': '', 'dist/node/index.js': '', 'dist/postgres/data.tar': '' };
 
 async function buildAll(root: string): Promise<void> {
-  writeFiles(root, { 'src/index.ts': '' });
+  writeFiles(root, {
+    'src/index.ts': '',
+    'src/load.ts': '',
+    'src/kernel.ts': '',
+    'src/build/content.ts': "import '../load.ts';",
+    'src/build/postgres.ts': '',
+    'src/build/pglite-probes.ts': "await import('../kernel.ts');",
+  });
   for (const name of stepNames) await runStep(root, name, async () => writeFiles(root, outputs));
 }
 
@@ -22,8 +26,9 @@ function listStaleSteps(root: string): string[] {
 test.each([
   ['README.md', []],
   ['scenarios/new.yaml', ['content']],
-  ['src/index.ts', ['content', 'bundles']],
-  ['src/servers/postgres/backends/kernel.ts', ['content', 'bundles', 'postgres']],
+  ['src/index.ts', ['bundles']],
+  ['src/load.ts', ['content', 'bundles']],
+  ['src/kernel.ts', ['bundles', 'postgres']],
   ['node_modules/@electric-sql/pglite/package.json', ['postgres']],
 ])('after an edit of %s, the stale steps are %j', (file, stale) =>
   inFolder(async (root) => {
@@ -45,21 +50,12 @@ test('a step is stale after an edit during its run', () =>
   inFolder(async (root) => {
     await buildAll(root);
     await runStep(root, 'bundles', async () => writeFiles(root, { 'src/index.ts': 'edited' }));
-    expect(listStaleSteps(root)).toEqual(['content', 'bundles']);
+    expect(listStaleSteps(root)).toEqual(['bundles']);
   }));
 
-test('the inputs of the step postgres include every source that it runs', async () => {
-  const { metafile } = await build({
-    absWorkingDir: repository,
-    entryPoints: ['src/build/postgres.ts', 'src/build/pglite-probes.ts'],
-    bundle: true,
-    platform: 'node',
-    format: 'esm',
-    packages: 'external',
-    outdir: 'unused',
-    write: false,
-    metafile: true,
-  });
-  const inputs = new Set(globSync(steps.postgres.inputs, { cwd: repository }));
-  expect(Object.keys(metafile.inputs).filter((file) => !inputs.has(file))).toEqual([]);
-});
+test('a step is stale after one of its modules is deleted', () =>
+  inFolder(async (root) => {
+    await buildAll(root);
+    rmSync(join(root, 'src/kernel.ts'));
+    expect(listStaleSteps(root)).toEqual(['bundles', 'postgres']);
+  }));
