@@ -142,7 +142,7 @@ describe('in a browser with default settings', () => {
     }
   });
 
-  it.each(['Intl.Segmenter', 'RegExp.prototype.unicodeSets'])(
+  it.each(['Intl.Segmenter', 'RegExp.prototype.unicodeSets', 'Map.groupBy'])(
     'asks for a newer browser without %s',
     async (feature) => {
       const page = await open((await serveEngine()).address);
@@ -153,9 +153,10 @@ describe('in a browser with default settings', () => {
     },
   );
 
-  it('lays out a report without the features that Firefox 125 and Safari 17 lack', async () => {
+  it('lays out a report without the features that Firefox 125 and Safari 17.4 lack', async () => {
     const host = await serveEngine();
-    const older = `delete Promise.withResolvers; delete Object.groupBy; delete Map.groupBy; delete AbortSignal.any;`;
+    const older =
+      'delete RegExp.escape; delete Promise.try; delete Set.prototype.union; delete Iterator.prototype.map;';
     for (const name of ['simulator.js', 'postgres.js'])
       host.replies.set(name, (response, body) => response.end(older + body));
     const sql = "SELECT v, 1 AS n FROM unnest(ARRAY['ёж', 'и\u0306', '日本語', '👍🏽', '🇩🇪', '❤️', repeat('я', 200)]) v";

@@ -58,7 +58,9 @@ export class Connection {
     if (location.protocol === 'file:') throw new SimulatorStopped('file');
     const measuresText = 'Segmenter' in Intl && 'unicodeSets' in RegExp.prototype;
     const lacksFeature =
-      !measuresText || ['Worker', 'WebAssembly', 'DecompressionStream'].some((name) => !Reflect.get(self, name));
+      !measuresText ||
+      !('groupBy' in Map) ||
+      ['Worker', 'WebAssembly', 'DecompressionStream'].some((name) => !Reflect.get(self, name));
     // A sandboxed frame has no origin, so it may not read the site's files.
     if (lacksFeature || self.origin === 'null') throw new SimulatorStopped('unsupported');
     const [manifest, script] = await Promise.all([this.downloads.manifest(), this.downloads.read('simulator.js')]);
