@@ -10,7 +10,10 @@ import { isWord } from './split.ts';
  */
 export const extensionSchema = 'inbox_sim_extensions';
 
-/** The extensions that PGlite ships, each with the name of its archive. */
+/**
+ * The extensions that PGlite ships, each with the name of its archive. `pg_stash_advice` is left out, because it needs a
+ * library from another archive.
+ */
 export const extensionBundles: ReadonlyMap<string, string> = new Map([
   ...[
     'amcheck',
@@ -33,7 +36,6 @@ export const extensionBundles: ReadonlyMap<string, string> = new Map([
     'pg_buffercache',
     'pg_freespacemap',
     'pg_logicalinspect',
-    'pg_stash_advice',
     'pg_stat_statements',
     'pg_surgery',
     'pg_trgm',

@@ -9,7 +9,7 @@ import { openServer } from '../../../support/server.ts';
 const installed = 'SELECT extname::text FROM pg_extension ORDER BY 1';
 const definition = "CREATE EXTENSION citext; CREATE TABLE t AS SELECT 'a'::citext = 'A' AS same";
 
-test('the list of extensions equals what the installed PGlite ships', () => {
+test('the list of extensions equals what the installed PGlite ships, except pg_stash_advice', () => {
   const shipped = readdirSync(new URL('../../../../node_modules/@electric-sql/pglite/dist', import.meta.url))
     .flatMap((file) => /^(.*)\.tar\.gz$/.exec(file)?.[1] ?? [])
     .flatMap((bundle) =>
@@ -17,7 +17,7 @@ test('the list of extensions equals what the installed PGlite ships', () => {
         .flatMap((path) => /([^/]+)\.control$/.exec(path)?.[1] ?? [])
         .map((name) => [name, bundle] as const),
     );
-  expect(extensionBundles).toEqual(new Map(shipped));
+  expect(extensionBundles).toEqual(new Map(shipped.filter(([name]) => name !== 'pg_stash_advice')));
 });
 
 test('the next scenario has no extension', async () => {
