@@ -45,20 +45,3 @@ function emptySolution({ kind, parts }: Challenge): object {
     if (part.solution !== null) solution[part.kind] = { ...solution[part.kind], [part.of]: null };
   return solution;
 }
-
-/** Whether the published texts contain a hint or a solution's code, for example as a definition with an anchor. */
-export function repeatsSolution(
-  { hints, parts, testSolutions }: Challenge,
-  publishedTexts: readonly string[],
-): boolean {
-  const toOneLine = (text: string) => text.replace(/\s+/g, ' ').trim();
-  const starterTexts = parts.map(({ start }) => toOneLine(start));
-  const secrets = [
-    ...hints.flatMap(({ en, ru }) => [en, ru]),
-    ...parts.flatMap(({ solution }) => solution ?? []),
-    ...testSolutions.flatMap(({ mustWin, texts }) => (mustWin ? Object.values(texts) : [])),
-  ].map(toOneLine);
-  const published = publishedTexts.map(toOneLine);
-  const isIn = (texts: readonly string[], secret: string) => texts.some((text) => text.includes(secret));
-  return secrets.some((secret) => secret !== '' && isIn(published, secret) && !isIn(starterTexts, secret));
-}

@@ -9,7 +9,8 @@ export const pages = {
     port: 'the port on 127.0.0.1 (default: 24900, or a free port if it is taken)',
     noOpen: 'print the address, but do not start a browser',
     site: 'build the whole course as a static site',
-    noSolutions: 'leave out the solutions and hints of your own challenges; those of the bundled ones remain public',
+    solutions: 'publish the solutions and hints of your own challenges',
+    noSolutions: 'leave them out, which is the default; those of the bundled challenges are always public',
     force: 'overwrite files that are read-only or were not written by this command',
     folder: 'the folder for the pages; other files in it are kept',
   },
@@ -25,11 +26,14 @@ export const pages = {
     `${name} exists and was not written by "inbox-sim site"; move it, choose another folder, or add --force to overwrite it`,
   written: (lessons: number, index: string) =>
     `Wrote ${pluralize(lessons, 'lesson')}. Open ${index}, or upload the folder to a static host.`,
-  withheld: (ids: string) => `Left out the solutions and hints of: ${ids}.`,
+  testingSolution: (id: string) => `Testing the solution of ${id}, so that the page can grade without it...`,
+  withheld: (ids: string) => `Left out the solutions and hints of: ${ids}. To publish them, add --solutions.`,
   nothingWithheld: 'warning: --no-solutions left nothing out, because this course has no challenges of its own',
   bundledArePublic: 'The solutions and hints of the bundled challenges remain public: they are part of inbox-sim.',
-  repeatsSolution: (file: string) =>
-    `warning: a hint or a solution of ${file} also appears under another key or in an included file, and is published there`,
+  solutionInCourse: (id: string, files: string) => `warning: the solution of ${id} is still on the site, in ${files}`,
+  solutionInPackage: (id: string, tarball: string, files: string) =>
+    `warning: the solution of ${id} is still on the site, because inbox-sim itself has the same code. It is in ${tarball}: ${files}`,
+  hintInCourse: (id: string, files: string) => `warning: a hint of ${id} is still on the site, in ${files}`,
   largePage: (size: number, limit: number) =>
     `warning: the page is ${size} KB, more than the ${limit} KB recommended for a lesson.\nIt was written in full. To shrink it, use fewer variants, steps or rows.`,
 };

@@ -9,7 +9,7 @@ import { traceDocument } from '../../simulator/report/json-trace.ts';
 import type { Report } from '../../simulator/report/report.ts';
 import { declaredVariants, runVariants } from '../../simulator/run/run-variants.ts';
 import { listVariantNames } from '../../simulator/suite/cases.ts';
-import { repeatsSolution, withoutSolutions, withoutTestSolutions } from '../challenge/public-source.ts';
+import { withoutSolutions, withoutTestSolutions } from '../challenge/public-source.ts';
 import { checkSubtests } from '../challenge/skipped-subtests.ts';
 import { courseCommandMessages } from '../messages/course-command-messages.ts';
 import { courseMessages } from '../messages/course-messages.ts';
@@ -44,15 +44,13 @@ export function currentCourseSite(
 async function withholdSolutions(
   loaded: LoadedScenario,
   { server }: PostgresEngine,
-  warn: (text: string) => void,
+  report: (text: string) => void,
 ): Promise<LoadedScenario> {
   const { file, scenario, lang } = loaded;
   if (!scenario.challenge) return loaded;
+  if (scenario.challenge.kind === 'fix') report(`${courseCommandMessages().pages.testingSolution(scenario.id)}\n`);
   const subtestLists = await checkSubtests(loaded, server);
-  const publicFile = { ...file, text: withoutSolutions(file.text, scenario.challenge, subtestLists) };
-  if (repeatsSolution(scenario.challenge, [publicFile.text, ...Object.values(filesToAttach(publicFile))]))
-    warn(`${courseCommandMessages().pages.repeatsSolution(file.name)}\n`);
-  return loadFile(publicFile, lang);
+  return loadFile({ ...file, text: withoutSolutions(file.text, scenario.challenge, subtestLists) }, lang);
 }
 
 function endedUnexpectedly({ runs }: Report): boolean {

@@ -45,7 +45,21 @@ export function packageTemplate(id: string, tarball: string): string {
 
 export function ignoreTemplate(language: Language): string {
   const t = inLanguage(language);
-  return `node_modules/\npublic/\n# ${t({ en: "The students' names must not be published.", ru: 'Имена студентов публиковать нельзя.' })}\nresults/\n*.csv\n`;
+  return `\
+node_modules/
+public/
+
+# ${t({ en: "The students' names, work and grades must not be published.", ru: 'Имена, работы и оценки студентов публиковать нельзя.' })}
+results/
+submissions/
+reports/
+feedback/
+*-solution.yaml
+failure.yaml
+*.csv
+*.xlsx
+*.zip
+`;
 }
 
 export function workflowTemplate(language: Language): string {
@@ -67,10 +81,9 @@ jobs:
         with:
           node-version: 26
       - run: npm install
-      # ${t({ en: 'Checks the snapshots that you commit. Remove "env" to also fail a lesson that has none.', ru: 'Сверяет закоммиченные снапшоты. Уберите "env", чтобы урок без снапшота тоже не проходил.' })}
+      # ${t({ en: 'Fails if a lesson has no snapshot. To write one, run this command yourself, and commit the new files.', ru: 'Падает, если у урока нет снапшота. Чтобы записать его, выполните эту команду у себя и закоммитьте новые файлы.' })}
       - run: npx inbox-sim test ${flags} --reporter default --reporter github
-        env:
-          CI: "false"
+      # ${t({ en: 'The site leaves out the solutions and hints of your challenges, but a public repository shows their files whole.', ru: 'На сайте нет решений и подсказок ваших задач, но в публичном репозитории их файлы видны целиком.' })}
       - run: npx inbox-sim site public ${flags}
       - uses: actions/upload-pages-artifact@v5
         with:

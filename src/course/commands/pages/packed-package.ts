@@ -33,16 +33,20 @@ interface Manifest {
 
 /** This package as a tarball that npm installs. `npm pack` would try to build it, which an installed copy cannot do. */
 export function buildTarball(): Promise<Uint8Array> {
-  const root = platform.files.packagePath('.');
-  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Manifest;
-  const paths = globSync(['package.json', 'README.md', 'LICENSE', ...manifest.files], { cwd: root }).sort();
-  const entries = paths.flatMap((path) => {
-    const content = readPublicFile(join(root, path));
+  const entries = readPackageFiles().flatMap(({ path, content }) => {
     const paddedLength = Math.ceil(content.length / tarBlockBytes) * tarBlockBytes;
     return [tarHeader(path, content.length), content, Buffer.alloc(paddedLength - content.length)];
   });
   const endOfArchive = Buffer.alloc(2 * tarBlockBytes);
   return promisify(gzip)(Buffer.concat([...entries, endOfArchive]));
+}
+
+/** The files of the tarball, by their paths in it. */
+export function readPackageFiles(): { readonly path: string; readonly content: Buffer }[] {
+  const root = platform.files.packagePath('.');
+  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Manifest;
+  const paths = globSync(['package.json', 'README.md', 'LICENSE', ...manifest.files], { cwd: root }).sort();
+  return paths.map((path) => ({ path, content: readPublicFile(join(root, path)) }));
 }
 
 /** Removes the test solutions from challenges, because students can download the tarball from a site. */

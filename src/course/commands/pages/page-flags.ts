@@ -15,12 +15,12 @@ export interface OpenFlags extends EngineOptions {
 
 export interface SiteFlags extends ForceFlag {
   readonly lang?: string;
-  /** False with `--no-solutions`. */
-  readonly solutions: boolean;
+  /** False with `--no-solutions`, which is also the default. */
+  readonly solutions?: boolean;
 }
 
 /** Whether the user chose the language of the pages, so that they must not follow the browser's. */
-export function hasExplicitLanguage(flags: Pick<OpenFlags, 'lang'>): boolean {
+export function hasExplicitLanguage(flags: { readonly lang?: string | undefined }): boolean {
   return Boolean(flags.lang ?? process.env.INBOX_SIM_LANG);
 }
 
@@ -46,6 +46,7 @@ export function defineSite(program: Command): Command {
     .command('site')
     .description(help.site)
     .argument('<folder>', help.folder)
+    .option('--solutions', help.solutions)
     .option('--no-solutions', help.noSolutions)
     .option('--force', help.force)
     .addOption(languageOption());

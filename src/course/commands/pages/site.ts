@@ -5,8 +5,8 @@ import { standardOutput } from '../../../cli/output.ts';
 import { writeStderr } from '../../../cli/stderr.ts';
 import { currentLanguage } from '../../../common/messages/language.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
-import { courseEntries, courseLessons, isChallenge } from '../../../simulator/catalog/course.ts';
-import { currentCourse, customCourse } from '../../../simulator/catalog/current-course.ts';
+import { courseLessons } from '../../../simulator/catalog/course.ts';
+import { currentCourse } from '../../../simulator/catalog/current-course.ts';
 import { courseCommandMessages } from '../../messages/course-command-messages.ts';
 import { currentCourseSite } from '../../site/course-site.ts';
 import { indexAddress } from '../../site/site.ts';
@@ -14,6 +14,7 @@ import { buildTarball } from './packed-package.ts';
 import { hasExplicitLanguage, type SiteFlags } from './page-flags.ts';
 import { playgroundAssets } from './playground-assets.ts';
 import { writeSite } from './site-folder.ts';
+import { describeWithheld } from './withheld-report.ts';
 
 /** Runs the whole course and writes its pages. Returns the exit code. */
 export async function site(folder: string, flags: SiteFlags): Promise<number> {
@@ -31,18 +32,14 @@ export async function site(folder: string, flags: SiteFlags): Promise<number> {
     const pageNumber = pages.indexOf(path) + 1;
     if (pageNumber > 0) writeStderr(`${String(pageNumber).padStart(3)}/${pages.length} ${path}\n`);
   });
-  if (!flags.solutions) writeStderr(describeWithheld());
+  const notes = flags.solutions ? [] : describeWithheld();
+  const { nothingWithheld, bundledArePublic } = courseCommandMessages().pages;
+  if (flags.solutions === false && notes.length === 0) notes.push(nothingWithheld, bundledArePublic);
+  for (const note of notes) writeStderr(`${note}\n`);
   const output = standardOutput(process.stdout);
   output.write(
     `${courseCommandMessages().pages.written(courseLessons(currentCourse()).length, escapeControlChars(join(folder, indexAddress)))}\n`,
   );
   await output.finish();
   return exitCodes.success;
-}
-
-function describeWithheld(): string {
-  const { withheld, nothingWithheld, bundledArePublic } = courseCommandMessages().pages;
-  const ids = courseEntries(currentCourse()).flatMap((entry) => (isChallenge(entry) ? entry.id : []));
-  const ownIds = ids.filter((id) => customCourse()?.lessonPaths.has(id));
-  return `${ownIds.length > 0 ? withheld(ownIds.join(', ')) : nothingWithheld}\n${bundledArePublic}\n`;
 }

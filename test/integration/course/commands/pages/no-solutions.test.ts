@@ -1,9 +1,15 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { describeVocabulary } from '../../../../../src/course/challenge/fields.ts';
-import { repeatsSolution, withoutSolutions } from '../../../../../src/course/challenge/public-source.ts';
+import { withoutSolutions } from '../../../../../src/course/challenge/public-source.ts';
+import { createSolutionFinder, hasHint, toWords } from '../../../../../src/course/challenge/solution-leaks.ts';
+import { describeWithheld } from '../../../../../src/course/commands/pages/withheld-report.ts';
+import { loadCourseOrFail } from '../../../../../src/course/course-file/load-course.ts';
+import { setCustomCourse } from '../../../../../src/simulator/catalog/current-course.ts';
+import { toForwardSlashes } from '../../../../support/paths.ts';
+import '../../../../support/built.ts';
 import { catalog } from '../../../../../src/simulator/catalog/catalog.ts';
 import { loadFile } from '../../../../../src/simulator/load/load.ts';
 import { readScenario } from '../../../../../src/simulator/load/scenario-files.ts';
@@ -37,11 +43,16 @@ test('no file of the site depends on the solutions or the hints', { tags: 'slow'
     const findLeaks = (files: Map<string, Buffer>) =>
       [...files.keys()].filter((path) => files.get(path)!.includes(secret));
     writeFiles(cwd, gradedCourseFiles(secret));
-    expect(findLeaks((await build('public')).files)).toEqual(['own-break.html', 'own-fix.html', 'own-race.html']);
-    const { code, notes, files } = await build('public', '--no-solutions');
+    expect(findLeaks((await build('public', '--solutions')).files)).toEqual([
+      'own-break.html',
+      'own-fix.html',
+      'own-race.html',
+    ]);
+    const { code, notes, files } = await build('public');
     expect([code, findLeaks(files)]).toEqual([0, []]);
     expect(notes).toMatchInlineSnapshot(`
-      "Left out the solutions and hints of: own-fix, own-break, own-race.
+      "Testing the solution of own-fix, so that the page can grade without it...
+      Left out the solutions and hints of: own-fix, own-break, own-race. To publish them, add --solutions.
       The solutions and hints of the bundled challenges remain public: they are part of inbox-sim.
       "
     `);
@@ -73,22 +84,59 @@ test('a bundled challenge without its solutions keeps its rules, its editable pa
       expect(describeVocabulary(process, published).commands, id).toEqual(
         expect.arrayContaining([...describeVocabulary(process, scenario).commands]),
       );
-    expect(repeatsSolution(challenge, [text]), id).toBe(false);
+    const hasSolution = createSolutionFinder(challenge);
+    expect([hasSolution(toWords(text)), hasHint(challenge, toWords(text))], id).toEqual([false, false]);
+    expect(hasSolution(toWords(file.text)), id).toBe(challenge.kind === 'fix');
   }
 });
 
 test.each([
-  ['nothing is accepted', '', false],
-  ['a hint is detected', `# ${secret} вторая`, true],
+  ['the starter code', 'INSERT INTO payments VALUES (:event_id)\ncommit offset', false],
+  ['a hint', `# ${secret} вторая`, true],
   [
-    'a solution is detected',
+    'the solution',
     `INSERT INTO payments AS ${secret}\n VALUES (:event_id) ON CONFLICT DO NOTHING\ncommit offset`,
     true,
   ],
-])('another key that repeats %s', (_, included, isRepeated) => {
-  const source = gradedCourseFiles(secret)['fix.yaml'];
-  expect(repeatsSolution(load(source).challenge!, [publish(source), included])).toBe(isRepeated);
+  [
+    'it in one string, without the commit',
+    `"insert into payments as ${secret}\\nvalues(:event_id) on conflict do nothing"`,
+    true,
+  ],
+])('a published text with %s', (_, text, isLeak) => {
+  const challenge = load(gradedCourseFiles(secret)['fix.yaml']).challenge!;
+  expect(createSolutionFinder(challenge)(toWords(text)) || hasHint(challenge, toWords(text))).toBe(isLeak);
 });
+
+test('site names each lesson, included file and file of the package that still has a solution', () =>
+  inFolder(async (cwd) => {
+    const files = gradedCourseFiles(secret);
+    const lesson = (id: string, rest: string) => `id: ${id}\ntitle: A\n${rest}\nsteps: [{ advance: 1s }]\n`;
+    const code = `INSERT INTO payments AS ${secret} VALUES (:event_id) ON CONFLICT DO NOTHING`;
+    writeFiles(cwd, {
+      'course.yaml': 'title: A\nchapters: [{ title: A, lessons: [a.yaml, b.yaml], challenge: [fix.yaml, copy.yaml] }]',
+      'fix.yaml': files['fix.yaml'],
+      'copy.yaml': readScenario('save-boris').text.replace('id: save-boris', 'id: copy'),
+      'a.yaml': lesson('a', `intro: ${code}`),
+      'b.yaml': lesson('b', `databases: { shop: { schema: ./sql/b.sql } }\n# ${secret} first`),
+      'sql/b.sql': `CREATE TABLE a (a text); -- ${code}`,
+    });
+    setCustomCourse(loadCourseOrFail(join(cwd, 'course.yaml'), { columns: 80, wraps: false }));
+    onTestFinished(() => setCustomCourse(null));
+    expect(
+      toForwardSlashes(
+        describeWithheld()
+          .join('\n')
+          .replaceAll(cwd + sep, ''),
+      ).replace(/tgz: .*, (\S+save-boris.yaml), .*/, 'tgz: ..., $1, ...'),
+    ).toMatchInlineSnapshot(`
+      "Left out the solutions and hints of: own-fix, copy. To publish them, add --solutions.
+      The solutions and hints of the bundled challenges remain public: they are part of inbox-sim.
+      warning: the solution of own-fix is still on the site, in a.yaml, sql/b.sql
+      warning: a hint of own-fix is still on the site, in b.yaml
+      warning: the solution of copy is still on the site, because inbox-sim itself has the same code. It is in inbox-sim.tgz: ..., scenarios/challenges/save-boris.yaml, ..."
+    `);
+  }));
 
 test('a published copy grades moves without naming the minimum, and cannot be tested or given a solution', () =>
   inFolder(async (cwd) => {
