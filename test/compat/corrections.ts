@@ -196,6 +196,25 @@ export const corrections: readonly Correction[] = [
     new: [`      "${moment}, retries: fail",`],
     reason: lastingLoss,
   })),
+  ...['anna', 'boris'].map((name) => {
+    const lines = (questions: number, isCounted: boolean) => [
+      `      "name": "${name}",`,
+      ...['"files": [],', '"conflicts": 0,', '"read": 0,', `"questions": ${questions},`].map((line) => `      ${line}`),
+      ...['"answered": 0,', '"right": 0,', '"outdated": 0,', '"lessons": ['].map((line) => `      ${line}`),
+      '        {',
+      ...['"id": "crash-and-repeat",', '"isRead": false,', `"isCounted": ${isCounted},`].map(
+        (line) => `          ${line}`,
+      ),
+      ...['"questions": 1,', '"answered": 0,', '"right": 0'].map((line) => `          ${line}`),
+      '        },',
+      '        {',
+      ...['"id": "duplicate-900",', '"isRead": false,', `"isCounted": ${isCounted},`].map(
+        (line) => `          ${line}`,
+      ),
+    ];
+    const reason = 'In a gradebook without results files, no lesson counted.';
+    return { file: 'v0.8.0/class/gradebook.json', old: lines(0, false), new: lines(2, true), reason };
+  }),
   ...storyCorrections,
   ...defaultCorrections,
 ];

@@ -25,7 +25,9 @@ test.each(['anna', 'boris'])('the results of %s round-trip byte for byte', (name
 
 test('results files produce the same table', async () => {
   const args = ['results', 'class', '--course', 'course', '--format', 'json'];
-  const { code, out, err } = await cli(args, { cwd: pathOf('v0.3.0') });
+  // These results files are samples, so it is right that our own repository tracks them.
+  const env = { GIT_CEILING_DIRECTORIES: pathOf('.') };
+  const { code, out, err } = await cli(args, { cwd: pathOf('v0.3.0'), env });
   const now = JSON.parse(out, (_, value) => (typeof value === 'string' ? toForwardSlashes(value) : value));
   const then = JSON.parse(stored('v0.3.0/class.json'));
   expect([code, err, missingPaths(now, then)]).toEqual([0, '', []]);

@@ -15,16 +15,18 @@ export interface OutputRules extends ForceFlag {
   readonly inputs: readonly string[];
   /** A protection to bypass, because the caller checked that replacing this file loses nothing. */
   readonly replaces?: Protection | undefined;
+  /** Whether to create the file's missing folders, as `--reporter` always does. */
+  readonly createsFolders?: boolean;
 }
 
 /**
- * Opens the output file given for `flag`. For `--reporter`, it creates missing folders.
+ * Opens the output file given for `flag`.
  * @throws UsageError immediately if the file cannot be written or must not be replaced.
  */
 export function openNamedOutput(
   flag: '--out' | '--save' | '--answers' | '--reporter',
   path: string,
-  { inputs, force, replaces }: OutputRules,
+  { inputs, force, replaces, createsFolders = flag === '--reporter' }: OutputRules,
 ): Output {
   const name = escapeControlChars(path);
   withWriteError(path, () => {
@@ -37,7 +39,7 @@ export function openNamedOutput(
     const protection = force ? null : detectProtection(names, file);
     if (protection && protection !== replaces)
       throw new UsageError(cliMessages().needsForce(name, cliMessages().protections[protection]));
-    if (flag === '--reporter') mkdirSync(dirname(path), { recursive: true });
+    if (createsFolders) mkdirSync(dirname(path), { recursive: true });
   });
   return fileOutput(path);
 }

@@ -1,4 +1,4 @@
-// Users may edit the scenarios that `explore --save` writes. A trailing checksum detects such edits.
+// Users may edit the files that we write for them, such as the scenarios of `explore --save`. A trailing checksum detects such edits.
 
 import { platform } from '#platform';
 
@@ -10,10 +10,18 @@ const unmarkedStart =
   /^id: .*\ntitle:\n {2}en: "?How .* breaks.*\n {2}ru: .*\nteaches:\n {2}en: "?(?:Based on|This schedule violates) /;
 
 export function withSavedMark(text: string): string {
-  return `${text}${mark}\n# ${platform.sha256(text).slice(0, 12)}\n`;
+  return withChecksum(text, `${mark}\n# `);
 }
 
 export function isUneditedSave(text: string): boolean {
-  const markIndex = text.lastIndexOf(mark);
-  return markIndex < 0 ? unmarkedStart.test(text) : withSavedMark(text.slice(0, markIndex)) === text;
+  return text.includes(mark) ? hasChecksum(text, `${mark}\n# `) : unmarkedStart.test(text);
+}
+
+export function withChecksum(text: string, label: string): string {
+  return `${text}${label}${platform.sha256(text).slice(0, 12)}\n`;
+}
+
+/** Whether the text is still as `withChecksum` returned it. */
+export function hasChecksum(text: string, label: string): boolean {
+  return withChecksum(text.slice(0, text.lastIndexOf(label)), label) === text;
 }

@@ -16,3 +16,8 @@ export interface Quiz {
 export function toOneLine(text: string): string {
   return text.trim().replace(/\s*\n\s*/g, ' ');
 }
+
+/** Tells a Russian text from an English one, which is all that the product needs. */
+export function detectLanguage(text: string): Language {
+  return /\p{Script=Cyrillic}/u.test(text) ? 'ru' : 'en';
+}

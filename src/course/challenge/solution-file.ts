@@ -166,10 +166,6 @@ export function locateMoveError(
   return { source, errors: [{ line: moveLines[index] ?? null, message: why[lang] }] };
 }
 
-export function describeSolutionError({ line, message }: SolutionError, lang: Language): string {
-  return line === null ? message : solutionMessages.atLine(line, message)[lang];
-}
-
 /** Lines that YAML has joined get no hints, because they are not what the student wrote. */
 export function locateHints(hints: readonly PartHint[], file: SolutionFile, lang: Language): SolutionError[] {
   return hints

@@ -1,5 +1,7 @@
 // Messages for `run --solution`, and for the solutions that `test` checks.
 
+import type { Language } from '../../common/model/text.ts';
+
 const resultPhrases = {
   won: { en: 'wins', ru: 'проходит проверку' },
   lost: { en: 'loses', ru: 'не проходит проверку' },
@@ -69,6 +71,24 @@ export const solutionMessages = {
     ru: `в ${paths} нет решений: ни одного файла .yaml или .yml`,
   }),
   notYaml: { en: 'its name does not end in .yaml or .yml', ru: 'это не файл .yaml или .yml' },
+  notSolution: { en: 'it does not look like a solution file', ru: 'он не похож на файл с решением' },
+  noChallenges: {
+    en: 'this course has no challenges; name one, as in: run FILE.yaml --solution FOLDER',
+    ru: 'в этом курсе нет задач; укажите задачу, например: run ФАЙЛ.yaml --solution ПАПКА',
+  },
+  notInCourse: (id: string) => ({
+    en: `it solves ${id}, which is not a challenge of this course; check --course`,
+    ru: `это решение задачи ${id}, которой нет в этом курсе; проверьте --course`,
+  }),
+  unknownChallenge: {
+    en: "it does not say which challenge it solves; add the challenge's id to its name",
+    ru: 'неясно, к какой задаче он относится; добавьте id задачи в его имя',
+  },
+  nothingToGrade: (file: string, reason: string) => ({
+    en: `found no solution to a challenge of this course. For example, ${file}: ${reason}`,
+    ru: `не нашлось решений задач этого курса. Например, ${file}: ${reason}`,
+  }),
+  challengeColumn: { en: 'challenge', ru: 'задача' },
   grading: (number: number, count: number, path: string) => ({
     en: `Grading ${number} of ${count}: ${path}`,
     ru: `Проверяем ${number} из ${count}: ${path}`,
@@ -98,7 +118,6 @@ export const solutionMessages = {
     en: ['file', 'result', 'score', 'message', 'details'],
     ru: ['файл', 'результат', 'балл', 'сообщение', 'подробности'],
   },
-  atLine: (line: number, message: string) => ({ en: `line ${line}: ${message}`, ru: `строка ${line}: ${message}` }),
   totals: (count: number, results: string) => ({
     en: `Solutions: ${count} (${results})`,
     ru: `Решений: ${count} (${results})`,
@@ -127,3 +146,10 @@ export const solutionMessages = {
     ru: `${path}: решение ${resultPhrases[result].ru}.`,
   }),
 };
+
+export function describeSolutionError(
+  { line, message }: { readonly line: number | null; readonly message: string },
+  lang: Language,
+): string {
+  return line === null ? message : `${{ en: 'line', ru: 'строка' }[lang]} ${line}: ${message}`;
+}

@@ -28,6 +28,7 @@ export interface ResultsFlags extends CourseFlags, ForceFlag {
   readonly out?: string;
   readonly summary?: boolean;
   readonly roster?: string;
+  readonly feedback?: string;
   readonly save?: string;
   readonly name?: string;
 }
@@ -54,7 +55,8 @@ export async function useCourse(command: Command): Promise<void> {
 async function warnAboutUnusedCourse(command: Command): Promise<void> {
   const name = command.name();
   const takesWholeCourse =
-    ['list', 'menu', 'site', 'results'].includes(name) || (name === 'open' && command.args.length === 0);
+    ['list', 'menu', 'site', 'results'].includes(name) ||
+    (command.args.length === 0 && (name === 'open' || command.opts().solution !== undefined));
   if (!takesWholeCourse || !existsSync('course.yaml')) return;
   const { hasUnusedLocalCourse } = await import('../../simulator/load/scenario-files.ts');
   if (hasUnusedLocalCourse()) writeStderr(`${courseMessages().bundledCourseNote}\n`);
@@ -89,6 +91,7 @@ export function defineResults(program: Command): Command {
     .addOption(new Option('--format <format>', help.format).choices(['text', 'csv', 'json']))
     .option('--summary', help.summary)
     .option('--roster <file>', help.roster)
+    .option('--feedback <folder>', help.feedback)
     .addOption(separatorOption())
     .option('--out <file>', cliMessages().help.shared.out)
     .addOption(forceOption())

@@ -17,8 +17,8 @@ import { isEmpty, renderOwnResults } from '../gradebook/tables.ts';
 import { courseMessages } from '../messages/course-messages.ts';
 import type { CourseProgress } from '../progress.ts';
 import { cleanName, renderResultsFile } from '../results-file.ts';
+import { readClassFile } from './class-file.ts';
 import type { ResultsFlags } from './course-flags.ts';
-import { readClassFile } from './results-folder.ts';
 
 /**
  * Shows the user's progress in the terminal version of the course, and with `--save` writes it to a file. Returns the
@@ -26,7 +26,7 @@ import { readClassFile } from './results-folder.ts';
  */
 export async function personalResults(flags: ResultsFlags): Promise<number> {
   const texts = courseMessages().results;
-  const classOnlyFlag = (['out', 'format', 'separator', 'summary', 'roster'] as const).find(
+  const classOnlyFlag = (['out', 'format', 'separator', 'summary', 'roster', 'feedback'] as const).find(
     (flag) => flags[flag] !== undefined,
   );
   if (classOnlyFlag) throw new UsageError(texts.needsFolder(`--${classOnlyFlag}`));

@@ -27,7 +27,7 @@ export function readRoster(path: string): Roster {
   return roster;
 }
 
-export function collectRosterWarnings({ idHeadings, rows, unlisted }: GradeSummary): string[] {
+export function collectRosterWarnings({ idHeadings, rows, unlisted, unlistedFolders }: GradeSummary): string[] {
   const { roster: texts, severalFiles } = courseMessages().results;
   const describe = ({ name, ids }: RosterStudent) => [name, ...ids.filter(Boolean)].join(', ');
   const warnings = unlisted.map(({ file, assignment, candidates }) =>
@@ -35,6 +35,7 @@ export function collectRosterWarnings({ idHeadings, rows, unlisted }: GradeSumma
       ? texts.unlisted(file, assignment)
       : texts.uncertain(file, assignment, candidates.map(describe)),
   );
+  warnings.push(...unlistedFolders.map(texts.unlistedFolder));
   for (const { name, grades } of rows)
     for (const { assignment, file, otherFiles } of grades)
       if (otherFiles.length > 0) warnings.push(severalFiles(name, assignment, file, otherFiles.join(', ')));
@@ -44,7 +45,7 @@ export function collectRosterWarnings({ idHeadings, rows, unlisted }: GradeSumma
     if (distinctIds.size < rows.length) warnings.push(texts.unusableIds(heading));
     else if ([...distinctIds].some(mayBeFormula)) warnings.push(texts.formulaIds(heading));
   }
-  const absentNames = rows.filter(({ status }) => status === 'nothing').map(({ name }) => name);
+  const absentNames = rows.filter(({ hasFiles, isInDoubt }) => !hasFiles && !isInDoubt).map(({ name }) => name);
   if (absentNames.length > 0) warnings.push(texts.nothingFrom(absentNames.join('; ')));
   return warnings.map(escapeControlChars);
 }

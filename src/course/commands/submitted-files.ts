@@ -1,5 +1,5 @@
-import { readdirSync, realpathSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { checkNameEncoding } from '../../cli/files/file-names.ts';
 import { comparePaths } from '../../cli/files/path-order.ts';
 import { commonMessages, fileErrorText } from '../../common/messages/common-messages.ts';
@@ -8,36 +8,46 @@ import { escapeControlChars } from '../../common/text/visible.ts';
 import { courseLimits } from '../limits.ts';
 import { courseMessages } from '../messages/course-messages.ts';
 
+export interface SubmittedFiles {
+  readonly files: readonly string[];
+  readonly emptyFolders: readonly string[];
+}
+
 /**
- * Lists files recursively, sorted and without duplicates. Learning platforms export one folder per student.
+ * Lists files recursively, sorted and without duplicates. Learning platforms export one folder per student. A link is
+ * not a duplicate of its target, because a student could then take the place of someone else's file.
  * @throws UsageError
  */
-export function listSubmittedFiles(paths: readonly string[]): string[] {
-  const pathsByRealPath = new Map<string, string>();
+export function listSubmittedFiles(paths: readonly string[]): SubmittedFiles {
+  const filesByFullPath = new Map<string, string>();
+  const emptyFolders: string[] = [];
   let visitedCount = 0;
-  const add = (path: string, isFolder: boolean, realPath: string) => {
+  const add = (path: string, isFolder: boolean) => {
     checkNameEncoding(path);
     visitedCount++;
-    if (visitedCount > courseLimits.resultsFiles)
-      throw new UsageError(courseMessages().results.tooManyFiles(courseLimits.resultsFiles));
+    if (visitedCount > courseLimits.resultsFiles) {
+      const folder = escapeControlChars(dirname(path));
+      throw new UsageError(courseMessages().results.tooManyFiles(courseLimits.resultsFiles, folder));
+    }
     if (!isFolder) {
-      if (!pathsByRealPath.has(realPath)) pathsByRealPath.set(realPath, path);
+      filesByFullPath.getOrInsert(resolve(path), path);
       return;
     }
-    const entries = readdirSync(path, { withFileTypes: true }).sort((one, other) => comparePaths(one.name, other.name));
-    for (const entry of entries)
-      if (!entry.name.startsWith('.') && entry.name !== 'node_modules')
-        add(join(path, entry.name), entry.isDirectory(), join(realPath, entry.name));
+    const entries = readdirSync(path, { withFileTypes: true })
+      .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
+      .sort((one, other) => comparePaths(one.name, other.name));
+    if (entries.length === 0) emptyFolders.push(path);
+    for (const entry of entries) add(join(path, entry.name), entry.isDirectory());
   };
   for (const path of new Set(paths)) {
     checkNameEncoding(path);
     try {
-      add(path, statSync(path).isDirectory(), realpathSync.native(path));
+      add(path, statSync(path).isDirectory());
     } catch (error) {
       if (error instanceof UsageError) throw error;
       const failedPath = (error as NodeJS.ErrnoException).path ?? path;
       throw new UsageError(commonMessages().cannotRead(escapeControlChars(failedPath), fileErrorText(error)));
     }
   }
-  return [...pathsByRealPath.values()];
+  return { files: [...filesByFullPath.values()], emptyFolders };
 }

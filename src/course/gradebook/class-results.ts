@@ -1,7 +1,7 @@
 import { type Course, chapterChallenges, courseLessons } from '../../simulator/catalog/course.ts';
 import type { CheckScore, CourseProgress } from '../progress.ts';
 import { cleanName, type Results } from '../results-file.ts';
-import { findCountedLessons, type LessonScores, type ScoredLesson, scoreLessons } from './lesson-scores.ts';
+import { type LessonScores, scoreLessons } from './lesson-scores.ts';
 
 export interface CourseResult extends LessonScores {
   /** How many challenges the learning path has. */
@@ -26,63 +26,17 @@ export interface Submission {
 }
 
 /** Scores a student's progress. Only wins of the course's challenges, listed by id in `challenges`, count. */
-export function scoreCourse(
-  course: Course,
-  progress: CourseProgress,
-  challenges: readonly string[],
-  countedLessons?: readonly ScoredLesson[],
-): CourseResult {
+export function scoreCourse(course: Course, progress: CourseProgress, challenges: readonly string[]): CourseResult {
   const optionalWins = chapterChallenges(course)
     .map(({ id }) => id)
     .filter((id) => progress.wins?.includes(id));
   return {
-    ...scoreLessons(course, progress, countedLessons),
+    ...scoreLessons(course, progress),
     challenges: challenges.length,
     wins: challenges.filter((id) => progress.wins?.includes(id)),
     ...(optionalWins.length > 0 && { optionalWins }),
     check: progress.check ?? null,
   };
-}
-
-/** Returns one result per student name, in alphabetical order. The file order does not affect the scores. */
-export function scoreClass(
-  course: Course,
-  files: readonly Submission[],
-  challenges: readonly string[],
-): StudentResult[] {
-  const students = groupByStudent(files);
-  const countedLessons = findCountedLessons(
-    course,
-    students.map((submissions) => submissions.map(({ results }) => results)),
-  );
-  return students.map((submissions) => scoreStudent(course, submissions, challenges, countedLessons));
-}
-
-/** Returns each student's answers, merged across that student's files. */
-export function classAnswers(files: readonly Submission[]): ReadonlyMap<string, number>[] {
-  return groupByStudent(files).map(mergeAnswers);
-}
-
-/**
- * Finds groups of names that differ only in word order. They may belong to one student, which the teacher must decide.
- */
-export function findReorderedNames(students: readonly StudentResult[]): string[][] {
-  const byWords = new Map<string, string[]>();
-  for (const { name } of students) {
-    const key = nameKey(name).split(/[ ,]+/).sort().join(' ');
-    byWords.set(key, [...(byWords.get(key) ?? []), name]);
-  }
-  return [...byWords.values()].filter((names) => names.length > 1);
-}
-
-function groupByStudent(files: readonly Submission[]): Submission[][] {
-  const byName = new Map<string, Submission[]>();
-  for (const file of files) {
-    const key = nameKey(file.results.name);
-    byName.set(key, byName.get(key) ?? []);
-    byName.get(key)?.push(file);
-  }
-  return [...byName].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, submissions]) => submissions);
 }
 
 /** Returns the ids of the lessons that have outdated answers, including removed lessons, in alphabetical order. */
@@ -124,7 +78,7 @@ export function nameKey(name: string): string {
 /** Marks conflicting answers. It is never a valid answer number. */
 const conflictingAnswer = -1;
 
-function mergeAnswers(files: readonly Submission[]): Map<string, number> {
+export function mergeAnswers(files: readonly Submission[]): Map<string, number> {
   const answers = new Map<string, number>();
   for (const [key, answerNumber] of files.flatMap(({ results }) => Object.entries(results.answers ?? {}))) {
     const isConflict = answers.has(key) && answers.get(key) !== answerNumber;
@@ -141,11 +95,12 @@ function bestCheck(files: readonly Submission[]): CheckScore | undefined {
   return best;
 }
 
-function scoreStudent(
+/** Merges one student's results files. Their order does not affect the scores. */
+export function scoreStudent(
   course: Course,
+  name: string,
   files: readonly Submission[],
   challenges: readonly string[],
-  countedLessons: readonly ScoredLesson[],
 ): StudentResult {
   const answers = mergeAnswers(files);
   const check = bestCheck(files);
@@ -157,9 +112,9 @@ function scoreStudent(
   };
   const questions = courseLessons(course).flatMap((lesson) => lesson.questions);
   return {
-    name: files[0]?.results.name ?? '',
+    name,
     files: files.map(({ file }) => file),
     conflicts: questions.filter(({ key }) => answers.get(key) === conflictingAnswer).length,
-    ...scoreCourse(course, progress, challenges, countedLessons),
+    ...scoreCourse(course, progress, challenges),
   };
 }

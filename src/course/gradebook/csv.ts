@@ -4,7 +4,8 @@ import { type Course, courseLessons } from '../../simulator/catalog/course.ts';
 import { courseWordings } from '../messages/course-wordings.ts';
 import type { StudentResult } from './class-results.ts';
 import type { Gradebook } from './gradebook.ts';
-import { countLessons, describeResult, percent } from './tables.ts';
+import { describeReported, describeResult, findUngradedFile } from './status.ts';
+import { countLessons, percent } from './tables.ts';
 
 /**
  * Renders CSV with one row per student: the name, the grades, and the self-reported columns. Without grades, the
@@ -12,29 +13,37 @@ import { countLessons, describeResult, percent } from './tables.ts';
  */
 export function renderResultsCsv(
   course: Course,
-  { students, assignments }: Gradebook,
+  { students, assignments }: Pick<Gradebook, 'students' | 'assignments'>,
   language: Language,
   separator: Separator,
 ): string {
-  const { columns, outOf, selfReported } = courseWordings[language].results;
+  const { columns, outOf, selfReported, summary } = courseWordings[language].results;
   const hasResultsFiles = students.some(({ files }) => files.length > 0);
   const reported = hasResultsFiles ? selfReportedColumns(course, students, language) : { heading: [], rows: [] };
+  const hasReports = students.some(({ reportedGrades }) => reportedGrades.length > 0);
+  const hasUngraded = students.some(({ ungraded }) => ungraded.length > 0);
   const heading = [
     columns.name,
     ...assignments.flatMap(({ id, cases }) =>
       [outOf(columns.score, cases.length), columns.result, columns.file].map((column) => `${id}: ${column}`),
     ),
     ...(assignments.length > 0 ? reported.heading.map(selfReported) : reported.heading),
+    ...(hasReports ? [selfReported(columns.reports)] : []),
+    ...(hasUngraded ? [summary.statuses['not-graded']] : []),
   ];
-  const rows = students.map(({ name, grades, files }, index): Cell[] => [
-    name,
+  const rows = students.map((student, index): Cell[] => [
+    student.name,
     ...assignments.flatMap(({ id }) => {
-      const grade = grades.find(({ assignment }) => assignment === id);
-      if (!grade) return [null, null, null];
-      const result = describeResult(grade, language);
-      return [grade.score, grade.isSelfReported ? selfReported(result) : result, grade.file];
+      const grade = student.grades.find(({ assignment }) => assignment === id);
+      if (grade) return [grade.score, describeResult(grade, language), grade.file];
+      const file = findUngradedFile(student, id);
+      return file === undefined ? [null, null, null] : [null, summary.statuses['not-graded'], file];
     }),
-    ...(reported.rows[index] ?? []).map((cell) => (files.length > 0 ? cell : null)),
+    ...(reported.rows[index] ?? []).map((cell) => (student.files.length > 0 ? cell : null)),
+    ...(hasReports
+      ? [student.reportedGrades.map((grade) => describeReported(grade, language)).join('; ') || null]
+      : []),
+    ...(hasUngraded ? [student.ungraded.map(({ file }) => file).join('; ') || null] : []),
   ]);
   return renderCsv([heading, ...rows], separator);
 }

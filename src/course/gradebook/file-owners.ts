@@ -1,208 +1,194 @@
-// Finds out whose work a graded file is. Only a results file contains a name, so the other files are known by path.
+// Finds out whose work a file is. Everything in a student's folder is that student's, whatever names it has.
 
-import { cleanName } from '../results-file.ts';
-import { nameKey, type StudentResult } from './class-results.ts';
-import { findCommonKeys, findGroupFolders, isFullName, type Segment } from './folder-layout.ts';
-import { findParticipant, splitPath } from './moodle-participant.ts';
+import type { ClassFiles } from './class-files.ts';
+import { nameKey, type Submission } from './class-results.ts';
+import { maxDepthOfName } from './folder-layout.ts';
+import { findParticipant } from './moodle-participant.ts';
+import { Namesakes, type Work } from './namesakes.ts';
+import { type PathNames, type Segment, wordsKey } from './path-names.ts';
+import type { StudentFolders } from './student-folders.ts';
 
-type Student = Pick<StudentResult, 'name' | 'files'>;
+/** A row of the gradebook. */
+export interface Student {
+  name: string;
+  /** The name on the student's folder or graded file. Null if there are only results files. */
+  readonly pathName: string | null;
+  /** Whether `pathName` is a full name, which the name in a results file never replaces. */
+  readonly hasFullName: boolean;
+  /** The name that the student shares with others in a download from Moodle. */
+  readonly sharedName?: string;
+  readonly folders: string[];
+  readonly results: Submission[];
+  /** False if the student has only an empty folder. */
+  hasFiles: boolean;
+}
 
 export type FileOwner =
-  /** A student who has a results file. */
-  | { readonly kind: 'student'; readonly name: string }
-  /** A name from the path that matches no results file. */
-  | { readonly kind: 'path'; readonly name: string }
-  | { readonly kind: 'ambiguous'; readonly names: readonly string[] }
+  | { readonly kind: 'student'; readonly student: Student }
+  | { readonly kind: 'ambiguous'; readonly names: readonly string[]; readonly sharedName?: string }
   | { readonly kind: 'nameless' };
 
-/** What the other paths of a class show. */
-interface Layout {
-  /** The paths of the students' folders in other assignments. */
-  readonly studentFolders: ReadonlySet<string>;
-  /** The names that many students use, such as a prescribed file name. */
-  readonly commonKeys: ReadonlySet<string>;
-}
-
-/** A student's name is in one of the last segments of a path: the student's folder, a subfolder, or the file. */
-const maxDepthOfName = 3;
-
-/** The words that describe a file rather than its owner. */
-const fileKinds = ['solution', 'answer', 'results', 'report', 'check', 'решение', 'ответ'];
-
-const extension = /(?:\.(?:ya?ml|json|txt))+$/i;
-/** What a browser adds to a repeated download, and Moodle to a student's folder. */
-const addedSuffix = / ?\(\d+\)$|_\d+_assignsubmission_.*/;
-const separators = /[^\p{L}\p{M}\p{N}]+/u;
-/** What an absolute path, or one that leaves the working directory, starts with. */
-const pathRoot = /^(?:[a-z]:)?[./\\]*[/\\]/i;
-const outerSeparators = /^[\s._-]+|[\s._-]+$/g;
-
-/** Two names have the same key if they have the same words, in any order. */
-export function wordsKey(name: string): string {
-  return nameKey(name).split(separators).filter(Boolean).sort().join(' ');
-}
-
 export class FileOwners {
-  private readonly commonWords: RegExp;
-  private readonly byName = new Map<string, Set<string>>();
-  /** The students by the names of their results files, and of the folders that hold nobody else's results. */
-  private readonly byAlias = new Map<string, Set<string>>();
-  private readonly groupFolders = new Set<string>();
-  /** The paths of the folders that hold one student's results files. */
-  private readonly personalFolders = new Set<string>();
+  /** The results files that may belong to any of several namesakes, and the names of their rows. */
+  readonly unmatchedResults: { readonly file: string; readonly names: readonly string[] }[] = [];
+  private readonly names: PathNames;
+  private readonly folders: StudentFolders;
+  private readonly namesakes: Namesakes;
+  private readonly byPathName = new Map<string, Student>();
+  /** The students who have only results files, by `nameKey`. */
+  private readonly withoutPath = new Map<string, Student>();
+  /** The students who are not known by the name in a path, by the key of the name that they typed. */
+  private readonly byTypedName: ReadonlyMap<string, readonly Student[]>;
+  /** The students by the names of their results files outside the students' folders, and of those files' folders. */
+  private readonly byAlias = new Map<string, Set<Student>>();
 
-  /** `ids` are those of the course and its challenges, which saved files have in their names. */
-  constructor(students: readonly Student[], ids: readonly string[]) {
-    const words = [...ids.filter((id) => /^[\w-]+$/.test(id)), ...fileKinds];
-    words.sort((one, other) => other.length - one.length);
-    this.commonWords = new RegExp(`(?<![\\p{L}\\p{N}])(?:${words.join('|')})(?![\\p{L}\\p{N}])`, 'giu');
-    const files = students.flatMap(({ name, files }) => files.map((file) => ({ name, file })));
-    const paths = this.distinctSegments(
-      files.map(({ file }) => file),
-      students.length === 1,
-    );
-    const byFolder = new Map<string, Set<string>>();
-    for (const [index, { name }] of files.entries()) {
-      addTo(this.byName, wordsKey(name), name);
-      for (const { key } of paths[index] ?? []) addTo(this.byAlias, key, name);
-      for (const { key } of paths[index]?.slice(0, -1) ?? []) addTo(byFolder, key, name);
+  /** `grades` are the teacher's. */
+  constructor(files: ClassFiles, grades: readonly Work[], folders: StudentFolders, names: PathNames) {
+    this.names = names;
+    this.folders = folders;
+    const ungraded = [...folders.all.map(({ path }) => `${path}/`), ...files.results.map(({ file }) => file)];
+    const works = [...grades, ...ungraded.map((file) => ({ file, assignment: null }))];
+    this.namesakes = new Namesakes(works.map((work) => this.toPlace(work)));
+    for (const { path } of folders.all) {
+      const owner = this.findByPlace({ file: `${path}/`, assignment: null });
+      if (owner?.kind === 'student') owner.student.folders.push(path);
     }
-    for (const [key, names] of byFolder) if (names.size > 1) this.groupFolders.add(key);
-    for (const { path, key } of paths.flatMap((segments) => segments.slice(0, -1))) {
-      const isPersonal =
-        this.byName.has(key) || findParticipant(path) !== null || (students.length > 1 && !this.groupFolders.has(key));
-      if (isPersonal) this.personalFolders.add(path);
+    const looseResults: Submission[] = [];
+    for (const submission of files.results) {
+      const owner = this.findByPlace({ file: submission.file, assignment: null });
+      if (owner) this.addResults(submission, owner);
+      else looseResults.push(submission);
     }
+    this.addLooseResults(looseResults);
+    for (const student of this.byPathName.values()) student.name = this.chooseName(student);
+    const typed = this.students.filter(({ name, pathName }) => name !== pathName);
+    this.byTypedName = Map.groupBy(typed, ({ name }) => wordsKey(name));
+    for (const file of files.otherPaths) if (!file.endsWith('/')) this.addOtherFile(file);
   }
 
-  /** Whether the file is in a student's own folder, so that the student probably submitted it. */
-  isSubmitted(file: string): boolean {
-    return this.split(file).some(({ path }) => this.personalFolders.has(path));
-  }
-
-  /** Returns the owner of each file of each assignment. A class's folders also show whose a single file is. */
-  identifyAll(assignments: readonly (readonly string[])[]): FileOwner[][] {
-    const studentFolders = new Set<string>();
-    for (const files of assignments) {
-      const names = this.identify(files).map((owner) => ('name' in owner ? wordsKey(owner.name) : ''));
-      if (new Set(names).size < 2) continue;
-      for (const [index, file] of files.entries())
-        for (const { path, key } of this.split(file)) if (key !== '' && key === names[index]) studentFolders.add(path);
-    }
-    return assignments.map((files) => this.identify(files, studentFolders));
-  }
-
-  /** Returns the owner of each file. The files must be one assignment's, because their paths are compared. */
-  identify(files: readonly string[], studentFolders: ReadonlySet<string> = new Set()): FileOwner[] {
-    const commonKeys = findCommonKeys(files.map((file) => this.split(file)));
-    const ownerByFile = new Map<string, FileOwner | undefined>();
-    // Paths with different roots may spell the same folder in different ways.
-    const findRoot = (file: string) => pathRoot.exec(file.replace(/^\.[/\\]/, ''))?.[0];
-    for (const tree of Map.groupBy(new Set(files), findRoot).values()) {
-      const owners = this.identifyInTree(tree, { studentFolders, commonKeys });
-      for (const [index, file] of tree.entries()) ownerByFile.set(file, owners[index]);
-    }
-    return files.map((file) => ownerByFile.get(file) ?? { kind: 'nameless' });
-  }
-
-  private identifyInTree(files: readonly string[], layout: Layout): FileOwner[] {
-    const paths = this.distinctSegments(files, false, layout);
-    const isStudent = ({ path, key }: Segment) =>
-      this.personalFolders.has(path) || layout.studentFolders.has(path) || this.byName.has(key);
-    const studentPaths = new Set(paths.flat().flatMap((segment) => (isStudent(segment) ? segment.path : [])));
-    // The other files in a folder above a student's full name may be anyone's.
-    const hasOneFolder = new Set(paths.map(([first]) => first?.path)).size === 1;
-    const groupPaths = new Set(hasOneFolder ? [] : findGroupFolders(paths).filter((path) => !studentPaths.has(path)));
-    for (const segments of paths) {
-      const ownIndex = segments.findIndex(({ key }) => this.byName.has(key));
-      for (const { path } of segments.slice(0, Math.max(0, ownIndex))) groupPaths.add(path);
-    }
-    const isPersonal = ({ path, key }: Segment) => !groupPaths.has(path) && !this.groupFolders.has(key);
-    return paths.map((segments, index) => {
-      const participant = findParticipant(files[index] ?? '');
-      if (participant) return this.identifyParticipant(participant.name);
-      const personal = segments.filter(isPersonal);
-      const named = segments.flatMap(({ key }) => this.byName.get(key) ?? []);
-      // A file with one student's name in another student's folder belongs to neither.
-      const aliases =
-        named.length > 0 ? segments.slice(0, -1).filter(({ key }) => !this.groupFolders.has(key)) : personal;
-      const names = narrowDown([...named, ...aliases.flatMap(({ key }) => this.byAlias.get(key) ?? [])]);
-      const [name, otherName] = names;
-      if (otherName !== undefined) return { kind: 'ambiguous', names };
-      if (name !== undefined) return { kind: 'student', name };
-      return personal[0] ? { kind: 'path', name: personal[0].name } : { kind: 'nameless' };
-    });
-  }
-
-  /** Moodle knows who uploaded a file, so the rest of its path does not matter. */
-  private identifyParticipant(folderName: string): FileOwner {
-    const key = wordsKey(folderName);
-    const names = narrowDown([this.byName, this.byAlias].flatMap((students) => students.get(key) ?? []));
-    const [name] = names;
-    if (names.length > 1) return { kind: 'ambiguous', names };
-    return name === undefined ? { kind: 'path', name: folderName } : { kind: 'student', name };
+  get students(): Student[] {
+    return [...this.byPathName.values(), ...this.withoutPath.values()];
   }
 
   /**
-   * Returns the segments of each path that may name a student: those below the folder that all paths share, and that
-   * folder too if all the files are one student's.
+   * Returns the owner of a solution or of the teacher's report of `check`. If it is in no student's folder, and the name
+   * in `ownSegment` is new, adds a student.
    */
-  private distinctSegments(files: readonly string[], hasOneOwner: boolean, layout?: Layout): Segment[][] {
-    const paths = files.map((file) => this.split(file));
-    const [firstPath = []] = paths;
-    const isShared = ({ path }: Segment, depth: number) =>
-      paths.every((segments) => segments[depth]?.path === path && depth < segments.length - 1);
-    const sharedDepth = firstPath.filter(isShared).length;
-    const below = (depth: number) => paths.map((segments) => segments.slice(depth).filter(({ key }) => key !== ''));
-    const sharedFolders = firstPath.slice(0, sharedDepth);
-    const personalDepth = sharedFolders.findLastIndex(
-      ({ path }) => this.personalFolders.has(path) || layout?.studentFolders.has(path),
-    );
-    if (personalDepth >= 0) return below(personalDepth);
-    if (layout && paths.length === 1) return below(this.findOwnDepth(firstPath, layout));
-    const folder = sharedFolders.at(-1);
-    const isOneStudent = hasOneOwner || below(sharedDepth).flat().length === 0 || this.byName.has(folder?.key ?? '');
-    return below(folder && isOneStudent ? sharedDepth - 1 : sharedDepth);
+  identify(work: Work, ownSegment: Segment | undefined, isNamedByTeacher = false): FileOwner {
+    const known = this.find(work, isNamedByTeacher);
+    if (known) return known;
+    if (!ownSegment?.key) return { kind: 'nameless' };
+    return markSender(toOwner([...(this.byAlias.get(ownSegment.key) ?? [])]) ?? this.claim(ownSegment, work));
   }
 
-  /** The position of the student's name in a path that no other path can be compared with. */
-  private findOwnDepth(path: readonly Segment[], { commonKeys }: Layout): number {
-    const start = Math.max(0, path.length - maxDepthOfName);
-    const findLast = (matches: (segment: Segment) => boolean) =>
-      path.findLastIndex((segment, depth) => depth >= start && matches(segment));
-    const depths = [
-      // A file with one student's name in another student's folder belongs to neither.
-      path.findIndex(({ key }, depth) => depth >= start && this.byName.has(key)),
-      findLast(isFullName),
-      findLast(({ key }) => key !== '' && !commonKeys.has(key)),
-    ];
-    return depths.find((depth) => depth >= 0) ?? path.length;
+  /** Returns the owner by the student's folder, or by a student's name in the path. It adds no student by name. */
+  find(work: Work, isNamedByTeacher = false): FileOwner | null {
+    const byPlace = this.findByPlace(work, isNamedByTeacher);
+    if (byPlace) return markSender(byPlace);
+    for (const segment of this.names.split(work.file).slice(-maxDepthOfName).reverse()) {
+      const owner = this.findByName(segment.fullKey, work) ?? this.findByName(segment.key, work);
+      if (owner) return markSender(owner);
+    }
+    return null;
   }
 
-  private split(file: string): Segment[] {
-    const parts = splitPath(file);
-    return parts.map((part, index) => {
-      const stem = index === parts.length - 1 ? part.replace(extension, '') : part;
-      const fullName = stem.replace(addedSuffix, '');
-      const isKnown = this.byName.has(wordsKey(fullName));
-      const name = cleanName(isKnown ? fullName : fullName.replace(this.commonWords, '').replace(outerSeparators, ''));
-      return {
-        path: parts.slice(0, index + 1).join('/'),
-        name,
-        key: wordsKey(name),
-        isFolder: index < parts.length - 1,
-      };
-    });
+  /** Outside the students' folders, a file such as `Anna Kim.docx` counts only if the roster or Moodle has its name. */
+  private addOtherFile(file: string): void {
+    const work = { file, assignment: null };
+    const own = this.names.split(file.replace(/\.\w+$/, '')).at(-1);
+    const owner = this.findByPlace(work) ?? (own?.isKnown ? this.claim(own, work) : null);
+    if (owner) markSender(owner);
+  }
+
+  /** Cuts off the part of the path that the student chose. */
+  private toPlace({ file, assignment }: Work): Work {
+    const folder = this.folders.find(file);
+    return { file: folder ? `${folder.path}/` : file, assignment };
+  }
+
+  private findByPlace(work: Work, isNamedByTeacher = false): FileOwner | null {
+    const place = this.toPlace(work);
+    const participant = findParticipant(place.file);
+    const segment = participant ? { name: participant.name, isFullName: true } : this.folders.find(work.file);
+    return segment ? this.claim(segment, place, isNamedByTeacher) : null;
+  }
+
+  /** Returns the student with this name in a path, who is added if necessary. */
+  private claim({ name, isFullName }: Pick<Segment, 'name' | 'isFullName'>, work: Work, isNamedByTeacher = false) {
+    const rows = this.namesakes.findRows(name, work, isNamedByTeacher);
+    if (rows && rows.length > 1) return { kind: 'ambiguous', names: rows, sharedName: name } as const;
+    const pathName = rows?.[0] ?? name;
+    const student = this.byPathName.getOrInsertComputed(wordsKey(pathName), () => ({
+      ...createStudent(pathName),
+      pathName,
+      hasFullName: isFullName,
+      ...(rows && { sharedName: name }),
+    }));
+    return { kind: 'student', student } as const;
+  }
+
+  private findByName(key: string, work: Work): FileOwner | null {
+    return this.findByPathName(key, work) ?? toOwner(this.byTypedName.get(key) ?? []);
+  }
+
+  private findByPathName(name: string, { assignment }: Work): FileOwner | null {
+    const names = this.namesakes.findRows(name, { file: '', assignment });
+    if (names) return { kind: 'ambiguous', names, sharedName: name };
+    const student = this.byPathName.get(wordsKey(name));
+    return student ? { kind: 'student', student } : null;
+  }
+
+  private addResults(submission: Submission, owner: FileOwner): void {
+    if (owner.kind === 'student') owner.student.results.push(submission);
+    markSender(owner);
+    if (owner.kind === 'ambiguous') this.unmatchedResults.push({ file: submission.file, names: owner.names });
+  }
+
+  /** Such a file joins the folder that has the student's name, or the name that only this student's files have. */
+  private addLooseResults(submissions: readonly Submission[]): void {
+    const listAliases = ({ file }: Submission) => {
+      const segments = this.names.split(file).slice(-2).reverse();
+      return segments.flatMap(({ key }) => key || []);
+    };
+    const typedByAlias = new Map<string, Set<string>>();
+    for (const submission of submissions)
+      for (const alias of listAliases(submission))
+        typedByAlias.getOrInsert(alias, new Set()).add(nameKey(submission.results.name));
+    for (const [key, own] of Map.groupBy(submissions, ({ results }) => nameKey(results.name))) {
+      const name = own[0]?.results.name ?? '';
+      const aliases = own.flatMap(listAliases);
+      const ownAliases = aliases.filter((alias) => typedByAlias.get(alias)?.size === 1);
+      const [byPath] = [name, ...ownAliases].flatMap(
+        (candidate) => this.findByPathName(candidate, { file: '', assignment: null }) ?? [],
+      );
+      const owner = byPath ?? { kind: 'student', student: this.withoutPath.getOrInsert(key, createStudent(name)) };
+      for (const submission of own) this.addResults(submission, owner);
+      if (owner.kind !== 'student') continue;
+      const fileNames = own.flatMap(({ file }) => this.names.split(file).at(-1)?.key ?? []);
+      for (const alias of [...ownAliases, ...fileNames]) this.byAlias.getOrInsert(alias, new Set()).add(owner.student);
+    }
+  }
+
+  /** A login on a folder gives way to the name in its results file, unless that is the name on another folder. */
+  private chooseName(student: Student): string {
+    const typedName = student.results[0]?.results.name;
+    if (student.hasFullName || typedName === undefined) return student.name;
+    const owner = this.findByPathName(typedName, { file: '', assignment: null });
+    return owner === null || (owner.kind === 'student' && owner.student === student) ? typedName : student.name;
   }
 }
 
-function addTo(namesByKey: Map<string, Set<string>>, key: string, name: string): void {
-  if (key !== '') namesByKey.set(key, (namesByKey.get(key) ?? new Set<string>()).add(name));
+function createStudent(name: string): Student {
+  return { name, pathName: null, hasFullName: false, folders: [], results: [], hasFiles: false };
 }
 
-/** Returns the students who fit every matching segment, or all of them if the segments contradict each other. */
-function narrowDown(matches: readonly ReadonlySet<string>[]): string[] {
-  const allNames = [...new Set(matches.flatMap((names) => [...names]))];
-  const commonNames = allNames.filter((name) => matches.every((names) => names.has(name)));
-  return commonNames.length > 0 ? commonNames : allNames;
+function toOwner(students: readonly Student[]): FileOwner | null {
+  const [student, other] = students;
+  if (other) return { kind: 'ambiguous', names: students.map(({ name }) => name) };
+  return student ? { kind: 'student', student } : null;
+}
+
+function markSender(owner: FileOwner): FileOwner {
+  if (owner.kind === 'student') owner.student.hasFiles = true;
+  return owner;
 }

@@ -1,5 +1,7 @@
 // Reads the JSON reports of `run --solution` and `check`. They may have been edited or cut, so every key is validated.
 
+import { detectLanguage, LANGUAGES, type Language } from '../../common/model/text.ts';
+import { describeSolutionError } from '../challenge/solution-texts.ts';
 import { isObject } from '../progress.ts';
 
 /** The results of a submission, best first. An undecided submission may be correct, so it ranks above a lost one. */
@@ -20,6 +22,8 @@ export interface GradedFile {
   readonly score: number | null;
   /** Present if grading was interrupted before it reached this file. */
   readonly isInterrupted?: true;
+  /** The report's sentences about the result. Never empty. */
+  readonly explanation?: readonly string[];
 }
 
 export interface GradeReport {
@@ -27,18 +31,22 @@ export interface GradeReport {
   readonly assignment: Assignment;
   /** The version of the challenge, and the time of grading in milliseconds. `check` and older reports have none. */
   readonly stamp?: { readonly version: string; readonly time: number };
+  /** The language of the explanations. Reports of `check` and older reports have none. */
+  readonly language?: Language;
   readonly grades: readonly GradedFile[];
   /** The solutions that the report left ungraded, because they were saved for another challenge. */
   readonly otherSolutions: readonly { readonly file: string; readonly challenge: string }[];
+  /** The solutions whose challenge the grading of a whole course could not tell. */
+  readonly unassigned?: readonly string[];
 }
 
 export type ReportProblem = 'damaged-report' | 'not-check' | 'newer';
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
-/** Returns null if the text is no report at all. `file` is the report's path. */
-export function parseGradeReport(text: string, file: string): GradeReport | ReportProblem | null {
-  const format = /^\s*\{[^{]*?"format":\s*"inbox-sim\/(solutions?|test)"/.exec(text)?.[1];
+/** Returns one report for each assignment in the text, or null if it is no report at all. `file` is its path. */
+export function parseGradeReports(text: string, file: string): GradeReport[] | ReportProblem | null {
+  const format = /^\s*\{[^{]*?"format":\s*"inbox-sim\/(solutions?|grades|test)"/.exec(text)?.[1];
   if (format === undefined) return null;
   let report: JsonObject;
   try {
@@ -47,8 +55,18 @@ export function parseGradeReport(text: string, file: string): GradeReport | Repo
     return 'damaged-report';
   }
   if (report.version !== 1) return Number(report.version) > 1 ? 'newer' : 'damaged-report';
-  if (format === 'test') return parseCheckReport(report, file);
-  return parseChallengeReport(report, file, format === 'solutions');
+  const parts = format === 'grades' ? report.challenges : [report];
+  if (!isObjectList(parts)) return 'damaged-report';
+  const entries = isObjectList(report.unassigned) ? report.unassigned : [];
+  const unassigned = entries.flatMap(({ solution }) => (typeof solution === 'string' ? solution : []));
+  const reports: GradeReport[] = [];
+  for (const part of parts) {
+    const parsed =
+      format === 'test' ? parseCheckReport(part, file) : parseChallengeReport(part, file, format !== 'solution');
+    if (typeof parsed === 'string') return parsed;
+    reports.push(reports.length === 0 && unassigned.length > 0 ? { ...parsed, unassigned } : parsed);
+  }
+  return reports;
 }
 
 function parseChallengeReport(report: JsonObject, file: string, isClassReport: boolean): GradeReport | ReportProblem {
@@ -60,15 +78,45 @@ function parseChallengeReport(report: JsonObject, file: string, isClassReport: b
   if (version !== undefined && !stamp) return 'damaged-report';
   const grades: GradedFile[] = [];
   const otherSolutions = [];
-  for (const { solution, result: storedResult, savedFor, interrupted } of solutions) {
+  const language = LANGUAGES.find((known) => known === report.language);
+  for (const entry of solutions) {
+    const { solution, result: storedResult, savedFor, interrupted } = entry;
     const result = GRADE_RESULTS.find((known) => known === storedResult);
     if (typeof solution !== 'string' || result === undefined) return 'damaged-report';
     const score = result === 'undecided' ? null : Number(result === 'won');
+    const grade = { file: solution, result, score, ...toExplanation(listSentences(entry, language)) };
     if (typeof savedFor === 'string') otherSolutions.push({ file: solution, challenge: savedFor });
-    else grades.push({ file: solution, result, score, ...(interrupted === true && { isInterrupted: true }) });
+    else grades.push(interrupted === true ? { ...grade, isInterrupted: true } : grade);
   }
   const assignment = { kind: 'challenge', cases: [challenge] } as const;
-  return { file, assignment, ...(stamp && { stamp }), grades, otherSolutions };
+  return { file, assignment, ...(stamp && { stamp }), ...(language && { language }), grades, otherSolutions };
+}
+
+function listSentences({ message, reason, warning, errors, hints }: JsonObject, language?: Language): unknown[] {
+  const located = [errors, hints]
+    .flatMap((list) => (isObjectList(list) ? list : []))
+    .flatMap(({ line, message: text }) => {
+      if (typeof text !== 'string') return [];
+      // An older report does not name its language.
+      const textLanguage = language ?? detectLanguage(String(message));
+      return describeSolutionError({ line: typeof line === 'number' ? line : null, message: text }, textLanguage);
+    });
+  return [message, reason, warning, ...located];
+}
+
+/** The first finding of each lesson that did not pass. */
+function listFindings(cases: readonly JsonObject[]): string[] {
+  return cases
+    .filter(({ status }) => status !== 'passed')
+    .map(({ name, findings }) => {
+      const text = isObjectList(findings) ? findings[0]?.text : undefined;
+      return typeof text === 'string' ? `${name}: ${text.split('\n', 1)[0]}` : String(name);
+    });
+}
+
+function toExplanation(values: readonly unknown[]): Pick<GradedFile, 'explanation'> {
+  const explanation = values.filter((value) => typeof value === 'string').filter(Boolean);
+  return explanation.length > 0 ? { explanation } : {};
 }
 
 function parseCheckReport({ cases, notRun, endedBy }: JsonObject, file: string): GradeReport | ReportProblem {
@@ -92,7 +140,7 @@ function parseCheckReport({ cases, notRun, endedBy }: JsonObject, file: string):
   return {
     file,
     assignment: { kind: 'check', cases: names.sort() },
-    grades: [{ file, result, score: isCutShort ? null : passed }],
+    grades: [{ file, result, score: isCutShort ? null : passed, ...toExplanation(listFindings(cases)) }],
     otherSolutions: [],
   };
 }

@@ -1,17 +1,20 @@
 // The short table for import into another gradebook. Self-reported scores never enter it.
 
 import { nameKey } from './class-results.ts';
-import { type FileOwner, FileOwners, wordsKey } from './file-owners.ts';
-import { bestGrades, type Gradebook, type MatchedGradebook, type OwnedGrade, type StudentGrade } from './gradebook.ts';
-import { findParticipant, splitPath } from './moodle-participant.ts';
+import type { Grade } from './current-grades.ts';
+import type { FileOwner, Student } from './file-owners.ts';
+import { type Gradebook, type GradebookRow, type Owned, summarizeWork } from './gradebook.ts';
+import { findParticipant } from './moodle-participant.ts';
+import { wordsKey } from './path-names.ts';
 import type { Roster, RosterStudent } from './roster.ts';
 
-interface SummaryRow {
-  readonly name: string;
+export interface SummaryRow extends Pick<GradebookRow, 'name' | 'grades' | 'ungraded'> {
   readonly ids: readonly string[];
-  readonly grades: readonly StudentGrade[];
-  /** `review` means that a grade is unfinished, or that a file that was not counted may be this student's. */
-  readonly status: 'graded' | 'review' | 'not-graded' | 'nothing';
+  /** The name on the student's folder or files, if there is one. */
+  readonly pathName: string | null;
+  /** Whether a file that was not counted may be this student's. */
+  readonly isInDoubt: boolean;
+  readonly hasFiles: boolean;
 }
 
 export interface GradeSummary extends Pick<Gradebook, 'assignments'> {
@@ -19,55 +22,60 @@ export interface GradeSummary extends Pick<Gradebook, 'assignments'> {
   readonly rows: readonly SummaryRow[];
   /** The graded files that fit nobody in the roster, or that do not belong to one student for certain. */
   readonly unlisted: readonly { file: string; assignment: string; candidates: readonly RosterStudent[] }[];
+  /** The students' folders that fit nobody in the roster, and have no graded file. */
+  readonly unlistedFolders: readonly string[];
 }
 
-export function summarizeGrades({ students, assignments, unmatched }: Gradebook): GradeSummary {
-  const doubtedNames = unmatched.flatMap(({ owner }) => (owner.kind === 'ambiguous' ? owner.names : []));
-  const rows = students.map(({ name, grades: allGrades }) => {
-    const grades = allGrades.filter(({ isSelfReported }) => !isSelfReported);
-    return { name, ids: [], grades, status: findStatus(grades, doubtedNames.includes(name), true) };
+export function summarizeGrades({ students, identities, assignments, grades }: Gradebook): GradeSummary {
+  const doubtedNames = new Set(grades.flatMap(({ owner }) => (owner.kind === 'ambiguous' ? owner.names : [])));
+  const rows = students.map(({ name, grades, ungraded }, index) => {
+    const { pathName = null, hasFiles = true } = identities[index] ?? {};
+    return { name, ids: [], pathName, grades, ungraded, isInDoubt: doubtedNames.has(name), hasFiles };
   });
-  return { assignments, idHeadings: [], rows, unlisted: [] };
+  return { assignments, idHeadings: [], rows, unlisted: [], unlistedFolders: [] };
 }
 
-/**
- * Has the roster's rows and no others, because Moodle aborts an import at an unknown user. `submittedFiles` are all
- * known files, graded or not.
- */
-export function summarizeForRoster(
-  gradebook: MatchedGradebook,
-  roster: Roster,
-  submittedFiles: readonly string[],
-): GradeSummary {
-  const index = new RosterIndex(roster, gradebook.fileNameIds);
-  const matches = index.match(gradebook.gradeGroups).filter(({ grade }) => !grade.isSelfReported);
-  const submitters = new Set([
-    ...gradebook.submissions.flatMap(({ results }) => index.find(results.name)),
-    ...submittedFiles.flatMap((file) => index.findInPath(file)),
-  ]);
-  const counted = new Set<OwnedGrade>();
+/** The names that tell a student's folder or file. Other ids count only in the place of a name. */
+export function listRosterNames({ students }: Roster): string[] {
+  return students.flatMap(({ name, shortName, ids }) => [name, shortName, ...ids.filter((id) => id.includes('@'))]);
+}
+
+/** Has the roster's rows and no others, because Moodle aborts an import at an unknown user. */
+export function summarizeForRoster(gradebook: Gradebook, roster: Roster): GradeSummary {
+  const { students, identities, assignments } = gradebook;
+  const index = new RosterIndex(roster, identities);
+  const listGrades = index.groupWork(gradebook.grades);
+  const listUngraded = index.groupWork(gradebook.ungraded);
+  const present = identities.filter(({ hasFiles }) => hasFiles);
+  const matches = Map.groupBy(
+    present.flatMap((identity) => index.findStudent(identity).students.map((student) => ({ student, identity }))),
+    ({ student }) => student,
+  );
+  const counted = new Set<Grade>();
   const rows = roster.students.map((student) => {
-    const possible = matches.filter(({ candidates }) => candidates.includes(student));
-    const own = possible.filter(({ isCertain }) => isCertain).map(({ grade }) => grade);
+    const { certain: own, count } = listGrades(student);
     const certain = hasSeveralParticipants(own) ? [] : own;
     for (const grade of certain) counted.add(grade);
-    const grades = bestGrades(certain);
-    const status = findStatus(grades, possible.length > certain.length, submitters.has(student));
-    return { name: student.name, ids: student.ids, grades, status };
+    const [match, otherMatch] = matches.get(student) ?? [];
+    return {
+      name: student.name,
+      ids: student.ids,
+      pathName: otherMatch ? null : (match?.identity.pathName ?? null),
+      ...summarizeWork(certain, listUngraded(student).certain),
+      isInDoubt: count > certain.length,
+      hasFiles: match !== undefined,
+    };
   });
-  const unlisted = matches
-    .filter(({ grade }) => !counted.has(grade))
-    .map(({ grade: { file, assignment }, candidates }) => ({ file, assignment, candidates }));
-  return { assignments: gradebook.assignments, idHeadings: roster.idHeadings, rows, unlisted };
+  const unlisted = gradebook.grades
+    .filter(({ work }) => !counted.has(work))
+    .map(({ work: { file, assignment }, owner }) => ({ file, assignment, candidates: index.find(owner).students }));
+  const unlistedFolders = identities
+    .filter((identity, row) => index.findStudent(identity).students.length === 0 && students[row]?.grades.length === 0)
+    .flatMap(({ folders }) => folders);
+  return { assignments, idHeadings: roster.idHeadings, rows, unlisted, unlistedFolders };
 }
 
-function findStatus(grades: readonly StudentGrade[], isInDoubt: boolean, hasFiles: boolean): SummaryRow['status'] {
-  if (isInDoubt || grades.some(({ result, score }) => result === 'undecided' || score === null)) return 'review';
-  if (grades.length > 0) return 'graded';
-  return hasFiles ? 'not-graded' : 'nothing';
-}
-
-function hasSeveralParticipants(grades: readonly OwnedGrade[]): boolean {
+function hasSeveralParticipants(grades: readonly Grade[]): boolean {
   const works = grades.flatMap(({ file, assignment }) => {
     const participant = findParticipant(file);
     return participant ? { id: participant.id, assignment } : [];
@@ -75,64 +83,72 @@ function hasSeveralParticipants(grades: readonly OwnedGrade[]): boolean {
   return works.some((one) => works.some((other) => one.assignment === other.assignment && one.id !== other.id));
 }
 
-class RosterIndex {
-  private readonly byName = new Map<string, RosterStudent[]>();
-  private readonly byId = new Map<string, RosterStudent[]>();
-  private readonly owners: FileOwners;
+interface RosterMatch {
+  readonly students: readonly RosterStudent[];
+  readonly isCertain: boolean;
+}
 
-  constructor({ students }: Roster, fileNameIds: readonly string[]) {
-    for (const student of students) {
-      for (const key of new Set([student.name, student.shortName].map(wordsKey)))
-        this.byName.set(key, [...(this.byName.get(key) ?? []), student]);
-      for (const key of new Set(student.ids.map(nameKey))) this.byId.set(key, [...(this.byId.get(key) ?? []), student]);
-    }
-    // Other ids count only in the place of a name: `1.yaml` in a student's folder is not the work of student 1.
-    const emails = [...this.byId.keys()].filter((id) => id.includes('@'));
-    const names = [...students.flatMap(({ name, shortName }) => [name, shortName]), ...emails];
-    this.owners = new FileOwners(
-      names.map((name) => ({ name, files: [] })),
-      fileNameIds,
+class RosterIndex {
+  private readonly byName: ReadonlyMap<string, readonly { readonly student: RosterStudent }[]>;
+  private readonly byId: ReadonlyMap<string, readonly { readonly student: RosterStudent }[]>;
+  /** The students whose name or id is on a folder or a graded file. A name that someone typed never matches them. */
+  private readonly foundByPath: ReadonlySet<RosterStudent>;
+  /** How many of the rows that match by a typed name match each student. */
+  private readonly typedMatches: ReadonlyMap<RosterStudent, readonly RosterStudent[]>;
+
+  constructor({ students }: Roster, identities: readonly Student[]) {
+    const indexBy = (listKeys: (student: RosterStudent) => string[]) =>
+      Map.groupBy(
+        students.flatMap((student) => [...new Set(listKeys(student))].map((key) => ({ key, student }))),
+        ({ key }) => key,
+      );
+    this.byName = indexBy(({ name, shortName }) => [name, shortName].map(wordsKey));
+    this.byId = indexBy(({ ids }) => ids.filter(Boolean).map(nameKey));
+    this.foundByPath = new Set(identities.flatMap((identity) => this.findByPath(identity)));
+    const typed = identities.filter((identity) => identity.pathName !== null && this.findByPath(identity).length === 0);
+    this.typedMatches = Map.groupBy(
+      typed.flatMap((identity) => this.findByTypedName(identity)),
+      (student) => student,
     );
   }
 
-  find(nameOrId: string): RosterStudent[] {
-    return this.byId.get(nameKey(nameOrId)) ?? this.byName.get(wordsKey(nameOrId)) ?? [];
-  }
-
-  findInPath(file: string): RosterStudent[] {
-    const participant = findParticipant(file);
-    if (participant) return this.find(participant.name);
-    const byFileName = this.owners
-      .identify([file.replace(/\.\w+$/, '')])
-      .flatMap((owner) => (owner.kind === 'path' ? [] : this.findOwner(owner)));
-    return [...byFileName, ...splitPath(file).flatMap((part) => this.find(part))];
-  }
-
-  /** Goes by the path, and by the name in the student's results file. They must not contradict each other. */
-  match(groups: MatchedGradebook['gradeGroups']) {
-    const owners = this.owners.identifyAll(groups.map((grades) => grades.map(({ file }) => file))).flat();
-    return groups.flat().map((grade, index) => {
-      const owner = owners[index] ?? { kind: 'nameless' };
-      const byPath = this.findOwner(owner);
-      const byResults = this.findOwner(grade.owner.kind === 'path' && byPath.length > 0 ? owner : grade.owner);
-      const agree = byPath.some((student) => byResults.includes(student));
-      const candidates = agree ? byPath : [...byPath, ...byResults];
-      const hasId = listNames(owner).some((name) => this.byId.has(nameKey(name)));
-      const isUnique = !grade.hasNamesake && grade.owner.kind !== 'ambiguous';
-      return { grade, candidates, isCertain: candidates.length === 1 && (hasId || isUnique) };
+  /** Returns a function that lists the work that is certainly a student's, and counts all that may be. */
+  groupWork<Work>(works: readonly Owned<Work>[]) {
+    const entries = works.flatMap(({ work, owner }) => {
+      const { students, isCertain } = this.find(owner);
+      return students.map((student) => ({ student, work, isCertain }));
     });
+    const byStudent = Map.groupBy(entries, ({ student }) => student);
+    return (student: RosterStudent) => {
+      const own = byStudent.get(student) ?? [];
+      return { certain: own.flatMap(({ work, isCertain }) => (isCertain ? [work] : [])), count: own.length };
+    };
   }
 
-  /** Returns the students who fit all of the owner's names, or else those who fit any. */
-  private findOwner(owner: FileOwner): RosterStudent[] {
-    const matches = listNames(owner).map((name) => this.find(name));
-    const all = [...new Set(matches.flat())];
-    const common = all.filter((student) => matches.every((students) => students.includes(student)));
-    return common.length > 0 ? common : all;
+  find(owner: FileOwner): RosterMatch {
+    if (owner.kind === 'student') return this.findStudent(owner.student);
+    const names = owner.kind === 'nameless' ? [] : [...owner.names, owner.sharedName ?? ''];
+    return { students: [...new Set(names.flatMap((name) => this.findName(name)))], isCertain: false };
   }
-}
 
-function listNames(owner: FileOwner): readonly string[] {
-  if (owner.kind === 'nameless') return [];
-  return owner.kind === 'ambiguous' ? owner.names : [owner.name];
+  findStudent(identity: Student): RosterMatch {
+    const byPath = this.findByPath(identity);
+    if (byPath.length > 0) return { students: byPath, isCertain: byPath.length === 1 && !identity.sharedName };
+    const students = this.findByTypedName(identity);
+    const isUnique = students.every((student) => (this.typedMatches.get(student)?.length ?? 0) <= 1);
+    return { students, isCertain: students.length === 1 && isUnique };
+  }
+
+  private findByPath({ pathName, sharedName }: Student): RosterStudent[] {
+    return pathName === null ? [] : this.findName(sharedName ?? pathName);
+  }
+
+  private findByTypedName({ name, pathName }: Student): RosterStudent[] {
+    return this.findName(name).filter((student) => pathName === null || !this.foundByPath.has(student));
+  }
+
+  private findName(nameOrId: string): RosterStudent[] {
+    const matches = this.byId.get(nameKey(nameOrId)) ?? this.byName.get(wordsKey(nameOrId)) ?? [];
+    return matches.map(({ student }) => student);
+  }
 }

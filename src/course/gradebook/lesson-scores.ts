@@ -4,7 +4,7 @@ import { type CourseOutline, courseLessons } from '../../simulator/catalog/cours
 import type { CourseQuestion } from '../../simulator/catalog/questions.ts';
 import { type CourseProgress, computeScore, type Score } from '../progress.ts';
 
-export interface ScoredLesson {
+interface ScoredLesson {
   readonly id: string;
   readonly questions: readonly Pick<CourseQuestion, 'key' | 'right'>[];
 }
@@ -39,29 +39,9 @@ export function toAnswerKey({ path, chapters }: AnswerKey): AnswerKey {
   };
 }
 
-/**
- * Returns the lessons that the totals include: the learning path, and each chapter that at least half of the students
- * began. One student who reads ahead therefore does not lower the others' scores. Without a path, all lessons count.
- */
-export function findCountedLessons(
-  course: AnswerKey,
-  students: readonly (readonly CourseProgress[])[],
-): ScoredLesson[] {
-  if (!course.path) return courseLessons(course);
-  const chapters = course.chapters.filter(({ lessons }) => {
-    const hasBegun = ({ done, answers }: CourseProgress) =>
-      lessons.some(({ id, questions }) => done.includes(id) || questions.some(({ key }) => answers?.[key]));
-    const studentsWhoBegan = students.filter((files) => files.some(hasBegun));
-    return studentsWhoBegan.length >= students.length / 2;
-  });
-  return courseLessons({ ...course, chapters });
-}
-
-export function scoreLessons(
-  course: AnswerKey,
-  progress: CourseProgress,
-  countedLessons: readonly ScoredLesson[] = findCountedLessons(course, [[progress]]),
-): LessonScores {
+/** The totals include the learning path, because the rest is optional. Without a path, they include all lessons. */
+export function scoreLessons(course: AnswerKey, progress: CourseProgress): LessonScores {
+  const countedLessons = courseLessons(course.path ? { ...course, chapters: [] } : course);
   const done = new Set(progress.done);
   const lessons = courseLessons(course).map(({ id, questions }) => ({
     id,

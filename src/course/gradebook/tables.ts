@@ -1,5 +1,4 @@
 import { type Language, toOneLine } from '../../common/model/text.ts';
-import { toEscapedJson } from '../../common/text/escaped-json.ts';
 import { padEnd, widthOf, wrap, wrapParagraph } from '../../common/text/layout.ts';
 import { type ColorLevel, createPalette } from '../../common/text/paint.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
@@ -7,7 +6,9 @@ import { type Course, courseLessons } from '../../simulator/catalog/course.ts';
 import { courseWordings } from '../messages/course-wordings.ts';
 import type { CheckScore } from '../progress.ts';
 import type { CourseResult, StudentResult } from './class-results.ts';
-import type { Gradebook, MatchedGradebook, StudentGrade } from './gradebook.ts';
+import { summarizeGrades } from './grade-summary.ts';
+import type { Gradebook, GradebookRow } from './gradebook.ts';
+import { describeGrade, describeReported, describeStatus, findUngradedFile } from './status.ts';
 import type { WrongAnswer } from './wrong-answers.ts';
 
 const columnGap = '  ';
@@ -43,19 +44,25 @@ export function renderClassTable(
   return paragraphs([
     [...titleLines(course, language, display), ...(reporting.length > 0 ? [counts] : [])],
     ...gradeTables(gradebook, language, display),
+    listUngraded(gradebook, language, display),
+    listReports(students, language, display),
     ...(reporting.length > 0 ? selfReportedTables(course, reporting, wrongAnswers, language, display) : []),
   ]);
 }
 
 /** Splits the assignments into as many tables as the width requires. */
 function gradeTables({ students, assignments }: Gradebook, language: Language, display: Display): string[][] {
-  const { columns, gradedHeading, checkCases } = courseWordings[language].results;
+  const { columns, gradedHeading, checkCases, summary } = courseWordings[language].results;
   const nameWidth = Math.min(Math.max(...students.map(({ name }) => widthOf(name))), display.columns / 3);
   const tables: string[][][] = [];
   let freeWidth = 0;
   for (const { id, cases } of assignments) {
-    const grades = students.map((student) => student.grades.find(({ assignment }) => assignment === id));
-    const column = [id, ...grades.map((grade) => (grade ? gradeCell(grade, cases.length, language) : '-'))];
+    const cells = students.map((student) => {
+      const grade = student.grades.find(({ assignment }) => assignment === id);
+      if (grade) return describeGrade(grade, cases.length, language);
+      return findUngradedFile(student, id) === undefined ? '-' : summary.statuses['not-graded'];
+    });
+    const column = [id, ...cells];
     const width = columnGap.length + Math.max(...column.map(widthOf));
     if (width > freeWidth) {
       tables.push([]);
@@ -79,18 +86,36 @@ function gradeTables({ students, assignments }: Gradebook, language: Language, d
   ];
 }
 
-export function describeResult({ result, isOutdated }: StudentGrade, language: Language): string {
-  const { gradeResults, olderVersion } = courseWordings[language].results;
-  return isOutdated ? olderVersion : gradeResults[result];
+/** Lists the work that the grade tables do not show as ungraded, and the students who are in no other table. */
+function listUngraded(gradebook: Gradebook, language: Language, display: Display): string[] {
+  const { students, assignments } = gradebook;
+  const { ungradedHeading } = courseWordings[language].results;
+  const entries = summarizeGrades(gradebook).rows.flatMap((row, index) => {
+    const isInTable = (id: string | null) =>
+      assignments.some((assignment) => assignment.id === id) && !row.grades.some(({ assignment }) => assignment === id);
+    const files = row.ungraded.flatMap(({ file, challenge }) => (isInTable(challenge) ? [] : file));
+    if (files.length > 0) return `${row.name}: ${files.join(', ')}`;
+    const isBlank = row.grades.length + row.ungraded.length === 0 && students[index]?.files.length === 0;
+    return isBlank ? `${row.name}: ${describeStatus(row, language)}` : [];
+  });
+  return renderList(ungradedHeading, entries, display);
 }
 
-function gradeCell(grade: StudentGrade, total: number, language: Language): string {
-  const { result, score, isSelfReported } = grade;
-  const { selfReported } = courseWordings[language].results;
-  const hasCount = total > 1 && score !== null && result !== 'error';
-  const parts = hasCount ? [`${score}/${total}`] : [];
-  if (!hasCount || result === 'undecided') parts.push(describeResult(grade, language));
-  return isSelfReported ? selfReported(parts.join(', ')) : parts.join(', ');
+function listReports(students: readonly GradebookRow[], language: Language, display: Display): string[] {
+  const entries = students.flatMap(({ name, reportedGrades }) => {
+    const claims = reportedGrades.map((grade) => describeReported(grade, language));
+    return claims.length > 0 ? `${name}: ${claims.join('; ')}` : [];
+  });
+  return renderList(courseWordings[language].results.reportsHeading, entries, display);
+}
+
+function renderList(heading: string, entries: readonly string[], { columns, color }: Display): string[] {
+  if (entries.length === 0) return [];
+  const lines = entries.flatMap((entry) => {
+    const [first = '', ...rest] = wrap(escapeControlChars(entry), columns - 2);
+    return [first, ...rest.map((line) => `  ${line}`)];
+  });
+  return [createPalette(color).heading(heading), ...lines];
 }
 
 /** Renders the students, then each lesson that counts or that somebody began, with its most common wrong answer. */
@@ -163,12 +188,21 @@ export function renderOwnResults(
   const { columns, ...texts } = courseWordings[language].results;
   const rows = ownResult.lessons
     .filter(({ isRead, answered }) => isRead || answered > 0)
-    .map(({ id, isRead, answered, questions, right }) => [id, isRead ? '✓' : null, `${answered}/${questions}`, right]);
+    .map(({ id, isRead, isCounted, answered, questions, right }) => [
+      isCounted ? id : `${id} *`,
+      isRead ? '✓' : null,
+      `${answered}/${questions}`,
+      right,
+    ]);
+  const hasOptional = ownResult.lessons.some(
+    ({ isCounted, isRead, answered }) => !isCounted && (isRead || answered > 0),
+  );
   const totals = [
     texts.ownSummary(ownResult.read, countLessons(ownResult), ownResult.answered, ownResult.questions, ownResult.right),
     ...(ownResult.challenges > 0 ? [texts.ownWins(ownResult.wins.length, ownResult.challenges)] : []),
     ...(ownResult.optionalWins ? [texts.ownOptionalWins(ownResult.optionalWins.length)] : []),
     ...(ownResult.check ? [texts.ownCheck(ownResult.check.passed, ownResult.check.total)] : []),
+    ...(hasOptional ? [texts.notCounted] : []),
   ];
   return paragraphs([
     titleLines(course, language, display),
@@ -182,23 +216,13 @@ export function renderOwnResults(
   ]);
 }
 
-export function isEmpty({ read, answered, wins, optionalWins = [], check }: CourseResult): boolean {
-  return read + answered + wins.length + optionalWins.length === 0 && check === null;
+export function isEmpty({ lessons, wins, optionalWins = [], check }: CourseResult): boolean {
+  const hasLessons = lessons.some(({ isRead, answered }) => isRead || answered > 0);
+  return !hasLessons && wins.length + optionalWins.length === 0 && check === null;
 }
 
 function checkCell(check: CheckScore | null): string | null {
   return check && `${check.passed}/${check.total}`;
-}
-
-export function renderResultsJson(
-  course: Course,
-  { students, assignments, unmatched, unmatchedResults = [] }: Gradebook & Partial<MatchedGradebook>,
-  wrongAnswers: readonly WrongAnswer[],
-): string {
-  const selfReported = ['read', 'answered', 'right', 'outdated', 'lessons', 'wins', 'optionalWins', 'check'];
-  const document = { format: 'inbox-sim/class', version: 1, course: course.id, students, wrongAnswers };
-  const optional = unmatchedResults.length > 0 && { unmatchedResults };
-  return `${toEscapedJson({ ...document, assignments, unmatched, ...optional, selfReported }, 2)}\n`;
 }
 
 function titleLines({ title }: Course, language: Language, { columns, color }: Display): string[] {

@@ -1,7 +1,7 @@
 import type { LocalText } from '../../common/model/text.ts';
 import { type Course, courseLessons } from '../../simulator/catalog/course.ts';
 import { type AuthoredQuestion, questionSignature } from '../../simulator/catalog/questions.ts';
-import { classAnswers, type Submission } from './class-results.ts';
+import { mergeAnswers, type Submission } from './class-results.ts';
 
 export interface WrongAnswer {
   readonly lesson: string;
@@ -17,10 +17,10 @@ export interface WrongAnswer {
  */
 export function commonWrongAnswers(
   course: Course,
-  files: readonly Submission[],
+  filesByStudent: readonly (readonly Submission[])[],
   questionsOf: (lesson: string) => readonly AuthoredQuestion[],
 ): WrongAnswer[] {
-  const students = classAnswers(files);
+  const students = filesByStudent.map(mergeAnswers);
   return courseLessons(course).flatMap(({ id, questions }) => {
     const missedQuestions = questions.filter(({ key, right: correctNumber }) =>
       students.some((answers) => answers.has(key) && answers.get(key) !== correctNumber),

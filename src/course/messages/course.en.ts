@@ -14,12 +14,13 @@ export const en = {
     results: 'show or export course progress, yours or for a whole class',
     details:
       'Without a folder, results shows what you have read and answered in the terminal, and --save writes that to a file for your teacher. With folders, it builds one table for the class from such files and from the JSON reports of "run --solution" and "check". It never runs a student\'s code.',
-    paths: 'results files and JSON reports, or folders that contain them',
+    paths: "the folders with the students' files and your JSON reports, or single files",
     save: 'save your own results to this file',
     name: 'your name, for --save',
     format: 'output format (default: csv or json from the --out extension, otherwise text)',
     summary: 'write a short CSV table for import: the grades and their total',
     roster: 'like --summary, with the students, ids and emails of this CSV file',
+    feedback: 'also write a file for each student into this folder, with each verdict and its explanation',
     separator: 'CSV separator (default: comma, or semicolon in Russian)',
   },
   noCourseFile: (path: string) =>
@@ -67,18 +68,21 @@ export const en = {
       score: 'score',
       result: 'result',
       file: 'file',
+      reports: 'reports',
     },
     gradeResults: { won: 'passed', lost: 'failed', error: 'cannot run', undecided: 'undecided' },
     olderVersion: 'older version',
     selfReported: (column: string) => `${column} [self-reported]`,
     gradedHeading: 'Graded, from reports',
     selfReportedHeading: 'Self-reported, from results files',
+    ungradedHeading: 'Without a grade',
+    reportsHeading: "Self-reported, from reports in the students' folders",
     allSelfReported: 'All scores in it are self-reported, because they come from results files.',
     checkCases: (id: string, cases: string) => `${id} ran: ${cases}`,
     outOf: (column: string, total: number) => `${column} (of ${total})`,
     size: (students: number, lessons: number, questions: number) =>
       [pluralize(students, 'student'), pluralize(lessons, 'lesson'), pluralize(questions, 'question')].join(', '),
-    notCounted: '* Not in the totals: less than half of the class began this chapter.',
+    notCounted: '* Optional: the totals count only the learning path.',
     ownSummary: (readCount: number, lessons: number, answered: number, questions: number, correct: number) =>
       `Lessons read: ${readCount} of ${lessons}. Questions answered: ${answered} of ${questions}. Correct: ${correct}.`,
     ownWins: (wonCount: number, total: number) => `Challenges won: ${wonCount} of ${total}.`,
@@ -109,8 +113,8 @@ export const en = {
       semicolon: 'The file uses semicolons, as Excel expects in Russian. For Excel in English, add --separator comma.',
     },
     noFiles: (paths: string) => `found no results for this course in ${paths}`,
-    tooManyFiles: (limit: number) =>
-      `there are more than ${limit} files here; specify the folder that contains only the results`,
+    tooManyFiles: (limit: number, folder: string) =>
+      `there are more than ${limit} files here, and the last were in ${folder}; specify only the folders with the students' work`,
     skipped: (file: string, reason: string) => `warning: skipped ${file}: ${reason}`,
     problems: {
       'not-results': 'it is not a results file, or it is damaged',
@@ -124,8 +128,27 @@ export const en = {
       'not-check': 'it is a report of "test" or "verify", not of "check"',
       'csv-report': 'a CSV report does not name its challenge; grade again with --out FILE.json',
     },
-    ungraded: (id: string) =>
-      `warning: the solutions of ${id} have no report. To grade them: inbox-sim run ${id} --solution FOLDER --out ${id}.json`,
+    ungraded: (files: string, report: string) =>
+      `warning: not graded: ${files}. Grade them, and add ${report} or its folder to this command:`,
+    foreignSolutions: (id: string, files: string) =>
+      `warning: not graded: ${files}. This course has no challenge ${id}; check --course, or grade them with that challenge's file.`,
+    unknownChallenge: (files: string) =>
+      `warning: not graded: ${files}. Add the challenge's id to the name of each, and grade them again.`,
+    moreFiles: (count: number) => `and ${count} more`,
+    otherName: (file: string, typedName: string, name: string) =>
+      `warning: ${file} has the name "${typedName}", but counts for "${name}", whose folder it belongs to`,
+    gitWouldAdd: (paths: string) =>
+      `warning: "git add" would add students' names or work to your repository. List these in .gitignore: ${paths}`,
+    gitTracks: (paths: string) =>
+      `warning: Git already tracks students' names or work in ${paths}. Remove those files with "git rm --cached", and list them in .gitignore. Earlier commits still have them.`,
+    feedback: {
+      noFolder: '--feedback needs the name of a folder',
+      written: (count: number, folder: string) => `Wrote feedback for ${pluralize(count, 'student')} to ${folder}.`,
+      kept: (file: string) =>
+        `warning: kept ${file}, because it was edited, so it may have older grades; --force replaces it`,
+      otherLanguage: (file: string, language: string) =>
+        `warning: the explanations in ${file} are in another language than the feedback; grade again with --lang ${language}`,
+    },
     olderGrades: (id: string, files: string) =>
       `warning: not counted: these solutions were graded only for an older version of ${id}; grade them again: ${files}`,
     notReached: (id: string, files: string) =>
@@ -144,7 +167,7 @@ export const en = {
       statuses: { graded: 'graded', review: 'needs review', 'not-graded': 'not graded', nothing: 'nothing submitted' },
       needsCsv: '--summary and --roster write only CSV; remove --format',
       needsReports:
-        'there are no grades; add the JSON reports of "run --solution" or "check". For quiz scores, leave out --roster',
+        'there are no grades; add your JSON reports of "run --solution" or "check". For quiz scores, leave out --summary, --roster and --feedback',
       separators: {
         comma: 'When you import it, choose UTF-8, and the comma as the separator.',
         semicolon: 'When you import it, choose UTF-8, and the semicolon as the separator.',
@@ -167,18 +190,20 @@ export const en = {
         `warning: not counted: ${file} (${assignment}) matches nobody in the roster. Name its folder after the student's email or id, and grade it again.`,
       uncertain: (file: string, assignment: string, names: readonly string[]) =>
         `warning: not counted: ${file} (${assignment}) may belong to ${names.map((name) => `"${name}"`).join(' or ')}${names.length > 1 ? '' : ' or to another student'}. Name its folder after the student's email or id, and grade it again.`,
+      unlistedFolder: (folder: string) =>
+        `warning: ${folder} matches nobody in the roster. Name it after the student's email or id.`,
       nothingFrom: (names: string) => `Nothing submitted: ${names}`,
     },
     severalFiles: (name: string, assignment: string, best: string, others: string) =>
       `warning: ${name} has several grades for ${assignment}. Counted: ${best}. Not counted: ${others}`,
     submittedReport: (file: string) =>
-      `warning: ${file} is in a student's folder, so its grade is marked as self-reported. If you wrote this report, move it to another folder.`,
+      `warning: ${file} is among students' files, so it is self-reported, and does not count. If you wrote it, move it to a separate folder named reports.`,
     otherCourse: (found: string, expected: string) =>
       `it belongs to the course "${found}", not to "${expected}"; pass that course's file with --course`,
     conflicts: (name: string, count: number, files: string) =>
       `warning: the files of ${name} differ in ${pluralize(count, 'answer')}, counted as wrong: ${files}. If these are two students, change "name" in one file.`,
-    similarNames: (names: readonly string[]) =>
-      `warning: ${names.map((name) => `"${name}"`).join(' and ')} have separate rows. If this is one student, make "name" the same in the files.`,
+    similarNames: (rows: readonly string[]) =>
+      `warning: ${rows.join(' and ')} have separate rows. If this is one student, put the files into one folder with that name.`,
     outdated: (count: number, students: number, lessons: string) =>
       `warning: not counted: ${pluralize(count, 'answer')} from ${pluralize(students, 'student')} to questions that were later changed or removed, in: ${lessons}`,
   },

@@ -12,12 +12,13 @@ export const ru: CourseWording = {
     results: 'показать или сохранить свои результаты, собрать таблицу группы',
     details:
       'Без папки results показывает, что вы прочитали и как ответили в терминале, а --save сохраняет это в файл для преподавателя. Из папок с такими файлами и с JSON-отчётами "run --solution" и "check" results собирает одну таблицу группы. Код студентов при этом не запускается.',
-    paths: 'файлы с результатами и JSON-отчёты или папки с ними',
+    paths: 'папки с файлами студентов и вашими JSON-отчётами или отдельные файлы',
     save: 'сохранить свои результаты в этот файл',
     name: 'ваше имя, для --save',
     format: 'формат вывода (по умолчанию csv или json по расширению в --out, иначе text)',
     summary: 'записать короткую CSV-таблицу для импорта: оценки и их сумму',
     roster: 'как --summary, но студенты, их id и email берутся из этого CSV',
+    feedback: 'заодно записать в эту папку отзыв для каждого студента: вердикты и их объяснения',
     separator: 'разделитель в CSV (по умолчанию semicolon, а на английском comma)',
   },
   noCourseFile: (path) => `файла курса ${path} нет; создать свой курс: inbox-sim new --template course`,
@@ -65,12 +66,15 @@ export const ru: CourseWording = {
       score: 'балл',
       result: 'результат',
       file: 'файл',
+      reports: 'отчёты',
     },
     gradeResults: { won: 'верно', lost: 'неверно', error: 'не запускается', undecided: 'нет вердикта' },
     olderVersion: 'старая версия',
     selfReported: (column) => `${column} [со слов студента]`,
     gradedHeading: 'Проверено, по отчётам',
     selfReportedHeading: 'Со слов студентов, по файлам с результатами',
+    ungradedHeading: 'Без оценки',
+    reportsHeading: 'Со слов студентов, по отчётам в их папках',
     allSelfReported: 'Все баллы в ней — со слов студентов: они взяты из файлов с результатами.',
     checkCases: (id, cases) => `Состав ${id}: ${cases}`,
     outOf: (column, total) => `${column} (из ${total})`,
@@ -80,7 +84,7 @@ export const ru: CourseWording = {
         pluralize(lessons, 'урок', 'урока', 'уроков'),
         pluralize(questions, 'вопрос', 'вопроса', 'вопросов'),
       ].join(', '),
-    notCounted: '* В итоги не входит: эту главу начали меньше половины студентов.',
+    notCounted: '* Необязательный урок: в итоги входит только основной маршрут.',
     ownSummary: (readCount, lessons, answered, questions, correct) =>
       `Прочитано уроков: ${readCount} из ${lessons}. Ответов на вопросы: ${answered} из ${questions}, верных: ${correct}.`,
     ownWins: (wonCount, total) => `Решено задач: ${wonCount} из ${total}.`,
@@ -110,7 +114,8 @@ export const ru: CourseWording = {
       semicolon: 'Разделитель — точка с запятой, как ждёт русский Excel. Для английского добавьте --separator comma.',
     },
     noFiles: (paths) => `в ${paths} нет результатов этого курса`,
-    tooManyFiles: (limit) => `здесь больше ${limit} файлов; укажите саму папку с результатами`,
+    tooManyFiles: (limit, folder) =>
+      `здесь больше ${limit} файлов, последние — в ${folder}; укажите только папки с работами студентов`,
     skipped: (file, reason) => `предупреждение: файл ${file} пропущен: ${reason}`,
     problems: {
       'not-results': 'это не файл с результатами, или он повреждён',
@@ -124,8 +129,27 @@ export const ru: CourseWording = {
       'not-check': 'это отчёт "test" или "verify", а не "check"',
       'csv-report': 'в CSV-отчёте нет id задачи; проверьте решения заново с --out ФАЙЛ.json',
     },
-    ungraded: (id) =>
-      `предупреждение: по решениям задачи ${id} нет отчёта. Проверить их: inbox-sim run ${id} --solution ПАПКА --out ${id}.json`,
+    ungraded: (files, report) =>
+      `предупреждение: не проверены: ${files}. Проверьте их и добавьте в эту команду ${report} или его папку:`,
+    foreignSolutions: (id, files) =>
+      `предупреждение: не проверены: ${files}. В этом курсе нет задачи ${id}; укажите нужный --course или проверьте их по файлу этой задачи.`,
+    unknownChallenge: (files) =>
+      `предупреждение: не проверены: ${files}. Добавьте id задачи в имя каждого файла и проверьте их заново.`,
+    moreFiles: (count) => `и ещё ${count}`,
+    otherName: (file, typedName, name) =>
+      `предупреждение: в файле ${file} указано имя «${typedName}», но он засчитан по имени папки: «${name}»`,
+    gitWouldAdd: (paths) =>
+      `предупреждение: "git add" добавит в репозиторий имена или работы студентов. Впишите в .gitignore: ${paths}`,
+    gitTracks: (paths) =>
+      `предупреждение: имена или работы студентов уже попали в Git: ${paths}. Уберите эти файлы через "git rm --cached" и впишите в .gitignore. В старых коммитах они останутся.`,
+    feedback: {
+      noFolder: 'для --feedback нужно имя папки',
+      written: (count, folder) => `Отзывы записаны в ${folder}, файлов: ${count}.`,
+      kept: (file) =>
+        `предупреждение: файл ${file} правили вручную, поэтому он не обновлён, и оценки в нём могли устареть; заменить его можно с --force`,
+      otherLanguage: (file, language) =>
+        `предупреждение: объяснения в ${file} не на языке отзывов; проверьте решения заново с --lang ${language}`,
+    },
     olderGrades: (id, files) =>
       `предупреждение: не засчитаны решения, проверенные только на старой версии задачи ${id}; проверьте их заново: ${files}`,
     notReached: (id, files) =>
@@ -149,7 +173,7 @@ export const ru: CourseWording = {
       },
       needsCsv: '--summary и --roster записывают только CSV; уберите --format',
       needsReports:
-        'оценок нет; добавьте JSON-отчёты "run --solution" или "check". Для баллов за квизы уберите --roster',
+        'оценок нет; добавьте свои JSON-отчёты "run --solution" или "check". Для баллов за квизы уберите --summary, --roster и --feedback',
       separators: {
         comma: 'При импорте выберите кодировку UTF-8 и разделитель «запятая».',
         semicolon: 'При импорте выберите кодировку UTF-8 и разделитель «точка с запятой».',
@@ -172,17 +196,19 @@ export const ru: CourseWording = {
         `предупреждение: файл ${file} (${assignment}) не засчитан: такого студента нет в списке группы. Назовите папку по email или id студента и проверьте файл заново.`,
       uncertain: (file, assignment, names) =>
         `предупреждение: файл ${file} (${assignment}) не засчитан: его мог сдать ${names.map((name) => `«${name}»`).join(' или ')}${names.length > 1 ? '' : ' или другой студент'}. Назовите папку по email или id студента и проверьте файл заново.`,
+      unlistedFolder: (folder) =>
+        `предупреждение: для папки ${folder} нет студента в списке группы. Назовите её по email или id студента.`,
       nothingFrom: (names) => `Ничего не сдали: ${names}`,
     },
     severalFiles: (name, assignment, best, others) =>
       `предупреждение: в строке «${name}» несколько оценок за ${assignment}. Засчитан файл ${best}. Не засчитаны: ${others}`,
     submittedReport: (file) =>
-      `предупреждение: отчёт ${file} лежит в папке студента, поэтому оценка помечена «со слов студента». Если отчёт ваш, перенесите его в другую папку.`,
+      `предупреждение: отчёт ${file} лежит среди файлов студентов, поэтому он идёт «со слов студента» и не засчитан. Если отчёт ваш, перенесите его в отдельную папку reports.`,
     otherCourse: (found, expected) => `он от курса «${found}», а не «${expected}»; укажите файл того курса в --course`,
     conflicts: (name, count, files) =>
       `предупреждение: в файлах с именем ${name} расходятся ответы (${count}), они засчитаны как неверные: ${files}. Если это два разных студента, измените "name" в одном из файлов.`,
-    similarNames: (names) =>
-      `предупреждение: ${names.map((name) => `«${name}»`).join(' и ')} попали в разные строки. Если это один студент, сделайте "name" в файлах одинаковым.`,
+    similarNames: (rows) =>
+      `предупреждение: ${rows.join(' и ')} попали в разные строки. Если это один студент, сложите его файлы в одну папку с этим именем.`,
     outdated: (count, students, lessons) =>
       `предупреждение: не засчитаны ответы на вопросы, которые с тех пор изменены или удалены (ответов: ${count}, студентов: ${students}); уроки: ${lessons}`,
   },

@@ -2,13 +2,8 @@ import { limits } from '../../common/base/limits.ts';
 import type { PageMove } from '../../simulator/json-trace/page-challenge.ts';
 import type { PartTexts } from '../challenge/edited-challenge.ts';
 import { gradeMoves } from '../challenge/grade-moves.ts';
-import {
-  describeSolutionError,
-  type InvalidSolution,
-  locateMoveError,
-  parseSolutionFile,
-} from '../challenge/solution-file.ts';
-import { solutionMessages } from '../challenge/solution-texts.ts';
+import { type InvalidSolution, locateMoveError, parseSolutionFile } from '../challenge/solution-file.ts';
+import { describeSolutionError, solutionMessages } from '../challenge/solution-texts.ts';
 import { toPageMove } from './challenge-page.ts';
 import type { PlaygroundContext } from './context.ts';
 import { executeSpec, withExplainedErrors } from './execute-spec.ts';

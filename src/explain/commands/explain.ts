@@ -2,7 +2,7 @@ import { standardOutput } from '../../cli/output.ts';
 import { detectDisplay, findChosenLanguage, resolveLanguage } from '../../cli/terminal/terminal.ts';
 import { withLauncher } from '../../common/api/launcher.ts';
 import { UsageError } from '../../common/model/errors.ts';
-import type { Language } from '../../common/model/text.ts';
+import { detectLanguage, type Language } from '../../common/model/text.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
 import { findSimilarNames } from '../../common/yaml/nearest.ts';
 import { catalog } from '../../simulator/catalog/catalog.ts';
@@ -23,10 +23,10 @@ export interface ExplainFlags {
  */
 export async function explain(words: readonly string[], flags: ExplainFlags): Promise<number> {
   const name = words.join(' ').trim();
-  const isCyrillic = /\p{sc=Cyrillic}/u.test(name);
-  const lang = isCyrillic
-    ? (findChosenLanguage(flags.lang, process.stdout, process.env) ?? 'ru')
-    : resolveLanguage(flags.lang, process.stdout, process.env);
+  const lang =
+    detectLanguage(name) === 'ru'
+      ? (findChosenLanguage(flags.lang, process.stdout, process.env) ?? 'ru')
+      : resolveLanguage(flags.lang, process.stdout, process.env);
   const { columns } = detectDisplay(process.stdout, process.env, false);
   const output = standardOutput(process.stdout);
   output.write(name === '' ? renderTermList(lang, columns) : buildExplanation(name, lang, columns));

@@ -12,11 +12,12 @@ export async function withReportOutput(
   { file, flags, lang }: ScenarioCommand<ScenarioFlags>,
   inputs: readonly string[],
   write: (output: Output) => Promise<number>,
+  { createsFolders = false } = {},
 ): Promise<number> {
   const output =
     flags.out === undefined
       ? standardOutput(process.stdout)
-      : openNamedOutput('--out', flags.out, { ...flags, inputs });
+      : openNamedOutput('--out', flags.out, { ...flags, inputs, createsFolders });
   try {
     return await write(output);
   } catch (error) {

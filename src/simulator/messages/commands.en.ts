@@ -82,7 +82,7 @@ export const en = {
       step: 'pause before each operation, so you can see the state, go back or inject a fault',
       predict: 'quiz: predict the result of each key step',
       solution:
-        'grade a solution to a challenge (a YAML file with "schema" and "code", or with "moves"); a folder or a pattern grades a whole class, as text, json or csv',
+        'grade a solution to a challenge (a YAML file with "schema" and "code", or with "moves"); a folder or a pattern grades a whole class, as text, json or csv; without a scenario, for every challenge of the course',
       solutionTimeout: 'time limit for each solution of a class (default: 10m of CPU time)',
       hint: 'with --solution: show the first n hints, unless the solution wins',
       save: 'with --solution: save the failing run as a scenario',

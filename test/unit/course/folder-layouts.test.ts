@@ -1,11 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { GradeReport } from '../../../src/course/gradebook/grade-reports.ts';
-import { summarizeForRoster, summarizeGrades } from '../../../src/course/gradebook/grade-summary.ts';
-import { buildGradebook } from '../../../src/course/gradebook/gradebook.ts';
-import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
-import { classReport } from '../../support/class-report.ts';
+import { classReport, summaryRows } from '../../support/class-report.ts';
 
-const course = bundledCourse();
 const fullNames = ['Anna Kim', 'Ivan Petrov', 'Olga Belova', 'Vera Li', 'Zoe Wu'];
 const logins = ['akim', 'ipetrov', 'obelova', 'vli', 'zwu'];
 
@@ -35,8 +31,7 @@ const roster = {
 };
 
 function summarize(reports: readonly GradeReport[], hasRoster: boolean): string[] {
-  const gradebook = buildGradebook(course, [], reports);
-  const { rows } = hasRoster ? summarizeForRoster(gradebook, roster, []) : summarizeGrades(gradebook);
+  const rows = summaryRows({ reports }, hasRoster ? roster : undefined);
   return rows.map(({ name, grades, status }) => [name, ...grades.map(({ result }) => result), status].join(', '));
 }
 

@@ -1,27 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { renderResultsCsv } from '../../../src/course/gradebook/csv.ts';
-import { FileOwners } from '../../../src/course/gradebook/file-owners.ts';
-import { type GradeReport, parseGradeReport } from '../../../src/course/gradebook/grade-reports.ts';
-import { buildGradebook } from '../../../src/course/gradebook/gradebook.ts';
+import { type GradeReport, parseGradeReports } from '../../../src/course/gradebook/grade-reports.ts';
 import { renderClassTable } from '../../../src/course/gradebook/tables.ts';
 import { courseChallenges } from '../../../src/simulator/catalog/course.ts';
 import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
-import { classReport } from '../../support/class-report.ts';
+import {
+  checkReport,
+  checkReportText as checkText,
+  classReport,
+  gradebookOf,
+  resultsFiles,
+} from '../../support/class-report.ts';
 
 const course = bundledCourse();
-
-function checkText(statuses: Record<string, string>, endedBy: string | null = null, notRun: string[] = []): string {
-  const cases = Object.entries(statuses).map(([name, status]) => ({ name, file: name, status, snapshot: null }));
-  const skipped = notRun.map((name) => ({ name, file: name }));
-  return JSON.stringify({ format: 'inbox-sim/test', version: 1, endedBy, cases, notRun: skipped });
-}
-
-const checkReport = (file: string, statuses: Record<string, string>) =>
-  parseGradeReport(checkText(statuses), file) as GradeReport;
-
-const submissionsOf = (names: Record<string, string>) =>
-  Object.entries(names).map(([file, name]) => ({ file, results: { course: course.id, name, done: [] } }));
 
 describe('a report', () => {
   test.each([
@@ -34,18 +26,27 @@ describe('a report', () => {
     [checkText({ a: 'invalid' }, 'no-start', ['b']), 'error', 0],
     [checkText({ a: 'failed' }, 'not-written', ['b']), 'lost', 0],
   ])('of check %# has a result and a score', (text, result, score) => {
-    expect(parseGradeReport(text, 'a.json')).toEqual({
-      file: 'a.json',
-      assignment: { kind: 'check', cases: ['a', 'b'] },
-      grades: [{ file: 'a.json', result, score }],
-      otherSolutions: [],
-    });
+    const explanation = result === 'won' ? {} : { explanation: expect.any(Array) };
+    expect(parseGradeReports(text, 'a.json')).toEqual([
+      {
+        file: 'a.json',
+        assignment: { kind: 'check', cases: ['a', 'b'] },
+        grades: [{ file: 'a.json', result, score, ...(text.includes('interrupted') ? {} : explanation) }],
+        otherSolutions: [],
+      },
+    ]);
   });
 
   const stored = (path: string) => readFileSync(new URL(`../../compat/${path}`, import.meta.url), 'utf8');
 
   test('of check from an early release is read', () => {
-    expect(parseGradeReport(stored('v0.2.0/check.json'), 'a.json')).toMatchObject({ grades: [{ result: 'lost' }] });
+    expect(parseGradeReports(stored('v0.2.0/check.json'), 'a.json')).toMatchObject([
+      {
+        grades: [
+          { result: 'lost', explanation: [expect.stringMatching(/^duplicate-900: "applied" without a row\. .*it\.$/)] },
+        ],
+      },
+    ]);
   });
 
   test.each([
@@ -58,20 +59,25 @@ describe('a report', () => {
     ['a later release', '{"format": "inbox-sim/solution", "version": 2}', 'newer'],
     ['another program', '{"name": "history"}', null],
   ])('gives no grade: %s', (_, text, problem) => {
-    expect(parseGradeReport(text, 'a.json')).toBe(problem);
+    expect(parseGradeReports(text, 'a.json')).toBe(problem);
   });
 });
 
 describe('the owner of a file', () => {
-  const students = [
-    { name: 'Алёна Орлова', files: ['in/orlova/inbox-sim-Алёна-Орлова.json'] },
-    { name: 'Boris Ivanov', files: ['in/group-1/bi17.json'] },
-    { name: 'Anna Petrova', files: ['in/group-1/anna.json'] },
-    { name: 'Anna Check', files: ['in/group-1/anna (1).json'] },
-  ];
-  const owners = new FileOwners(students, ['inbox-sim', 'save-boris']);
-  const describeOwners = (files: readonly string[]) =>
-    owners.identify(files).map((owner) => Object.values(owner).flat().join(': '));
+  const results = resultsFiles({
+    'in/orlova/inbox-sim-Алёна-Орлова.json': 'Алёна Орлова',
+    'in/group-1/bi17.json': 'Boris Ivanov',
+    'in/group-1/anna.json': 'Anna Petrova',
+    'in/group-1/anna (1).json': 'Anna Check',
+  });
+  const describeOwners = (files: readonly string[]) => {
+    const report = classReport('save-boris', Object.fromEntries(files.map((file) => [file, 'won'])));
+    return gradebookOf({ results, reports: [report] }).grades.map(({ owner }) => {
+      if (owner.kind === 'student')
+        return `${owner.student.results.length > 0 ? 'student' : 'path'}: ${owner.student.name}`;
+      return [owner.kind, ...(owner.kind === 'ambiguous' ? owner.names : [])].join(': ');
+    });
+  };
 
   test.each([
     ['a/орлова_алена.yaml', 'student: Алёна Орлова'],
@@ -86,7 +92,7 @@ describe('the owner of a file', () => {
     ['a/Boris.yaml', 'path: Boris'],
     ['a/Anna Petrova-Smith.yaml', 'path: Anna Petrova-Smith'],
     ['a/anna.yaml', 'ambiguous: Anna Petrova: Anna Check'],
-    ['a/orlova/Boris Ivanov.yaml', 'ambiguous: Boris Ivanov: Алёна Орлова'],
+    ['a/orlova/Boris Ivanov.yaml', 'student: Алёна Орлова'],
     ['a/save-boris-solution (1).yaml', 'nameless'],
   ])('%s is %s', (file, owner) => {
     expect(describeOwners([file, 'a/Zoe.yaml'])).toEqual([owner, 'path: Zoe']);
@@ -106,10 +112,12 @@ describe('the owner of a file', () => {
 });
 
 describe('the gradebook', () => {
-  const submissions = submissionsOf({ 'in/ap/r.json': 'Anna Petrova', 'in/bi/r.json': 'Boris Ivanov' });
+  const submissions = resultsFiles({ 'in/ap/r.json': 'Anna Petrova', 'in/bi/r.json': 'Boris Ivanov' });
   const gradesOf = (reports: readonly GradeReport[]) =>
-    Object.fromEntries(buildGradebook(course, submissions, reports).students.map(({ name, grades }) => [name, grades]));
-  const grade = { assignment: 'save-boris', isSelfReported: false, otherFiles: [] };
+    Object.fromEntries(
+      gradebookOf({ results: submissions, reports }).students.map(({ name, grades }) => [name, grades]),
+    );
+  const grade = { assignment: 'save-boris', otherFiles: [] };
 
   test('counts the best grade in any order, and a file that was graded twice once', () => {
     const reports = [
@@ -127,16 +135,24 @@ describe('the gradebook', () => {
 
   test("marks a report in a student's folder, which grades nobody else and never replaces the teacher's", () => {
     const own = classReport('save-boris', { 'Boris Ivanov.yaml': 'won' }, 'in/ap/history/grade.json');
-    expect(gradesOf([own])).toEqual({
-      'Anna Petrova': [{ ...grade, file: own.file, result: 'won', score: 1, isSelfReported: true }],
-      'Boris Ivanov': [],
-    });
-    expect(gradesOf([own, classReport('save-boris', { 'in/ap/a.yaml': 'lost' })])).toEqual({
-      'Anna Petrova': [{ ...grade, file: 'in/ap/a.yaml', result: 'lost', score: 0, otherFiles: [own.file] }],
-      'Boris Ivanov': [],
-    });
-    expect(renderResultsCsv(course, buildGradebook(course, submissions, [own]), 'en', 'comma')).toContain(
-      '"Anna Petrova",1,"passed [self-reported]","in/ap/history/grade.json",',
+    const claim = { assignment: 'save-boris', file: own.file, result: 'won', score: 1, outOf: 1 };
+    const rowsOf = (reports: GradeReport[]) =>
+      gradebookOf({ results: submissions, reports }).students.map(({ name, grades, reportedGrades }) => [
+        name,
+        grades,
+        reportedGrades,
+      ]);
+    expect(rowsOf([own])).toEqual([
+      ['Anna Petrova', [], [claim]],
+      ['Boris Ivanov', [], []],
+    ]);
+    const reports = [own, classReport('save-boris', { 'in/ap/a.yaml': 'lost' })];
+    expect(rowsOf(reports)).toEqual([
+      ['Anna Petrova', [{ ...grade, file: 'in/ap/a.yaml', result: 'lost', score: 0 }], [claim]],
+      ['Boris Ivanov', [], []],
+    ]);
+    expect(renderResultsCsv(course, gradebookOf({ results: submissions, reports }), 'en', 'comma')).toMatch(
+      /"reports \[self-reported\]"\r\n"Anna Petrova",0,"failed","in\/ap\/a.yaml",.*,"save-boris: passed"\r\n/,
     );
   });
 
@@ -152,15 +168,13 @@ describe('the gradebook', () => {
   });
 
   test('keeps checks of different lessons apart, and needs no results files', () => {
-    const gradebook = buildGradebook(
-      course,
-      [],
-      [
+    const gradebook = gradebookOf({
+      reports: [
         checkReport('r/short/=Vera.json', { a: 'passed' }),
         checkReport('r/=vera.json', { b: 'failed', a: 'passed' }),
         checkReport('r/007.json', { a: 'passed', b: 'inconclusive' }),
       ],
-    );
+    });
     expect(renderResultsCsv(course, gradebook, 'en', 'comma').split('\r\n')).toEqual([
       '\ufeff"name","check 1: score (of 2)","check 1: result","check 1: file","check 2: score (of 1)","check 2: result","check 2: file"',
       `"'007",1,"undecided","r/007.json",,,`,
@@ -172,7 +186,7 @@ describe('the gradebook', () => {
   test('has a column for each challenge in course order, within 80 columns', () => {
     const ids = courseChallenges(course).map(({ id }) => id);
     const reports = ids.toReversed().map((id) => classReport(id, { 'in/ap/a.yaml': 'error', 'in/bi/a.yaml': 'won' }));
-    const gradebook = buildGradebook(course, submissions, reports);
+    const gradebook = gradebookOf({ results: submissions, reports });
     const lines = renderClassTable(course, gradebook, [], 'ru', { columns: 80, color: 0 }).split('\n');
     const headings = lines.filter((line) => line.startsWith('имя')).slice(0, -1);
     expect(headings.flatMap((line) => line.split(/ +/).slice(1))).toEqual(ids);
@@ -188,12 +202,13 @@ describe('different students never share a row', () => {
 
   /** Each row's name, number of results files and grades, and then the files that were not counted. */
   function rowsOf(reports: readonly GradeReport[], names: Record<string, string> = {}): string[] {
-    const { students, unmatched, unmatchedResults } = buildGradebook(course, submissionsOf(names), reports);
+    const { students, grades: all, unmatchedResults } = gradebookOf({ results: resultsFiles(names), reports });
+    const unmatched = all.flatMap(({ work, owner }) => (owner.kind === 'student' ? [] : work));
     return [
       ...students.map(({ name, files, grades }) =>
         [name, files.length, ...grades.map(({ assignment, result }) => `${assignment} ${result}`)].join(', '),
       ),
-      ...[...unmatched.filter(({ owner }) => owner.kind !== 'path'), ...unmatchedResults].map(({ file }) => file),
+      ...[...unmatched, ...unmatchedResults].map(({ file }) => file),
     ];
   }
 
@@ -219,10 +234,10 @@ describe('different students never share a row', () => {
     ]);
   });
 
-  test('a namesake who typed another name keeps it, and gets only his own grade', () => {
+  test('a namesake who typed another name keeps his row, and gets only his own grade', () => {
     expect(rowsOf([first], { [at('hw1', 2, 'r.json')]: 'Vanya', [at('hw2', 7, 'r.json')]: 'Vanya' })).toEqual([
       'Ivan Ivanov (1), 0, a1 won',
-      'Vanya, 1, a1 lost',
+      'Ivan Ivanov (2), 1, a1 lost',
       at('hw2', 7, 'r.json'),
     ]);
   });
@@ -230,7 +245,7 @@ describe('different students never share a row', () => {
   test("a report in a namesake's folder never replaces the teacher's", () => {
     const own = classReport('a1', { 'a.yaml': 'won' }, at('hw1', 2, 'grade.json'));
     const names = { [at('hw1', 1, 'r.json')]: 'Vanya', [at('hw1', 2, 'r.json')]: 'Vano' };
-    expect(rowsOf([first, own], names)).toEqual(['Vano, 1, a1 lost', 'Vanya, 1, a1 won']);
+    expect(rowsOf([first, own], names)).toEqual(['Ivan Ivanov (1), 1, a1 won', 'Ivan Ivanov (2), 1, a1 lost']);
   });
 
   test("Moodle's name outranks a classmate's name on or in a file", () => {

@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
-import { type GradeReport, parseGradeReport } from '../../../src/course/gradebook/grade-reports.ts';
-import { summarizeForRoster, summarizeGrades } from '../../../src/course/gradebook/grade-summary.ts';
-import { buildGradebook } from '../../../src/course/gradebook/gradebook.ts';
-import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
-import { classReport, classReportText, type ReportEntries } from '../../support/class-report.ts';
+import { type GradeReport, parseGradeReports } from '../../../src/course/gradebook/grade-reports.ts';
+import {
+  classReport,
+  classReportText,
+  type ReportEntries,
+  resultsFiles,
+  summaryRows,
+} from '../../support/class-report.ts';
 
-const course = bundledCourse();
 const anna = 'in/Anna Kim/a.yaml';
 const ivan = 'in/Ivan Li/a.yaml';
 const notReached = { result: 'undecided', interrupted: true };
@@ -25,14 +27,14 @@ test.each<[string, GradeReport[], string, string]>([
   [
     'a solution that no longer runs loses its win',
     [graded('v1', 1, bothWon), graded('v2', 2, { [anna]: 'error', [ivan]: 'won' })],
-    '0 graded',
+    '0 cannot run: a1',
     '1 graded',
   ],
   [
     'a grade for an older version needs review',
     [graded('v1', 1, bothWon), graded('v2', 2, { [anna]: 'lost' })],
     '0 graded',
-    'null review',
+    'null needs review',
   ],
   [
     'a reverted challenge has its earlier grades again',
@@ -66,7 +68,7 @@ test.each<[string, GradeReport[], string, string]>([
     'a report without a version yields',
     [unversioned(bothWon), graded('v1', 1, { [anna]: 'lost' })],
     '0 graded',
-    'null review',
+    'null needs review',
   ],
   [
     'without any version, the best grade counts',
@@ -84,7 +86,7 @@ test.each<[string, GradeReport[], string, string]>([
     'an interrupted run of a new version leaves the rest for review',
     [graded('v1', 1, bothWon), graded('v2', 2, { [anna]: 'lost', [ivan]: notReached })],
     '0 graded',
-    'null review',
+    'null needs review',
   ],
   [
     "an interrupted run's file may turn out to be for another challenge",
@@ -93,7 +95,7 @@ test.each<[string, GradeReport[], string, string]>([
       graded('v1', 2, { ...bothLost, 'in/Ivan Li/b.yaml': { result: 'error', savedFor: 'a2' } }),
     ],
     '0 graded',
-    '0 graded',
+    '0 not graded: a2',
   ],
   [
     "a report in a student's folder does not choose the version",
@@ -108,10 +110,10 @@ test.each<[string, GradeReport[], string, string]>([
     '0 graded',
   ],
 ])('%s', (_, reports, ...expected) => {
-  const submissions = [{ file: 'in/Anna Kim/r.json', results: { course: course.id, name: 'Anna Kim', done: [] } }];
+  const results = resultsFiles({ 'in/Anna Kim/r.json': 'Anna Kim' });
   for (const order of [reports, reports.toReversed()]) {
-    const gradebook = buildGradebook(course, submissions, order);
-    for (const { rows } of [summarizeGrades(gradebook), summarizeForRoster(gradebook, roster, [])])
+    const files = { results, reports: order };
+    for (const rows of [summaryRows(files), summaryRows(files, roster)])
       expect(rows.map(({ grades, status }) => `${grades.map(({ score }) => String(score))} ${status}`)).toEqual(
         expected,
       );
@@ -123,5 +125,5 @@ test.each([
   { challengeVersion: 'v1', gradedAt: 'yesterday' },
   { challengeVersion: 1, gradedAt: '2026-03-01T10:00:00.000Z' },
 ])('a report with %j is damaged', (keys) => {
-  expect(parseGradeReport(classReportText('a1', bothWon, keys), 'r.json')).toBe('damaged-report');
+  expect(parseGradeReports(classReportText('a1', bothWon, keys), 'r.json')).toBe('damaged-report');
 });

@@ -4,8 +4,7 @@ import { toEscapedJson } from '../../../common/text/escaped-json.ts';
 import { padEnd, truncateToWidth, widthOf } from '../../../common/text/layout.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
 import { block, type Formatter } from '../../../simulator/report/formatter.ts';
-import { describeSolutionError } from '../../challenge/solution-file.ts';
-import { solutionMessages } from '../../challenge/solution-texts.ts';
+import { describeSolutionError, solutionMessages } from '../../challenge/solution-texts.ts';
 import type { GradeRecord } from './grade.ts';
 import type { ReportHeader } from './report-header.ts';
 
@@ -20,6 +19,21 @@ const marks = {
 
 /** With fewer free columns, the message is omitted instead of truncated. */
 const minMessageColumns = 10;
+
+export interface ClassReport {
+  readonly challenges: readonly {
+    readonly header: ReportHeader;
+    /** The challenge's id or path, as `run` takes it. */
+    readonly target: string;
+    readonly records: readonly GradeRecord[];
+  }[];
+  /** Present if a whole course is graded. `unassigned` are the solutions whose challenge is unknown. */
+  readonly course?: { readonly id: string; readonly unassigned: readonly GradeRecord[] };
+}
+
+export function listRecords({ challenges, course }: ClassReport): GradeRecord[] {
+  return [...challenges.flatMap(({ records }) => records), ...(course?.unassigned ?? [])];
+}
 
 interface LineLayout {
   readonly format: Formatter;
@@ -58,20 +72,35 @@ export function renderClassTotals(
   return block(lines);
 }
 
-export function renderClassJson(records: readonly GradeRecord[], header: ReportHeader): string {
-  const totals = countResults(records);
-  return `${toEscapedJson({ format: 'inbox-sim/solutions', ...header, totals, solutions: records }, 2)}\n`;
+/** A course's report has a class report for each challenge. */
+export function renderClassJson(report: ClassReport): string {
+  const { course } = report;
+  const challenges = report.challenges.map(({ header, records }) => ({
+    format: 'inbox-sim/solutions',
+    ...header,
+    totals: countResults(records),
+    solutions: records,
+  }));
+  if (!course) return `${toEscapedJson(challenges[0], 2)}\n`;
+  const totals = countResults(listRecords(report));
+  const document = { format: 'inbox-sim/grades', version: 1, course: course.id, totals, challenges };
+  return `${toEscapedJson({ ...document, unassigned: course.unassigned }, 2)}\n`;
 }
 
-export function renderClassCsv(records: readonly GradeRecord[], lang: Language, separator: Separator): string {
-  const rows = records.map((record): Cell[] => [
+/** A course's report starts each row with the challenge. */
+export function renderClassCsv({ challenges, course }: ClassReport, lang: Language, separator: Separator): string {
+  const toRow = (record: GradeRecord, challenge: string | null): Cell[] => [
+    ...(course ? [challenge] : []),
     record.solution,
     solutionMessages.results[lang][record.result],
     record.result === 'undecided' ? null : Number(record.result === 'won'),
     toOneLine(summarize(record, lang)),
     toOneLine(withHint(record.reason ?? record.warning, record, lang)) || null,
-  ]);
-  return renderCsv([solutionMessages.columns[lang], ...rows], separator);
+  ];
+  const heading = [...(course ? [solutionMessages.challengeColumn[lang]] : []), ...solutionMessages.columns[lang]];
+  const rows = challenges.flatMap(({ header, records }) => records.map((record) => toRow(record, header.challenge)));
+  const unassignedRows = course?.unassigned.map((record) => toRow(record, null)) ?? [];
+  return renderCsv([heading, ...rows, ...unassignedRows], separator);
 }
 
 function countResults(records: readonly GradeRecord[]): Record<GradeRecord['result'], number> {

@@ -20,16 +20,21 @@ import { gradeScheduleSolution } from './grade-schedule.ts';
 
 /** The context of a game that never prompts or pauses. */
 export function createGradingContext(
-  { flags, lang, engine }: ScenarioCommand<RunFlags>,
+  command: ScenarioCommand<RunFlags>,
   loaded: LoadedScenario,
   output: Output,
 ): GameContext {
-  const display = detectDisplay(process.stdout, process.env, flags.out !== undefined);
-  const format = new Formatter(lang, { ...display, tables: 'changed' });
+  const { flags, engine } = command;
+  const format = createGradingFormatter(command);
   const screen = new Screen(format, output, createPrompter(true), flags.plain === true, null);
   const openServer = (serverCount: number) => openExtraServer(flags, serverCount);
   const suggest = (args: string) => suggestCommand(args, flags);
   return { loaded, screen, server: async () => (await engine).server, openServer, suggest, isInteractive: false };
+}
+
+export function createGradingFormatter({ flags, lang }: ScenarioCommand<RunFlags>): Formatter {
+  const display = detectDisplay(process.stdout, process.env, flags.out !== undefined);
+  return new Formatter(lang, { ...display, tables: 'changed' });
 }
 
 /** `path` is null if the solution consists only of modules. */

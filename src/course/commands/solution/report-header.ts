@@ -1,3 +1,4 @@
+import type { Language } from '../../../common/model/text.ts';
 import type { LoadedScenario } from '../../../simulator/load/load.ts';
 import { computeChallengeVersion } from '../../challenge/challenge-version.ts';
 
@@ -7,6 +8,8 @@ export interface ReportHeader {
   readonly challenge: string;
   readonly challengeVersion: string;
   readonly gradedAt: string;
+  /** The language of the report's sentences. */
+  readonly language: Language;
 }
 
 /** Call it before grading, during which the author may edit a file that the challenge names. */
@@ -16,5 +19,6 @@ export function createReportHeader(loaded: LoadedScenario): ReportHeader {
     challenge: loaded.scenario.id,
     challengeVersion: computeChallengeVersion(loaded),
     gradedAt: new Date().toISOString(),
+    language: loaded.lang,
   };
 }

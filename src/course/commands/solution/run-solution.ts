@@ -51,8 +51,7 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
     throw new UsageError(solutionMessages.wrongFormat(format)[lang]);
   const isClass = moreSolutions.length > 0 || isFolderOrPattern(path) || findClassOnlyOption(flags) !== null;
   if (modulePath !== undefined) checkModules(loaded, flags.module ? '--module' : '--entry', isClass);
-  if (isClass && flags.hint !== undefined) throw new UsageError(solutionMessages.hintNeedsOneFile[lang]);
-  if (isClass) return gradeClass(command, loaded, [path, ...moreSolutions], format);
+  if (isClass) return gradeClass(command, loaded, [path, ...moreSolutions]);
   if (save !== undefined && out !== undefined && resolve(save) === resolve(out))
     throw new UsageError(cliMessages().sameFile('--out', '--save'));
   const askedHintCount = parseHintCount(flags.hint, challenge, lang);

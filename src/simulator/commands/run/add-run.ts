@@ -16,7 +16,7 @@ export function addRun(program: Command, setExitCode: (code: number) => void): v
   addEngineOptions(
     run
       .description(help.run.about)
-      .argument('<scenario>', cliMessages().help.shared.scenario)
+      .argument('[scenario]', cliMessages().help.shared.scenario)
       .option('--variant <name>', help.run.variant)
       .on('option:variant', (name: string) => variants.push(name))
       .addOption(moduleOption().conflicts(['predict', 'answers', 'step']))
@@ -51,8 +51,15 @@ export function addRun(program: Command, setExitCode: (code: number) => void): v
       ),
   )
     .addHelpText('after', exitCodesHelp(help.exitCodes.run))
-    .action(async (_: string, flags: RunFlags) => {
-      const { scenario, moreSolutions } = splitOperands(run.args, program.args.slice(1));
+    .action(async (_: string | undefined, flags: RunFlags) => {
+      const { scenario, moreSolutions, isScenarioLast } = splitOperands(run.args, program.args.slice(1));
+      const { solution } = flags;
+      if (solution !== undefined && (scenario === undefined || isScenarioLast)) {
+        const { gradeCourse, namesChallenge } = await import('../../../course/commands/solution/grade-course.ts');
+        if (scenario === undefined || !namesChallenge(scenario, solution))
+          return setExitCode(await gradeCourse([solution, ...run.args], flags));
+      }
+      if (scenario === undefined) return run.error("error: missing required argument 'scenario'");
       const start = async () => (await import('./run.ts')).run(scenario, { ...flags, variants, moreSolutions });
       setExitCode(await withModuleFlag(flags, { target: scenario, showsConsole: true }, start));
     });

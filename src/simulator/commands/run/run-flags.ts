@@ -78,9 +78,9 @@ export function findClassOnlyOption({ format, separator, solutionTimeout }: RunF
  * unless `--solution` comes before all of them.
  */
 export function splitOperands(operands: readonly string[], args: readonly string[]) {
-  const [first = '', ...rest] = operands;
+  const [first, ...rest] = operands;
   const solutionIndex = args.findIndex((arg) => /^--solution(?:=|$)/.test(arg));
-  const isScenarioLast = solutionIndex < args.indexOf(first);
-  if (isScenarioLast) return { scenario: operands.at(-1) ?? first, moreSolutions: operands.slice(0, -1) };
-  return { scenario: first, moreSolutions: rest };
+  const isScenarioLast = solutionIndex < args.indexOf(first ?? '');
+  if (isScenarioLast) return { scenario: operands.at(-1), moreSolutions: operands.slice(0, -1), isScenarioLast };
+  return { scenario: first, moreSolutions: rest, isScenarioLast };
 }

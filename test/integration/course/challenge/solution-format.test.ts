@@ -5,12 +5,9 @@ import {
   moveToEdit,
   runWithoutMoves,
 } from '../../../../src/course/challenge/moves.ts';
-import {
-  describeSolutionError,
-  locateCodeError,
-  parseSolutionFile,
-} from '../../../../src/course/challenge/solution-file.ts';
+import { locateCodeError, parseSolutionFile } from '../../../../src/course/challenge/solution-file.ts';
 import { formatBreakSolution, formatFixSolution } from '../../../../src/course/challenge/solution-format.ts';
+import { describeSolutionError } from '../../../../src/course/challenge/solution-texts.ts';
 import { loadFile } from '../../../../src/simulator/load/load.ts';
 import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
 import { openServer } from '../../../support/server.ts';

@@ -81,9 +81,10 @@ test('results report an optional win without changing the totals or moving a CSV
     renderResultsCsv(
       course,
       {
-        students: [{ ...result, name: 'Anna', files: ['a.json'], conflicts: 0, grades: [] }],
+        students: [
+          { ...result, name: 'Anna', files: ['a.json'], conflicts: 0, grades: [], reportedGrades: [], ungraded: [] },
+        ],
         assignments: [],
-        unmatched: [],
       },
       'en',
       'comma',

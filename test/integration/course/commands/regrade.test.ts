@@ -31,6 +31,7 @@ test('a regrade of one student counts, and the grades for the old challenge need
         "challenge": "own-break",
         "challengeVersion": "360d6c0dc904",
         "gradedAt": "2026-03-01T10:00:00.000Z",
+        "language": "en",
         "totals": {
           "won": 2,
           "lost": 0,

@@ -280,6 +280,9 @@ test('the reports of a challenge and of check join the results files in one tabl
       Анна Петрова                passed       -
       Борис Иванов                     -  failed
 
+      Without a grade
+      Борис Иванов: in/bi/save-boris-solution.yaml
+
       Self-reported, from results files
       name          read  answered  right  right, %  check
       Анна Петрова     1         1      1        50      -
@@ -294,18 +297,17 @@ test('the reports of a challenge and of check join the results files in one tabl
     expect(toForwardSlashes(err)).toMatchInlineSnapshot(`
       "warning: skipped out/killed.json: it is empty; if it should be a report, grade the work again
       warning: skipped out/old.csv: a CSV report does not name its challenge; grade again with --out FILE.json
-      warning: the solutions of save-boris have no report. To grade them: inbox-sim run save-boris --solution FOLDER --out save-boris.json
-      warning: "=Вера" matches no results file, and has a separate row: in/=Вера/mine.yaml. If this student has another row, use that name for the file or folder.
+      warning: not graded: in/bi/save-boris-solution.yaml. This course has no challenge save-boris; check --course, or grade them with that challenge's file.
       warning: not counted: in/make-boris-pay-twice-solution.yaml (make-boris-pay-twice) has no student's name in its path. Rename it, and grade it again.
       "
     `);
     await run('results in out --out class.csv --lang ru');
     expect(toForwardSlashes(readFileSync(join(cwd, 'class.csv'), 'utf8')).split('\r\n')).toMatchInlineSnapshot(`
       [
-        "﻿"имя";"make-boris-pay-twice: балл (из 1)";"make-boris-pay-twice: результат";"make-boris-pay-twice: файл";"check: балл (из 1)";"check: результат";"check: файл";"прочитано (из 2) [со слов студента]";"ответов (из 2) [со слов студента]";"верных (из 2) [со слов студента]";"верных, % [со слов студента]";"устаревших ответов [со слов студента]";"файлов [со слов студента]";"check: пройдено [со слов студента]";"check: всего [со слов студента]";"first: прочитано [со слов студента]";"first: верных (из 1) [со слов студента]";"last: прочитано [со слов студента]";"last: верных (из 1) [со слов студента]"",
-        ""'=Вера";0;"неверно";"in/=Вера/mine.yaml";;;;;;;;;;;;;;;",
-        ""Анна Петрова";1;"верно";"in/ap/make-boris-pay-twice-solution.yaml";;;;1;1;1;50;0;1;;;1;1;0;",
-        ""Борис Иванов";;;;0;"неверно";"out/иванов борис.json";1;1;0;0;0;1;;;1;0;0;",
+        "﻿"имя";"make-boris-pay-twice: балл (из 1)";"make-boris-pay-twice: результат";"make-boris-pay-twice: файл";"check: балл (из 1)";"check: результат";"check: файл";"прочитано (из 2) [со слов студента]";"ответов (из 2) [со слов студента]";"верных (из 2) [со слов студента]";"верных, % [со слов студента]";"устаревших ответов [со слов студента]";"файлов [со слов студента]";"check: пройдено [со слов студента]";"check: всего [со слов студента]";"first: прочитано [со слов студента]";"first: верных (из 1) [со слов студента]";"last: прочитано [со слов студента]";"last: верных (из 1) [со слов студента]";"не проверено"",
+        ""'=Вера";0;"неверно";"in/=Вера/mine.yaml";;;;;;;;;;;;;;;;",
+        ""Анна Петрова";1;"верно";"in/ap/make-boris-pay-twice-solution.yaml";;;;1;1;1;50;0;1;;;1;1;0;;",
+        ""Борис Иванов";;;;0;"неверно";"out/иванов борис.json";1;1;0;0;0;1;;;1;0;0;;"in/bi/save-boris-solution.yaml"",
         "",
       ]
     `);

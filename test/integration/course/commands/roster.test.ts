@@ -94,17 +94,19 @@ test("a grade goes only to a student who is certain, and Moodle's id is not the 
     'name,ID number,Email address,a1 (of 1),a2 (of 1),total (of 2),status',
     'Ivan Li,1,s1@x.example,-,0,0,needs review',
     'Ivan Li,2,s2@x.example,-,1,1,needs review',
-    'Anna Kim,3,s3@x.example,1,1,2,graded',
+    'Anna Kim,3,s3@x.example,1,-,1,graded',
     'Oleg Pak,4,s4@x.example,-,-,-,needs review',
     'Vera Tsoi,5,s5@x.example,-,-,-,not graded',
     'Zoe Wu,6,s6@x.example,-,-,-,nothing submitted',
     'Max Ng,7,s7@x.example,-,-,-,needs review',
   ]);
   expect(err).toMatchInlineSnapshot(`
-    "warning: not counted: hw/Ivan Li_1_assignsubmission_file/fix.yaml (a1) may belong to "Ivan Li, 1, s1@x.example" or "Ivan Li, 2, s2@x.example". Name its folder after the student's email or id, and grade it again.
+    "warning: in/Vera Tsoi/own.json is among students' files, so it is self-reported, and does not count. If you wrote it, move it to a separate folder named reports.
+    warning: not counted: hw/Ivan Li_1_assignsubmission_file/fix.yaml (a1) may belong to "Ivan Li, 1, s1@x.example" or "Ivan Li, 2, s2@x.example". Name its folder after the student's email or id, and grade it again.
     warning: not counted: hw/Oleg Pak_2_assignsubmission_file/fix.yaml (a1) may belong to "Oleg Pak, 4, s4@x.example" or to another student. Name its folder after the student's email or id, and grade it again.
     warning: not counted: hw/Oleg Pak_3_assignsubmission_file/fix.yaml (a1) may belong to "Oleg Pak, 4, s4@x.example" or to another student. Name its folder after the student's email or id, and grade it again.
     warning: not counted: hw/Not Listed_5_assignsubmission_file/fix.yaml (a1) matches nobody in the roster. Name its folder after the student's email or id, and grade it again.
+    warning: not counted: in/ak/6.yaml (a2) matches nobody in the roster. Name its folder after the student's email or id, and grade it again.
     Nothing submitted: Zoe Wu
     "
   `);
@@ -115,7 +117,11 @@ test('without a roster, names come from the files, and stay text', async () => {
     { 'in/a2.json': report('a2', { 'Ким Алена.yaml': 'won', '=1.yaml': 'error' }) },
     '--summary',
   );
-  expect(rows).toEqual(['name,a1 (of 1),a2 (of 1),total (of 2),status', "'=1,-,0,0,graded", 'Алена Ким,1,1,2,graded']);
+  expect(rows).toEqual([
+    'name,a1 (of 1),a2 (of 1),total (of 2),status',
+    "'=1,-,0,0,cannot run: a2",
+    'Алена Ким,1,1,2,graded',
+  ]);
 });
 
 test.each([

@@ -46,6 +46,7 @@ test('--hint adds one key to the JSON, and changes no other', async () => {
   expect(await read(' --hint 1')).toEqual({
     ...(await read('')),
     gradedAt: expect.any(String),
+    language: 'en',
     authorHints: ['Look closer.'],
   });
 });

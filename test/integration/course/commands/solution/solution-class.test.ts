@@ -84,7 +84,7 @@ test('a folder may contain the challenge itself', async () => {
 
 test('JSON has the keys of a single report for each file', async () => {
   const files = { 'a [1].yaml': losing, 'a.yaml': losing };
-  const { format, version, challenge, challengeVersion, gradedAt, ...single } = JSON.parse(
+  const { format, version, challenge, challengeVersion, gradedAt, language, ...single } = JSON.parse(
     (await run(files, `--solution a.yaml ${breakIt} --format json`)).out,
   );
   expect(format).toBe('inbox-sim/solution');
@@ -94,6 +94,7 @@ test('JSON has the keys of a single report for each file', async () => {
     challenge,
     challengeVersion,
     gradedAt: expect.toSatisfy((time: string) => time > gradedAt),
+    language,
     totals: { won: 0, lost: 2, error: 0, undecided: 0 },
     solutions: [{ ...single, solution: 'a [1].yaml' }, single],
   });

@@ -39,6 +39,7 @@ describe('interrupted class grading', { tags: ['posix', 'slow'], timeout: 90_000
         challenge: 'save-boris',
         challengeVersion: expect.stringMatching(/^[\da-f]{12}$/),
         gradedAt: expect.any(String),
+        language: 'en',
         totals: { won: 0, lost: 1, error: 0, undecided: 2 },
         solutions: [
           expect.objectContaining({ solution: 'a.yaml', result: 'lost' }),

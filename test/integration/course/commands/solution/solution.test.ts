@@ -24,7 +24,8 @@ const grade = (id: string, content: string | Buffer, ...flags: string[]) =>
 
 async function gradeAsJson(id: string, content: string | Buffer, ...flags: string[]) {
   const ended = await grade(id, content, '--format', 'json', ...flags);
-  const { format, version, challenge, challengeVersion, gradedAt, solution, ...rest } = JSON.parse(ended.out);
+  const { format, version, challenge, challengeVersion, gradedAt, language, solution, ...rest } = JSON.parse(ended.out);
+  expect(language).toBe('en');
   expect([format, version, challenge, solution]).toEqual(['inbox-sim/solution', 1, id, 's.yaml']);
   expect(`${challengeVersion} ${gradedAt}`).toMatch(/^[\da-f]{12} [\d-]{10}T[\d:.]{12}Z$/);
   return { exitCode: ended.code, ...rest };
