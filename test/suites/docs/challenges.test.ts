@@ -9,7 +9,8 @@ import { writeFiles } from '../../support/write-files.ts';
 
 const page = readText('docs/guide/06-challenges.md');
 const excerpts = codeBlocks(page, 'yaml');
-const [answer = '', course = ''] = excerpts.splice(-2);
+const [answer = '', courseKey = ''] = excerpts.splice(-2);
+const course = `title: A\nchapters:\n  - title: A\n    lessons: [kafka-from-zero]\n    ${courseKey}`;
 const commandsIn = (text: string) => codeBlocks(text, '').flatMap((code) => code.trimEnd().split('\n'));
 const commands = [...commandsIn(page), ...commandsIn(readText('docs/reference/scenarios/challenges.md'))];
 const unindent = (text: string) => text.replace(/^ +/gm, '');
@@ -41,15 +42,16 @@ test(
           / {2}must-win:.*/s,
           (tests) => `  # PRIVATE-MARK\n${tests.replaceAll('commit offset', '$& -- PRIVATE-MARK')}`,
         );
-      writeFiles(cwd, { 'answer.yaml': answer, 'answers/anna.yaml': answer, 'course.yaml': course });
+      writeFiles(cwd, { 'bonus-solution.yaml': answer, 'submissions/anna/a.yaml': answer, 'course.yaml': course });
       for (const line of commands) {
         const args = line.replaceAll('"', '').split(' ').slice(1);
-        const { code, out, err } = await cli(args, { cwd });
+        // The test of all three guides covers the site without solutions.
+        const { code, out, err } = await cli(args[0] === 'site' ? [...args, '--solutions'] : args, { cwd });
         expect([code, /warning(?!s)/.test(out + err)], `${line}\n${out}${err}`).toEqual([
           args.includes('--solution') ? 1 : 0,
           false,
         ]);
-        if (args[0] === 'test') writeFiles(cwd, { 'bonus.yaml': marked });
+        if (args[1] === 'bonus.yaml' && args[0] === 'test') writeFiles(cwd, { 'bonus.yaml': marked });
       }
       await cli(['run', 'bonus.yaml', '--format', 'html', '--out', 'run.html'], { cwd });
       await cli(['run', 'bonus.yaml', '--format', 'json', '--out', 'run.json'], { cwd });
@@ -60,7 +62,7 @@ test(
       expect(findFilesWith(['PRIVATE-MARK', 'PUBLIC-MARK', 'Anna never got the points for purchase-1.'], cwd)).toEqual([
         ['bonus.yaml'],
         ['bonus.html', 'bonus.yaml'],
-        ['grade.json', 'grades.csv'],
+        ['bonus.csv'],
       ]);
     }),
 );
