@@ -79,17 +79,19 @@ function compareNewestFirst(one: GradeReport, other: GradeReport): number {
 function keepAttempts(groups: readonly Grade[][], challengeIds: readonly string[]): Grade[][] {
   const hasRun = ({ result, isInterrupted }: Grade) => result !== 'error' && !isInterrupted;
   const runnableFiles = new Set(groups.flat().flatMap((grade) => (hasRun(grade) ? grade.file : [])));
-  const isAttempt = ({ file, result, assignment }: Grade, group: readonly Grade[]) => {
+  const isAttempt = ({ file, result, assignment }: Grade, sharedFolders: ReadonlySet<string>) => {
     if (result !== 'error' || !challengeIds.includes(assignment)) return true;
     if (runnableFiles.has(file)) return false;
     // A folder that holds all the graded files says nothing about one of them.
-    const ownSegments = splitPath(file).filter((part) =>
-      group.some((other) => !splitPath(other.file).slice(0, -1).includes(part)),
-    );
+    const ownSegments = splitPath(file).filter((part) => !sharedFolders.has(part));
     const named = findNamedChallenges(ownSegments, challengeIds);
     return named.length === 0 || named.includes(assignment);
   };
-  return groups.map((group) => group.filter((grade) => isAttempt(grade, group)));
+  return groups.map((group) => {
+    const [first = new Set<string>(), ...rest] = group.map(({ file }) => new Set(splitPath(file).slice(0, -1)));
+    const sharedFolders = rest.reduce((shared, folders) => shared.intersection(folders), first);
+    return group.filter((grade) => isAttempt(grade, sharedFolders));
+  });
 }
 
 /** A verdict for an older version says nothing about the current one. */

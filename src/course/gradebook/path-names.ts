@@ -38,7 +38,8 @@ export function wordsKey(name: string): string {
 export class PathNames {
   private readonly commonWords: RegExp;
   private readonly knownKeys: ReadonlySet<string>;
-  private readonly folders = new Map<string, Segment>();
+  private readonly paths = new Map<string, readonly Segment[]>();
+  private readonly stems = new Map<string, Omit<Segment, 'path' | 'isFolder'>>();
 
   /** `ids` are those of the course and its challenges, which saved files have in their names. */
   constructor(ids: readonly string[], knownNames: readonly string[]) {
@@ -49,16 +50,18 @@ export class PathNames {
   }
 
   /** The last segment is a file, unless the path ends with a slash. */
-  split(file: string): Segment[] {
-    const parts = splitPath(file);
-    return parts.map((part, index) => {
-      const path = parts.slice(0, index + 1).join('/');
-      if (index === parts.length - 1 && !file.endsWith('/')) return this.read(path, part.replace(extension, ''), false);
-      return this.folders.getOrInsertComputed(path, () => this.read(path, part, true));
-    });
+  split(file: string): readonly Segment[] {
+    return this.paths.getOrInsertComputed(file, () =>
+      splitPath(file).map((part, index, parts) => {
+        const isFolder = index < parts.length - 1 || file.endsWith('/');
+        const stem = isFolder ? part : part.replace(extension, '');
+        const names = this.stems.getOrInsertComputed(`${isFolder} ${stem}`, () => this.read(stem, isFolder));
+        return { path: parts.slice(0, index + 1).join('/'), isFolder, ...names };
+      }),
+    );
   }
 
-  private read(path: string, stem: string, isFolder: boolean): Segment {
+  private read(stem: string, isFolder: boolean): Omit<Segment, 'path' | 'isFolder'> {
     const fullName = cleanName(stem.replace(addedSuffix, ''));
     const fullKey = wordsKey(fullName);
     const isKnown = this.knownKeys.has(fullKey) || findParticipant(stem) !== null;
@@ -67,7 +70,7 @@ export class PathNames {
     const name = keepsAllWords ? fullName : ownWords;
     const key = wordsKey(name);
     const isFullName = isKnown || this.knownKeys.has(key) || fullNamePattern.test(name);
-    return { path, name, key, fullKey, isFolder, isKnown, isFullName };
+    return { name, key, fullKey, isKnown, isFullName };
   }
 }
 

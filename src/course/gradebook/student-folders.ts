@@ -52,11 +52,11 @@ export class StudentFolders {
       for (const folder of this.addPath(file)) folder.typedNames.add(wordsKey(results.name));
     for (const [file, owner] of findOwnSegments(assignments, names)) this.addOwner(file, owner);
     for (const { file, assignment } of trusted) {
-      const [own, parent] = names.split(file).reverse();
+      const [own, parent] = names.split(file).toReversed();
       if (assignment.kind === 'check' && own && own.key !== parent?.key) this.checkedNames.add(own.key);
     }
     const topFolders = [...this.topFolders.values()];
-    this.addGroupNames(topFolders, new Set(this.findAmong(topFolders)));
+    this.addGroupNames(topFolders, new Set(this.findAmong(topFolders).map(({ path }) => path)));
     this.all = this.findAmong(topFolders);
     this.paths = new Set(this.all.map(({ path }) => path));
   }
@@ -87,9 +87,9 @@ export class StudentFolders {
     }
   }
 
-  private addGroupNames(folders: readonly Folder[], studentFolders: ReadonlySet<Segment>): void {
+  private addGroupNames(folders: readonly Folder[], studentFolders: ReadonlySet<string>): void {
     for (const { segment, typedNames, subfolders } of folders) {
-      if (studentFolders.has(segment) || typedNames.size < 2) continue;
+      if (studentFolders.has(segment.path) || typedNames.size < 2) continue;
       this.groupNames.add(segment.key);
       this.addGroupNames([...subfolders.values()], studentFolders);
     }
