@@ -40,6 +40,8 @@ export class StudentFolders {
   private readonly checkedNames = new Set<string>();
   /** The keys of the folders that hold the results of several students. A folder of solutions may repeat them. */
   private readonly groupNames = new Set<string>();
+  /** The paths of the folders that look like a group's, although they stand among students' folders. */
+  private readonly groupsAmongStudents = new Set<string>();
 
   /** Of the reports in `files`, only the `trusted` ones say anything about the layout. */
   constructor(files: ClassFiles, trusted: readonly GradeReport[], names: PathNames) {
@@ -64,6 +66,11 @@ export class StudentFolders {
   /** Returns the student's folder that holds the file. */
   find(file: string): Segment | undefined {
     return this.names.split(file).find(({ path }) => this.paths.has(path));
+  }
+
+  /** Whether a student may have put the file there. */
+  isSubmitted(file: string): boolean {
+    return this.names.split(file).some(({ path }) => this.paths.has(path) || this.groupsAmongStudents.has(path));
   }
 
   /** Returns the folders of the path, outermost first. */
@@ -110,9 +117,10 @@ export class StudentFolders {
   private selectStudents(folders: readonly Candidate[]): readonly Candidate[] {
     const areGroups = areMostCrowded(folders);
     const fullNameCount = folders.filter(({ segment }) => segment.isFullName).length;
+    const hasClassmates = folders.filter(({ typedNames }) => typedNames.size > 0).length > 1;
     const isCertain = (folder: Candidate) =>
       findParticipant(folder.segment.path) !== null ||
-      (!areGroups && (this.isNamedAfterStudent(folder) || (folder.segment.isFullName && fullNameCount > 1)));
+      (!areGroups && (this.isOneStudents(folder, hasClassmates) || (folder.segment.isFullName && fullNameCount > 1)));
     const certain = new Set(folders.filter(isCertain));
     const isLikely = (folder: Candidate) => certain.has(folder) || hasOneTypedName(folder);
     // Solutions are counted on their own, so that a student's other files cannot change the outcome.
@@ -123,16 +131,18 @@ export class StudentFolders {
     // Such as `late`, beside folders that are named after students.
     const isGroup = ({ segment, hasFullNames }: Candidate) =>
       fullNameCount > folders.length / 2 && !segment.isFullName && hasFullNames;
-    return folders.filter((folder) => certain.has(folder) || !isGroup(folder));
+    const groups = folders.filter((folder) => !certain.has(folder) && isGroup(folder));
+    for (const { segment } of groups) this.groupsAmongStudents.add(segment.path);
+    return folders.filter((folder) => !groups.includes(folder));
   }
 
-  /** Whether the folder is a student's, whatever the folders beside it are. */
-  private isNamedAfterStudent(folder: Candidate): boolean {
+  /** Whether the folder is a student's, even if the folders beside it are not. */
+  private isOneStudents(folder: Candidate, hasClassmates: boolean): boolean {
     const { segment, typedNames, inner, size, hasWork } = folder;
     if (segment.isKnown || (segment.isFullName && isSoleOwner(folder))) return true;
     if (typedNames.has(segment.key)) return inner.length === 0;
     if (this.groupNames.has(segment.key)) return false;
-    if (folder.owners.size === 1 && hasOneTypedName(folder)) return true;
+    if (hasClassmates && folder.owners.size === 1 && hasOneTypedName(folder)) return true;
     return size === 0 && (folder.isOwner || (hasWork && this.checkedNames.has(segment.key)));
   }
 }
@@ -177,5 +187,7 @@ function outnumbersRest(
   countInside: (folder: Candidate) => number,
 ): boolean {
   const insideCount = folders.reduce((sum, folder) => sum + (isStudent(folder) ? 0 : countInside(folder)), 0);
-  return folders.filter(isStudent).length > Math.max(1, insideCount);
+  // Two folders in the working directory may be `submissions` and `late`, beside the teacher's own.
+  const isTopLevel = folders.some(({ segment }) => !segment.path.includes('/'));
+  return folders.filter(isStudent).length > Math.max(isTopLevel ? 2 : 1, insideCount);
 }

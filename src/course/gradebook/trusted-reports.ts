@@ -15,7 +15,7 @@ export function findTrustedReports(files: ClassFiles, names: PathNames): GradeRe
   const selectOutside = (reports: readonly GradeReport[], evidence: readonly GradeReport[]) => {
     if (reports.length === 0) return [];
     const studentFolders = new StudentFolders(files, evidence, names);
-    return reports.filter(({ file }) => !studentFolders.find(file));
+    return reports.filter(({ file }) => !studentFolders.isSubmitted(file));
   };
   const apart = files.reports.filter(({ file }) => !sharedFolders.has(folderOf(file)));
   const byDepth = Map.groupBy(selectOutside(apart, []), ({ file }) => splitPath(file).length);

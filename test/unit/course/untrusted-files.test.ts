@@ -188,3 +188,33 @@ test.each([
     fullNames.map((name, index) => [name, [toFile(index)]]),
   );
 });
+
+test("a folder among the students' that looks like a group's holds no trusted report", () => {
+  const files = [
+    ...fullNames.slice(0, 4).map((name) => `in/${name}/a.yaml`),
+    'in/late/Vera Li/a.yaml',
+    'in/late/Zoe Wu/a.yaml',
+  ];
+  const own = classReport(
+    'a1',
+    Object.fromEntries(files.map((file) => [file, 'lost'])),
+    'reports/a.json',
+    stamp('v1', 1),
+  );
+  const forged = classReport('a1', { 'in/Anna Kim/a.yaml': 'won' }, 'in/late/reports/a.json', stamp('v2', 2));
+  expect(describeRows({ reports: [own, forged] })).toEqual(fullNames.map((name) => `${name}, lost, graded`));
+});
+
+test.each([
+  ['in/akim/r.json', 'in/gsidorov/hw3.yaml'],
+  ['in/akim.json', 'in/gsidorov.yaml'],
+])("the only results file of a class, %s, does not take a classmate's %s", (resultsFile, solution) => {
+  const files = {
+    results: resultsFiles({ [resultsFile]: 'Anna Kim' }),
+    reports: [classReport('a1', { [solution]: 'won' })],
+  };
+  expect(summaryRows(files).map(({ name, grades }) => [name === 'Anna Kim', grades.length])).toEqual([
+    [true, 0],
+    [false, 1],
+  ]);
+});
