@@ -1,9 +1,7 @@
-import { readFileSync } from 'node:fs';
-import { decodeText } from '../common/base/encoding.ts';
 import { LANGUAGES, type Language } from '../common/model/text.ts';
-import { type CourseProgress, isObject, toProgress } from '../course/progress.ts';
+import { type CourseProgress, isObject, isValidProgress, toProgress } from '../course/progress.ts';
 import { bundledCourseId } from '../simulator/catalog/course.ts';
-import { statePath, tryStateChange, writeState } from './files/state-folder.ts';
+import { readState, type StateData, statePath, tryStateChange, writeState } from './files/state-folder.ts';
 import { cliMessages } from './messages/cli-messages.ts';
 import { writeStderr } from './stderr.ts';
 
@@ -21,7 +19,10 @@ export interface Progress extends TerminalProgress {
 }
 
 export interface ProgressStore {
+  /** Warns if the stored progress cannot be read. */
   read(): Progress;
+  /** Never warns, because commands that use no progress call it too. */
+  readLanguage(): Language | undefined;
   /** Returns why the progress could not be saved, or null. */
   write(progress: Progress): string | null;
 }
@@ -35,6 +36,11 @@ export function progressIn(allProgress: Progress, course: string): TerminalProgr
 
 /** Each command warns once, although it may open several stores. */
 const warnedEnvironments = new WeakSet<NodeJS.ProcessEnv>();
+
+function warnOnce(warning: string): void {
+  if (!warnedEnvironments.has(process.env)) writeStderr(`${warning}\n`);
+  warnedEnvironments.add(process.env);
+}
 
 /** Returns whether the change is saved. If it is not, warns at once. */
 export function changeProgress(
@@ -51,16 +57,15 @@ export function changeProgress(
       ? { ...allProgress, ...after }
       : { ...allProgress, courses: { ...allProgress.courses, [course]: after } },
   );
-  if (failure === null) return true;
-  if (!warnedEnvironments.has(process.env)) writeStderr(`${cliMessages().progressNotSaved(failure)}\n`);
-  warnedEnvironments.add(process.env);
-  return false;
+  if (failure !== null) warnOnce(cliMessages().progressNotSaved(failure));
+  return failure === null;
 }
 
 export function inMemoryProgress(): ProgressStore {
   let current = emptyProgress;
   return {
     read: () => current,
+    readLanguage: () => current.lang,
     write: (progress) => {
       current = progress;
       return null;
@@ -69,38 +74,69 @@ export function inMemoryProgress(): ProgressStore {
 }
 
 /**
- * Stores progress in the user's state folder. File errors must not break a lesson:
- * an unreadable file counts as empty, and if writing fails, the progress stays in memory.
+ * Stores progress in the user's state folder. File errors must not break a lesson: if the file cannot be read or
+ * written, it stays as it is, and new progress stays in memory.
  */
 export function openProgressFile(environment: NodeJS.ProcessEnv): ProgressStore {
   const path = statePath(environment, 'progress.json');
   let unsavedProgress: Progress | null = null;
+  /** Why the latest read failed. */
+  let readFailure: string | null = null;
+  // The menu's lessons and other terminals write the file too.
+  const load = () => {
+    const { data, failure } = readState(path, isValidFile);
+    // What is in memory lacks the content of a repaired file, so it must not replace that.
+    if (readFailure !== null && failure === null) unsavedProgress = null;
+    readFailure = failure;
+    return unsavedProgress ?? toAllProgress(data);
+  };
   return {
-    // The menu's lessons and other terminals write the file too.
-    read: () => unsavedProgress ?? (path === null ? emptyProgress : readProgress(path)),
+    read: () => {
+      const progress = load();
+      if (readFailure !== null) warnOnce(cliMessages().progressNotLoaded(readFailure));
+      return progress;
+    },
+    readLanguage: () => load().lang,
     write: (progress) => {
-      const failure = tryStateChange(path, (file) => writeState(file, { version: 1, ...progress }));
+      const stored = readState(path, isValidFile);
+      readFailure ??= stored.failure;
+      const failure =
+        readFailure ?? tryStateChange(path, (file) => writeState(file, withUnknownKeys(progress, stored.data)));
       unsavedProgress = failure === null ? null : progress;
       return failure;
     },
   };
 }
 
-function readProgress(path: string): Progress {
-  try {
-    const stored = JSON.parse(decodeText(readFileSync(path))?.trim() ?? '') as Partial<Progress>;
-    const { lang, courses } = stored;
-    const otherCourses = Object.entries(isObject(courses) ? courses : {});
-    return {
-      ...toTerminalProgress(stored),
-      ...(lang && LANGUAGES.includes(lang) ? { lang } : {}),
-      ...(otherCourses.length > 0 && {
-        courses: Object.fromEntries(otherCourses.map(([id, otherProgress]) => [id, toTerminalProgress(otherProgress)])),
-      }),
-    };
-  } catch {
-    return emptyProgress;
-  }
+function isValidFile(data: StateData): boolean {
+  const { courses = {} } = data;
+  const isValidCourse = (course: unknown) =>
+    isObject(course) && isValidProgress(course) && typeof (course.last ?? '') === 'string';
+  return isObject(courses) && [data, ...Object.values(courses)].every(isValidCourse);
+}
+
+/** A later release may add keys without changing the version. */
+function withUnknownKeys(progress: Progress, stored: StateData): StateData {
+  const storedCourses = new Map(listCourses(stored));
+  const courses = Object.entries(progress.courses ?? {}).map(([id, course]) => [
+    id,
+    { ...storedCourses.get(id), ...course },
+  ]);
+  return { version: 1, ...stored, ...progress, ...(progress.courses && { courses: Object.fromEntries(courses) }) };
+}
+
+function listCourses({ courses }: StateData): [string, StateData][] {
+  return Object.entries((courses ?? {}) as Record<string, StateData>);
+}
+
+function toAllProgress(stored: StateData): Progress {
+  const lang = LANGUAGES.find((language) => language === stored.lang);
+  const courses = listCourses(stored).map(([id, course]) => [id, toTerminalProgress(course)]);
+  return {
+    ...toTerminalProgress(stored),
+    ...(lang && { lang }),
+    ...(courses.length > 0 && { courses: Object.fromEntries(courses) }),
+  };
 }
 
 function toTerminalProgress(stored: unknown): TerminalProgress {

@@ -38,6 +38,18 @@ export function toProgress(stored: unknown): CourseProgress {
   };
 }
 
+/** Whether {@link toProgress} keeps all that the known fields hold. */
+export function isValidProgress({
+  done = [],
+  answers = {},
+  wins = [],
+  check,
+}: Readonly<Record<string, unknown>>): boolean {
+  const areIds = (ids: unknown) => Array.isArray(ids) && ids.every((id) => typeof id === 'string');
+  const areAnswersValid = isObject(answers) && Object.entries(answers).every(isAnswerEntry);
+  return areIds(done) && areIds(wins) && areAnswersValid && (check === undefined || isCheckScore(check));
+}
+
 /** A question's key is `lesson/hash`, and answers count from 1. */
 function isAnswerEntry(entry: [string, unknown]): entry is [string, number] {
   const [key, answer] = entry;

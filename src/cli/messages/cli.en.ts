@@ -26,6 +26,16 @@ export const en = {
   noStateFolder: 'neither HOME nor XDG_STATE_HOME is set',
   progressNotSaved: (reason: string) =>
     `warning: your progress cannot be saved, so your answers and wins will be lost: ${reason}. Fix that, or set XDG_STATE_HOME to a writable folder.`,
+  progressNotLoaded: (failure: string) => `warning: your progress is neither loaded nor saved: ${failure}`,
+  unreadableState: {
+    encoding: 'it is not in UTF-8 or UTF-16',
+    syntax: 'it is not valid JSON',
+    structure: 'its content has an unexpected structure',
+    newer: 'a newer version of inbox-sim wrote it',
+    repair: 'Repair the file, or move it away to start over.',
+    allow: 'Check the owner and the permissions of the file and its folder.',
+    upgrade: 'Upgrade inbox-sim.',
+  },
   nothingMatches: (pattern: string) => `no file matches ${pattern}`,
   sameFile: (flag: string, otherFlag: string) => `${flag} and ${otherFlag} name the same file; use two different files`,
   noWorkersOnServer:

@@ -22,6 +22,16 @@ export const ru = {
   noStateFolder: 'не задана ни HOME, ни XDG_STATE_HOME',
   progressNotSaved: (reason) =>
     `предупреждение: прогресс не сохраняется, поэтому ответы и решённые задачи пропадут: ${reason}. Исправьте это или укажите в XDG_STATE_HOME папку, доступную для записи.`,
+  progressNotLoaded: (failure) => `предупреждение: прогресс не загружен и не сохраняется: ${failure}`,
+  unreadableState: {
+    encoding: 'файл не в UTF-8 и не в UTF-16',
+    syntax: 'это невалидный JSON',
+    structure: 'у данных неожиданная структура',
+    newer: 'его записала более новая версия inbox-sim',
+    repair: 'Исправьте файл или переместите его, чтобы начать заново.',
+    allow: 'Проверьте владельца и права файла и его папки.',
+    upgrade: 'Обновите inbox-sim.',
+  },
   nothingMatches: (pattern) => `под ${pattern} не подходит ни один файл`,
   sameFile: (flag, otherFlag) => `${flag} и ${otherFlag} указывают на один файл; задайте разные`,
   noWorkersOnServer:

@@ -79,5 +79,5 @@ export function findChosenLanguage(
     throw new UsageError(`INBOX_SIM_LANG is "${requested}"; it can be ${LANGUAGES.join(' or ')}`);
   }
   if (!stream.isTTY) return null;
-  return (progress ?? openProgressFile(environment)).read().lang ?? null;
+  return (progress ?? openProgressFile(environment)).readLanguage() ?? null;
 }

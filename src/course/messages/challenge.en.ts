@@ -142,6 +142,7 @@ export const challenge = {
     failed: (editor: string) => `${editor} exited with an error, so the code is unchanged.`,
     codeRestored: 'This is your code from last time. "Start again" restores the original.',
     codeSaved: 'Your code is saved for next time.',
+    codeNotLoaded: (failure: string) => `Your code is neither loaded nor saved: ${failure}`,
     codeNotSaved: (reason: string) => `Your code could not be saved, so it will be gone when you quit: ${reason}.`,
     confirmDiscard: 'Discard your changes?',
     keepChanges: 'No, keep them',

@@ -138,6 +138,7 @@ export const challenge: ChallengeWording = {
     failed: (editor) => `${editor} завершился с ошибкой, поэтому код не изменён.`,
     codeRestored: 'Это ваш код с прошлого раза. «Начать заново» вернёт исходный.',
     codeSaved: 'Ваш код сохранён до следующего раза.',
+    codeNotLoaded: (failure) => `Ваш код не загружен и не сохраняется: ${failure}`,
     codeNotSaved: (reason) => `Код не сохранён и после выхода пропадёт: ${reason}.`,
     confirmDiscard: 'Сбросить ваши изменения?',
     keepChanges: 'Нет, оставить',

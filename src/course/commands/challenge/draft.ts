@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { readFileSync, rmSync } from 'node:fs';
-import { statePath, tryStateChange, writeState } from '../../../cli/files/state-folder.ts';
+import { rmSync } from 'node:fs';
+import { readState, type StateData, statePath, tryStateChange, writeState } from '../../../cli/files/state-folder.ts';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.ts';
 import type { PartTexts } from '../../challenge/edited-challenge.ts';
 import { isObject } from '../../progress.ts';
@@ -29,18 +29,19 @@ export class Draft {
   followsSolution = false;
   /** Why the last change could not be saved. */
   saveFailure: string | null = null;
+  /** Why the stored draft cannot be read. It then stays as it is, and no change is saved. */
+  readonly loadFailure: string | null;
+  /** A later release may have added keys. */
+  readonly #stored: StateData;
 
   constructor(parts: readonly ChallengePart[], path: string | null) {
     this.parts = parts;
     this.path = path;
-    try {
-      const stored: unknown = path === null ? null : JSON.parse(readFileSync(path, 'utf8'));
-      if (!isObject(stored) || !isObject(stored.texts)) return;
-      this.texts = this.#onlyChanged(stored.texts);
-      this.followsSolution = this.isChanged && stored.followsSolution === true;
-    } catch {
-      // Treat an unreadable file as no draft.
-    }
+    const { data, failure } = readState(path, isValidDraft);
+    this.loadFailure = failure;
+    this.#stored = data;
+    this.texts = this.#onlyChanged((data.texts ?? {}) as PartTexts);
+    this.followsSolution = this.isChanged && data.followsSolution === true;
   }
 
   get isChanged(): boolean {
@@ -54,18 +55,25 @@ export class Draft {
   change(texts: PartTexts, hasSeenSolution: boolean): void {
     this.texts = this.#onlyChanged({ ...this.texts, ...texts });
     this.followsSolution = this.isChanged && (this.followsSolution || hasSeenSolution);
-    this.saveFailure = tryStateChange(this.path, (path) => {
-      if (this.isChanged) writeState(path, { version: 1, texts: this.texts, followsSolution: this.followsSolution });
-      else rmSync(path, { force: true });
-    });
+    this.saveFailure =
+      this.loadFailure ??
+      tryStateChange(this.path, (path) => {
+        if (this.isChanged)
+          writeState(path, { version: 1, ...this.#stored, texts: this.texts, followsSolution: this.followsSolution });
+        else rmSync(path, { force: true });
+      });
   }
 
-  #onlyChanged(texts: Readonly<Record<string, unknown>>): PartTexts {
+  #onlyChanged(texts: PartTexts): PartTexts {
     return Object.fromEntries(
       this.parts.flatMap(({ id, start }) => {
         const text = texts[id];
-        return typeof text === 'string' && text.trimEnd() !== start.trimEnd() ? [[id, text]] : [];
+        return text !== undefined && text.trimEnd() !== start.trimEnd() ? [[id, text]] : [];
       }),
     );
   }
+}
+
+function isValidDraft({ texts }: StateData): boolean {
+  return isObject(texts) && Object.values(texts).every((text) => typeof text === 'string');
 }

@@ -66,6 +66,8 @@ export class FixGame implements Game {
     const { screen } = this.context;
     screen.show(this.#view.renderGoal());
     screen.show(this.#view.listMainParts().flatMap((part) => this.#view.renderPart(part)));
+    const { loadFailure } = this.#draft;
+    if (loadFailure !== null) screen.say(screen.texts.editor.codeNotLoaded(loadFailure), screen.format.paint.warning);
     if (this.#draft.isChanged) screen.say(screen.texts.editor.codeRestored, screen.format.paint.quiet);
   }
 
@@ -139,9 +141,10 @@ export class FixGame implements Game {
 
   #showChanged(parts: readonly ChallengePart[]): undefined {
     const { screen } = this.context;
-    const { isChanged, saveFailure } = this.#draft;
+    const { isChanged, loadFailure, saveFailure } = this.#draft;
     screen.show(parts.flatMap((part) => this.#view.renderPart(part)));
-    if (this.savesDraft && isChanged && saveFailure !== null)
+    if (loadFailure !== null) screen.say(screen.texts.editor.codeNotLoaded(loadFailure), screen.format.paint.warning);
+    else if (this.savesDraft && isChanged && saveFailure !== null)
       screen.say(screen.texts.editor.codeNotSaved(saveFailure), screen.format.paint.warning);
   }
 

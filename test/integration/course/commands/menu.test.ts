@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { openProgressFile } from '../../../../src/cli/progress.ts';
 import { searchLessons } from '../../../../src/explain/lesson-search.ts';
 import { courseLessonTexts } from '../../../../src/explain/lesson-texts.ts';
@@ -239,7 +239,9 @@ test.each([
   ['broken', (file: string) => writeFileSync(file, '{"done": [1, "duplica')],
   ['of another kind', (file: string) => writeFileSync(file, '{"done": 5, "last": {}}')],
   ['a folder', (file: string) => mkdirSync(file)],
-])('a progress file that is %s counts as empty, and new progress is still saved', async (_, spoil) => {
+])('a progress file that is %s counts as empty, and new progress stays in memory', async (_, spoil) => {
+  const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => stderr.mockRestore());
   await inFolder(async (folder) => {
     mkdirSync(join(folder, 'inbox-sim'));
     spoil(join(folder, 'inbox-sim/progress.json'));
