@@ -14,7 +14,7 @@ import { scenarioIdIn } from './scenario-id.ts';
 export const snapshotFolder = '__snapshots__';
 
 /** Why a file needs `--force`. */
-export type Protection = 'read-only' | 'snapshot' | 'scenario' | 'sql' | 'project' | 'results';
+export type Protection = 'read-only' | 'unreadable' | 'snapshot' | 'scenario' | 'sql' | 'project' | 'results';
 
 /** How our own output starts. */
 const outputStartPatterns = [
@@ -30,6 +30,9 @@ const outputStartPatterns = [
   /[[{\s]*"format": "inbox-sim\//,
 ];
 const outputStart = new RegExp(`^(?:${outputStartPatterns.map(({ source }) => source).join('|')})`);
+
+/** Also matches a results file that is damaged, or of a newer version. */
+const resultsStart = /^[{\s]*"format":\s*"inbox-sim\/results"/;
 
 /** Matches source code and build files. Our output does not normally have such names. */
 const projectFile = new RegExp(
@@ -56,8 +59,9 @@ export function detectProtection(names: readonly string[], file: string): Protec
   if (isReadOnly(file)) return 'read-only';
   if (stats.size === 0) return null;
   const text = readFileStart(file, stats.size);
+  if (text === null) return 'unreadable';
   if (hasSnapshotText(basename(file), text)) return 'snapshot';
-  if (typeof parseResultsFile(text) !== 'string') return 'results';
+  if (resultsStart.test(text) || typeof parseResultsFile(text) !== 'string') return 'results';
   if (outputStart.test(text) || isUneditedSave(text)) return null;
   if (isScenario(text)) return 'scenario';
   if (names.some((name) => /\.(?:p?sql|pgsql|ddl)$/i.test(name))) return 'sql';
@@ -77,8 +81,8 @@ export function isReadOnly(file: string): boolean {
   }
 }
 
-/** Reads up to the maximum scenario size. Returns an empty string if the file cannot be read. */
-function readFileStart(file: string, size: number): string {
+/** Reads up to the maximum scenario size. Returns null if the file cannot be read. */
+function readFileStart(file: string, size: number): string | null {
   const bytes = Buffer.alloc(Math.min(size, limits.scenarioBytes));
   try {
     const descriptor = openSync(file, 'r');
@@ -88,7 +92,7 @@ function readFileStart(file: string, size: number): string {
       closeSync(descriptor);
     }
   } catch {
-    return '';
+    return null;
   }
   // The bytes may end within a character.
   return normalizeSource(new TextDecoder(detectEncoding(bytes)).decode(bytes));

@@ -13,6 +13,7 @@ export const en = {
     `${name} ${reason}; choose another file, or add --force to overwrite it`,
   protections: {
     'read-only': 'is read-only',
+    unreadable: 'cannot be read, so it may hold your work',
     snapshot: 'is reserved for a snapshot',
     scenario: 'is a scenario that was written or edited by hand',
     sql: 'is an SQL file',

@@ -102,7 +102,7 @@ export class FileMenu {
     const name = escapeControlChars(path);
     const { names, file } = withWriteError(path, () => resolveDestination(path));
     // Any YAML file that is not a scenario counts as a project file.
-    const isReplaceable = file !== null && [null, 'project'].includes(detectProtection(names, file));
+    const isReplaceable = file !== null && [null, 'project', 'unreadable'].includes(detectProtection(names, file));
     if (!isReplaceable) throw new UsageError(isProtected(name));
     return screen.confirm(confirmOverwrite(name), otherName, replace);
   }

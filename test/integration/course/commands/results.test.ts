@@ -68,6 +68,8 @@ test('--save overwrites a results file only if no data would be lost', () => {
     'boris.json': fileOf('Boris'),
     'autumn.json': fileOf('Anna', undefined, 'autumn'),
     'page.json': fileOf('Anna', { [first]: 2, [last]: 2 }),
+    'damaged.json': fileOf('Anna').replace(',', ',,'),
+    'newer.json': fileOf('Anna').replace('"version": 1', '"version": 2'),
   };
   return withFiles({ ...kept, 'earlier.json': fileOf('anna', {}) }, async (run, cwd) => {
     await run('run first --predict', '2\n');
