@@ -107,3 +107,16 @@ export function computeScore(
     right: questions.filter(({ key, right }) => answers[key] === right).length,
   };
 }
+
+/** A lesson's id and its current questions. */
+export interface QuizLesson {
+  readonly id: string;
+  readonly questions: readonly Pick<CourseQuestion, 'key'>[];
+}
+
+/** Returns the keys of the lesson's answered questions that the author has since reworded or removed. */
+export function listOutdatedAnswers({ answers = {} }: CourseProgress, { id, questions }: QuizLesson): string[] {
+  return Object.keys(answers).filter(
+    (key) => key.startsWith(`${id}/`) && !questions.some((question) => question.key === key),
+  );
+}

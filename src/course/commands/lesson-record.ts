@@ -5,11 +5,14 @@ import { currentCourse } from '../../simulator/catalog/current-course.ts';
 import { type AuthoredQuestion, questionSignature } from '../../simulator/catalog/questions.ts';
 import type { RunFlags } from '../../simulator/commands/run/run-flags.ts';
 import { withAnswer, withDone, withWin } from '../progress.ts';
+import { reportChangedLessons } from './changed-lessons.ts';
 
 /** Saves a student's progress in one lesson. */
 export interface LessonProgress {
   /** The ids of the course's lessons that the student has read. */
   listDone(): readonly string[];
+  /** Prints a notice if the author has changed a question that the student answered. */
+  reportChanges(): void;
   markRead(): void;
   /** `answerNumber` is 1-based. */
   addAnswer(question: AuthoredQuestion, answerNumber: number): void;
@@ -30,6 +33,7 @@ export function openLessonProgress(target: string, flags: RunFlags): LessonProgr
   const store = openProgressFile(process.env);
   return {
     listDone: () => progressIn(store.read(), course.id).done,
+    reportChanges: () => reportChangedLessons(progressIn(store.read(), course.id), [lesson], flags),
     markRead: () => changeProgress(store, course.id, (progress) => withDone(progress, lesson.id)),
     addAnswer: (authored, answerNumber) => {
       const signature = questionSignature(authored);

@@ -7,7 +7,7 @@ import { currentLanguage } from '../../common/messages/language.ts';
 import { UsageError } from '../../common/model/errors.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
 import { suggestCommand } from '../../simulator/api/suggest-command.ts';
-import type { Chapter, Course } from '../../simulator/catalog/course.ts';
+import { type Chapter, type Course, courseLessons } from '../../simulator/catalog/course.ts';
 import { currentCourse } from '../../simulator/catalog/current-course.ts';
 import { courseMessages } from '../messages/course-messages.ts';
 import type { CourseProgress } from '../progress.ts';
@@ -21,6 +21,7 @@ import {
 } from '../report/lesson-list.ts';
 import type { ListOptions } from '../report/list-layout.ts';
 import { renderPath, renderRecap } from '../report/path-list.ts';
+import { reportChangedLessons } from './changed-lessons.ts';
 import type { CourseFlags, ListFlags } from './course-flags.ts';
 
 /** `path` is the learning path, and `deeper` is the further reading: the chapters that follow it. */
@@ -37,19 +38,23 @@ export async function list(name: string | undefined, flags: ListFlags): Promise<
   const section = name === undefined ? null : findSection(course, name);
   const output = standardOutput(process.stdout);
   const chapters = selectChapters(course, section);
-  output.write(
-    flags.format === 'json' ? renderCatalogJson(chapters, currentLanguage()) : formatList(course, section, flags),
-  );
+  const isJson = flags.format === 'json';
+  // Piped output must not depend on the user's progress.
+  const progress =
+    process.stdout.isTTY && !isJson ? progressIn(openProgressFile(process.env).read(), course.id) : { done: [] };
+  output.write(isJson ? renderCatalogJson(chapters, currentLanguage()) : formatList(course, section, progress, flags));
   await output.finish();
+  reportChangedLessons(progress, courseLessons(course), flags);
   return exitCodes.success;
 }
 
-function formatList(course: Course, section: CourseSection | null, flags: ListFlags): string {
+function formatList(
+  course: Course,
+  section: CourseSection | null,
+  { done, wins }: CourseProgress,
+  flags: ListFlags,
+): string {
   const { isTTY, rows } = process.stdout;
-  // Piped output must not depend on the user's progress.
-  const { done, wins }: CourseProgress = isTTY
-    ? progressIn(openProgressFile(process.env).read(), course.id)
-    : { done: [] };
   const options = { ...listOptions(flags), done, wins, isLong: flags.long };
   // The shell's prompt takes the last row.
   const freeRows = (rows || defaultTerminalRows) - 1;

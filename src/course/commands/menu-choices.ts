@@ -12,6 +12,7 @@ import {
 } from '../../simulator/catalog/course.ts';
 import { pathWordings } from '../messages/path-wordings.ts';
 import type { CourseProgress } from '../progress.ts';
+import { hasChangedQuestion } from './changed-lessons.ts';
 
 export function localizedLine(text: LocalText, lang: Language): string {
   return escapeControlChars(toOneLine(text[lang]));
@@ -29,15 +30,18 @@ export function nextLabel(next: CatalogEntry | 'recap', lang: Language): string 
 export function lessonChoice(
   course: Course,
   entry: CatalogEntry,
-  { done, wins = [] }: CourseProgress,
+  progress: CourseProgress,
   lang: Language,
 ): Choice<CatalogEntry> {
+  const { done, wins = [] } = progress;
   if (chapterChallenges(course).some(({ id }) => id === entry.id)) {
     const label = `${wins.includes(entry.id) ? '★' : '☆'} ${pathWordings[lang].optionalChallenge}`;
     return { value: entry, name: `${label}: ${localizedLine(entry.title, lang)}` };
   }
   const number = lessonNumber(course, entry);
-  return { value: entry, name: `${done.includes(entry.id) ? '✓' : ' '} ${number} ${localizedLine(entry.title, lang)}` };
+  const name = `${done.includes(entry.id) ? '✓' : ' '} ${number} ${localizedLine(entry.title, lang)}`;
+  const changeMark = hasChangedQuestion(progress, entry) ? ` · ${pathWordings[lang].changed.mark}` : '';
+  return { value: entry, name: name + changeMark };
 }
 
 /** `2.3` for the third lesson of the second chapter, and `3.` for the third lesson of the learning path. */

@@ -33,6 +33,7 @@ import { computeScore, withDone } from '../progress.ts';
 import { renderHomework } from '../report/lesson-list.ts';
 import { renderRecap } from '../report/path-list.ts';
 import { resultsFileName } from '../results-file.ts';
+import { reportChangedLessons } from './changed-lessons.ts';
 import { rememberLanguage } from './chosen-language.ts';
 import { defaultTerminalRows, listOptions } from './list.ts';
 import { runMenuChild } from './menu-child.ts';
@@ -53,6 +54,8 @@ export async function menu(flags: MenuFlags, start?: CatalogEntry | 'recap'): Pr
   const lang = resolveLanguage(flags.lang, process.stdout, process.env, progress);
   setLanguage(lang);
   rememberLanguage(flags);
+  const course = currentCourse();
+  reportChangedLessons(progressIn(progress.read(), course.id), courseLessons(course), flags);
   const session = new Menu(createPrompter(flags.plain === true), progress, lang, flags);
   try {
     if (start) await unlessDismissed(session.followPath(start));

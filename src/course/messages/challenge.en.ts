@@ -141,6 +141,11 @@ export const challenge = {
     fileNote: 'Change the lines below, save the file and close the editor. Keep the lines with "==".',
     failed: (editor: string) => `${editor} exited with an error, so the code is unchanged.`,
     codeRestored: 'This is your code from last time. "Start again" restores the original.',
+    starterChanged: 'The starter code or schema of this challenge has changed since you wrote your code.',
+    checkCode:
+      'Your code is restored, but may no longer fit. Update it, or choose "Start again" for the new starter code.',
+    earlierCode: (path: string) => `A copy stays in ${path}`,
+    orphan: (name: string) => `The challenge has no editor for ${name} now. Here is what you wrote:`,
     codeSaved: 'Your code is saved for next time.',
     codeNotLoaded: (failure: string) => `Your code is neither loaded nor saved: ${failure}`,
     codeNotSaved: (reason: string) => `Your code could not be saved, so it will be gone when you quit: ${reason}.`,

@@ -28,6 +28,11 @@ export const path = {
   },
   challenge: 'challenge',
   won: 'won',
+  changed: {
+    mark: 'a question has changed',
+    inTerminal: (title: string) =>
+      `A question in "${title}" has changed, so your earlier answer no longer counts. To answer it again:`,
+  },
   homework: (task: string) => `Homework, for later: ${task}`,
   menu: {
     path: (size: string) => `learning path: ${size} ...`,

@@ -1,47 +1,33 @@
-import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
-import { readState, type StateData, statePath, tryStateChange, writeState } from '../../../cli/files/state-folder.ts';
+import { tryStateChange, writeState } from '../../../cli/files/state-folder.ts';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.ts';
 import type { PartTexts } from '../../challenge/edited-challenge.ts';
-import { isObject } from '../../progress.ts';
+import type { DraftFile } from './draft-file.ts';
 
 /**
- * Returns the draft's path. It includes a hash of the starter code, because two courses may share a challenge id and an
- * author may change that code.
- */
-export function draftPath(id: string, parts: readonly ChallengePart[]): string | null {
-  const starterCode = parts.map((part) => [part.id, part.start]);
-  const hash = createHash('sha256').update(JSON.stringify([id, starterCode]));
-  const safeId = id.replace(/[^\w-]/g, '_').slice(0, 60);
-  const shortHash = hash.digest('hex').slice(0, 8);
-  return statePath(process.env, 'challenges', `${safeId}-${shortHash}.json`);
-}
-
-/**
- * A student's edits. Each change is saved immediately, so Ctrl-C loses nothing. With a null path, they stay in memory.
+ * A student's edits. Each change is saved immediately, so Ctrl-C loses nothing. Without a file, they stay in memory.
  */
 export class Draft {
   private readonly parts: readonly ChallengePart[];
-  readonly path: string | null;
+  readonly file: DraftFile | null;
   /** The parts that differ from the starter code. */
-  texts: PartTexts = {};
+  texts: PartTexts;
+  /** The stored texts of parts that the author has since renamed, removed or made read-only. */
+  readonly orphanedTexts: PartTexts;
   /** Whether the texts were changed after the solution had been shown. */
-  followsSolution = false;
+  followsSolution: boolean;
   /** Why the last change could not be saved. */
   saveFailure: string | null = null;
-  /** Why the stored draft cannot be read. It then stays as it is, and no change is saved. */
-  readonly loadFailure: string | null;
-  /** A later release may have added keys. */
-  readonly #stored: StateData;
 
-  constructor(parts: readonly ChallengePart[], path: string | null) {
+  constructor(parts: readonly ChallengePart[], file: DraftFile | null) {
     this.parts = parts;
-    this.path = path;
-    const { data, failure } = readState(path, isValidDraft);
-    this.loadFailure = failure;
-    this.#stored = data;
-    this.texts = this.#onlyChanged((data.texts ?? {}) as PartTexts);
-    this.followsSolution = this.isChanged && data.followsSolution === true;
+    this.file = file;
+    const storedTexts = (file?.data.texts ?? {}) as PartTexts;
+    this.texts = this.#onlyChanged(storedTexts);
+    this.orphanedTexts = Object.fromEntries(
+      Object.entries(storedTexts).filter(([id]) => !parts.some((part) => part.id === id)),
+    );
+    this.followsSolution = this.isChanged && file?.data.followsSolution === true;
   }
 
   get isChanged(): boolean {
@@ -55,13 +41,20 @@ export class Draft {
   change(texts: PartTexts, hasSeenSolution: boolean): void {
     this.texts = this.#onlyChanged({ ...this.texts, ...texts });
     this.followsSolution = this.isChanged && (this.followsSolution || hasSeenSolution);
+    this.save();
+  }
+
+  save(): void {
+    if (!this.file) return;
+    const { data, failure, course, earlierPath, isCarriedOver } = this.file;
+    // The earlier file keeps the orphaned texts of a draft that was carried over.
+    const texts = { ...(isCarriedOver ? {} : this.orphanedTexts), ...this.texts };
+    // Without a file, the earlier draft would be carried over again.
+    const needsFile = Object.keys(texts).length > 0 || earlierPath !== null;
+    const draft = { version: 1, ...data, texts, followsSolution: this.followsSolution, ...(course && { course }) };
     this.saveFailure =
-      this.loadFailure ??
-      tryStateChange(this.path, (path) => {
-        if (this.isChanged)
-          writeState(path, { version: 1, ...this.#stored, texts: this.texts, followsSolution: this.followsSolution });
-        else rmSync(path, { force: true });
-      });
+      failure ??
+      tryStateChange(this.file.path, (path) => (needsFile ? writeState(path, draft) : rmSync(path, { force: true })));
   }
 
   #onlyChanged(texts: PartTexts): PartTexts {
@@ -72,8 +65,4 @@ export class Draft {
       }),
     );
   }
-}
-
-function isValidDraft({ texts }: StateData): boolean {
-  return isObject(texts) && Object.values(texts).every((text) => typeof text === 'string');
 }

@@ -1,10 +1,12 @@
 import type { Choice } from '../../../cli/terminal/prompter.ts';
+import { escapeControlChars } from '../../../common/text/visible.ts';
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.ts';
 import { discardsEdits } from '../../challenge/discarded-edits.ts';
 import type { PartTexts } from '../../challenge/edited-challenge.ts';
 import { formatFixSolution } from '../../challenge/solution-format.ts';
 import { solutionTexts } from '../../challenge/soundness.ts';
-import { Draft, draftPath } from './draft.ts';
+import { Draft } from './draft.ts';
+import { openDraftFile } from './draft-file.ts';
 import { DraftGrader } from './draft-grader.ts';
 import { CodeEditor, type EditTask } from './editor/code-editor.ts';
 import { configuredEditor, editInFile } from './editor/external-editor.ts';
@@ -20,7 +22,6 @@ import type { Action } from './screen.ts';
 export class FixGame implements Game {
   private readonly context: GameContext;
   private readonly challenge: FixChallenge;
-  private readonly savesDraft: boolean;
   readonly #hints: Hints;
   readonly #fileMenu: FileMenu;
   readonly #draft: Draft;
@@ -33,14 +34,10 @@ export class FixGame implements Game {
   constructor(context: GameContext, challenge: FixChallenge, savesDraft: boolean) {
     this.context = context;
     this.challenge = challenge;
-    this.savesDraft = savesDraft;
     const partsWithSolution = challenge.parts.filter(({ solution }) => solution !== null);
     const sortRank = ({ kind }: ChallengePart) => (kind === 'schema' ? 1 : 0);
     this.#editableParts = partsWithSolution.toSorted((one, other) => sortRank(one) - sortRank(other));
-    this.#draft = new Draft(
-      this.#editableParts,
-      savesDraft ? draftPath(context.loaded.scenario.id, challenge.parts) : null,
-    );
+    this.#draft = new Draft(this.#editableParts, savesDraft ? openDraftFile(context.loaded, challenge.parts) : null);
     this.#fileMenu = new FileMenu(context, {
       format: () => formatFixSolution(context.loaded.scenario.id, challenge.parts, this.#draft.texts),
       prepareLoad: (file) => this.#prepareLoad(file.unpaddedTexts),
@@ -66,9 +63,29 @@ export class FixGame implements Game {
     const { screen } = this.context;
     screen.show(this.#view.renderGoal());
     screen.show(this.#view.listMainParts().flatMap((part) => this.#view.renderPart(part)));
-    const { loadFailure } = this.#draft;
-    if (loadFailure !== null) screen.say(screen.texts.editor.codeNotLoaded(loadFailure), screen.format.paint.warning);
-    if (this.#draft.isChanged) screen.say(screen.texts.editor.codeRestored, screen.format.paint.quiet);
+    this.#showDraftNotices();
+  }
+
+  #showDraftNotices(): void {
+    const { screen } = this.context;
+    const { paint } = screen.format;
+    const { editor } = screen.texts;
+    const { file, isChanged, orphanedTexts } = this.#draft;
+    const orphans = Object.entries(orphanedTexts);
+    if (file?.failure) screen.say(editor.codeNotLoaded(file.failure), paint.warning);
+    if (file?.isCarriedOver && (isChanged || orphans.length > 0)) {
+      const notes = [editor.starterChanged, ...(isChanged ? [editor.checkCode] : [])];
+      screen.say([...notes, editor.earlierCode(escapeControlChars(file.earlierPath ?? ''))].join(' '), paint.warning);
+    } else if (isChanged) screen.say(editor.codeRestored, paint.quiet);
+    for (const [id, text] of orphans) {
+      screen.say(editor.orphan(escapeControlChars(id.slice(id.indexOf(':') + 1))), paint.warning);
+      screen.show(
+        text
+          .trimEnd()
+          .split('\n')
+          .map((line) => `   ${escapeControlChars(line)}`),
+      );
+    }
   }
 
   showFarewell(): void {
@@ -90,7 +107,7 @@ export class FixGame implements Game {
     const externalEditor = configuredEditor();
     const { loss, isCurrent } = this.#grader;
     const choices: (Choice<Action> | false)[] = [
-      { value: () => this.#grader.grade(), name: attack.start },
+      { value: () => this.#grade(), name: attack.start },
       ...this.#editableParts.map((part) => ({
         value: () => this.#edit(part),
         name: editor.change[part.kind](part.of),
@@ -127,6 +144,12 @@ export class FixGame implements Game {
     return screen.choose(menu.question, offered, preselected?.value);
   }
 
+  async #grade(): Promise<undefined> {
+    await this.#grader.grade();
+    // Code that wins fits the new starter code, so it needs no further notice.
+    if (this.isWon && this.#draft.file?.isCarriedOver) this.#draft.save();
+  }
+
   #showAll(): undefined {
     const { screen } = this.context;
     screen.show(this.#view.renderWholeGoal());
@@ -141,10 +164,10 @@ export class FixGame implements Game {
 
   #showChanged(parts: readonly ChallengePart[]): undefined {
     const { screen } = this.context;
-    const { isChanged, loadFailure, saveFailure } = this.#draft;
+    const { file, isChanged, saveFailure } = this.#draft;
     screen.show(parts.flatMap((part) => this.#view.renderPart(part)));
-    if (loadFailure !== null) screen.say(screen.texts.editor.codeNotLoaded(loadFailure), screen.format.paint.warning);
-    else if (this.savesDraft && isChanged && saveFailure !== null)
+    if (file?.failure) screen.say(screen.texts.editor.codeNotLoaded(file.failure), screen.format.paint.warning);
+    else if (isChanged && saveFailure !== null)
       screen.say(screen.texts.editor.codeNotSaved(saveFailure), screen.format.paint.warning);
   }
 

@@ -71,11 +71,13 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     checkVariant(scenario, variant);
     checkVariantNotReplaced(scenario, variant);
   }
+  const lessonProgress = openLessonProgress(file.target, flags);
+  lessonProgress?.reportChanges();
   const textOptions = {
     ...toTextOptions(scenario, flags, lang),
     offersTerms: file.target === scenario.id,
     // Piped output must not depend on the user's progress.
-    doneLessons: process.stdout.isTTY ? openLessonProgress(file.target, flags)?.listDone() : undefined,
+    doneLessons: process.stdout.isTTY ? lessonProgress?.listDone() : undefined,
   };
   return withReportOutput(command, scenarioInputPaths(loaded), async (output) => {
     const engine = await command.engine;
@@ -104,7 +106,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     if (format !== 'text' && flags.replay === undefined) writeStderr(renderRunWarnings(loaded, runs));
     writeStderr(renderNotes(loaded, runs));
     if (unsupported) throw unsupported;
-    if (wasReadToEnd) openLessonProgress(file.target, flags)?.markRead();
+    if (wasReadToEnd) lessonProgress?.markRead();
     // The menu counts a lesson as done by its exit code.
     return !wasReadToEnd && isMenuChild() ? exitCodes.inconclusive : exitCodeFor(runs);
   });

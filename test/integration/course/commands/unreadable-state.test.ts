@@ -129,6 +129,6 @@ describe('the draft of a challenge', () => {
       const draft = { version: 1, texts: { 'code:billing': 'SELECT 2' }, followsSolution: false, cursor: 3 };
       const { start, stored } = await editDraft(cwd, utf16(JSON.stringify(draft)));
       expect(start).toContain('1 SELECT 2');
-      expect(JSON.parse(stored)).toEqual({ ...draft, texts: { 'code:billing': 'SELECT 1' } });
+      expect(JSON.parse(stored)).toEqual({ ...draft, texts: { 'code:billing': 'SELECT 1' }, course: 'inbox-sim' });
     }));
 });
