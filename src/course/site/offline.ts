@@ -31,3 +31,9 @@ export interface OfflineVersion extends OfflineFiles {
 
 /** The reply to a page that sent its URL: the worker's `release` once all files are cached, or null if one is missing. */
 export type OfflineReply = string | null;
+
+/** Lists the URLs that a page may be stored under. Some hosts drop `index.html` or `.html` from URLs. */
+export function listPageAddresses(address: string): string[] {
+  const path = address.replace(/[?#].*/, '');
+  return [path, `${path}index.html`, `${path}.html`];
+}

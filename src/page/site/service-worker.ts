@@ -1,6 +1,11 @@
 // Keeps a site working offline. Assets are served from the cache; pages are served from it only if the network fails.
 
-import { type OfflineReply, type OfflineVersion, serviceWorkerAddress } from '../../course/site/offline.ts';
+import {
+  listPageAddresses,
+  type OfflineReply,
+  type OfflineVersion,
+  serviceWorkerAddress,
+} from '../../course/site/offline.ts';
 
 /** The site build prepends this constant to the bundle. */
 declare const OFFLINE_FILES: OfflineVersion;
@@ -77,10 +82,9 @@ function takeOver(): void {
   self.setTimeout(() => void self.skipWaiting(), takeoverRetryMilliseconds);
 }
 
-/** Resolves a URL to a known page. Some hosts drop `index.html` or `.html` from URLs. */
+/** Resolves a URL to a known page. */
 function pageAt(address: string): string | undefined {
-  const path = address.replace(/[?#].*/, '');
-  return [path, `${path}index.html`, `${path}.html`].find((candidate) => pages.includes(candidate));
+  return listPageAddresses(address).find((candidate) => pages.includes(candidate));
 }
 
 function readCache(address: string): Promise<Response | undefined> {

@@ -2,6 +2,7 @@
 
 import { readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { writeSite } from '../../../src/course/commands/pages/site-folder.ts';
 import { serviceWorkerAddress as script } from '../../../src/course/site/offline.ts';
@@ -82,6 +83,40 @@ async function storeCourse(worker = 'this release') {
     },
   };
 }
+
+/** Opens the index, and returns the offline statuses that it shows, up to `last`. */
+async function listStatuses(page: Page, address: string, last: string): Promise<unknown> {
+  await page.addInitScript(`
+    window.statuses = new Set();
+    new MutationObserver(() => statuses.add(document.documentElement.dataset.offline))
+      .observe(document, { subtree: true, attributeFilter: ['data-offline'] });`);
+  await page.goto(address);
+  await page.locator(`html[data-offline=${last}]`).waitFor(slowly);
+  await page.waitForLoadState('networkidle');
+  return page.evaluate('[...statuses]');
+}
+
+describe('the index of a republished course', () => {
+  it('is ready for offline use only once an edited lesson is stored', async () => {
+    const course = await storeCourse();
+    const { folder, host, page } = course;
+    await publish(folder, ['text-a', 'text-c']);
+    host.failures.set(pageOf(1), 404);
+    expect(await listStatuses(page, host.address, 'failed')).toEqual(['saving', 'failed']);
+    host.failures.clear();
+    await page.reload();
+    await page.locator('html[data-offline=ready]').waitFor(slowly);
+    expect(await course.readOffline()).toEqual(['text-a', 'text-c']);
+  });
+
+  it('is not ready while the host still has the earlier worker', { tags: 'slow' }, async () => {
+    const { folder, host, page } = await storeCourse();
+    const earlierWorker = readFileSync(join(folder, script));
+    await publish(folder, [...firstTexts, 'text-c']);
+    writeFileSync(join(folder, script), earlierWorker);
+    expect(await listStatuses(page, host.address, 'failed')).toEqual(['saving', 'failed']);
+  });
+});
 
 describe.each(['this release', 'v0.8.0'])('a course that the worker of %s stored', (worker) => {
   it('gains an added lesson', async () => {
