@@ -24,6 +24,10 @@ const labels = {
     en: 'This browser does not let the site store anything, so your progress and answers are not remembered. To hand in results, allow site data or use another browser.',
     ru: 'Браузер не разрешает сайту хранить данные, поэтому прогресс и ответы не запоминаются. Чтобы сдать результаты, разрешите хранение данных или откройте курс в другом браузере.',
   },
+  fullStorage: {
+    en: 'The browser’s storage for this site is full, so new answers and code are not remembered. Save your results and your code to files. Then delete the playground drafts that you no longer need, or free some disk space.',
+    ru: 'Хранилище браузера для этого сайта заполнено, поэтому новые ответы и код не запоминаются. Сохраните результаты и код в файлы. Затем удалите ненужные черновики в плейграунде или освободите место на диске.',
+  },
   name: { en: 'Your name, as your teacher knows it', ru: 'Фамилия и имя, как в списке группы' },
   save: { en: 'Save my results', ru: 'Сохранить результаты' },
   forget: { en: 'Reset my progress', ru: 'Стереть прогресс' },
@@ -86,7 +90,8 @@ export function renderCourseIndex(
 <h1>${renderBilingual(title)}</h1>
 ${id === bundledCourseId ? renderDuplicatePicture() : ''}
 ${about ? `<p>${renderBilingual(about)}</p>` : ''}
-<p class="no-storage" role="note" hidden>${renderBilingual(labels.noStorage)}</p>
+<p class="no-storage" data-problem="blocked" role="note" hidden>${renderBilingual(labels.noStorage)}</p>
+<p class="no-storage" data-problem="full" role="note" hidden>${renderBilingual(labels.fullStorage)}</p>
 <a class="start" data-lesson href="${lessonUrl(firstLesson)}">${renderBilingual(labels.start)}</a>
 <a class="totals" href="#your_results"></a>
 ${offlineRelease ? renderOfflineStatus(offlineRelease) : ''}${path ? '' : playgroundLinks}
@@ -153,7 +158,8 @@ const resultsSection = `<section id="your_results" class="results">
 <h2>${renderBilingual(labels.results)}</h2>
 <p class="totals"></p>
 <p class="nothing-yet">${renderBilingual(labels.nothingYet)}</p>
-<p class="no-storage" hidden>${renderBilingual(labels.noStorage)}</p>
+<p class="no-storage" data-problem="blocked" hidden>${renderBilingual(labels.noStorage)}</p>
+<p class="no-storage" data-problem="full" hidden>${renderBilingual(labels.fullStorage)}</p>
 <form hidden novalidate>
 <label>${renderBilingual(labels.name)}<input name="name" autocomplete="name" maxlength="${maxNameLength}"></label>
 <button>${renderBilingual(labels.save)}</button>

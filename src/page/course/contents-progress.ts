@@ -66,9 +66,10 @@ export function showProgress(): void {
     .join(' · ');
   for (const element of document.querySelectorAll('.totals')) element.textContent = hasBegun ? totals : '';
   if (path && hasBegun) findElement('.intro .totals').textContent = path.summary;
-  const canStore = store.canStore();
-  for (const note of document.querySelectorAll<HTMLElement>('.no-storage')) note.hidden = canStore;
-  findElement('.nothing-yet').hidden = hasBegun || !canStore;
+  const problem = store.findProblem();
+  for (const note of document.querySelectorAll<HTMLElement>('.no-storage'))
+    note.hidden = note.dataset.problem !== problem;
+  findElement('.nothing-yet').hidden = hasBegun || problem !== null;
   // Code or an opened solution is not progress, but the student must be able to reset it.
   form.hidden = !hasBegun && store.isEmpty();
   status.textContent = '';

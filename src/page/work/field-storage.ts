@@ -5,6 +5,8 @@ export type BrowserStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' 
 export const probeKey = 'inbox-sim:probe';
 const probeChars = 200;
 
+export type StorageProblem = 'blocked' | 'full';
+
 /** Reads and writes JSON values. A value that the browser rejects stays in memory, and the next write retries it. */
 export class FieldStorage {
   private readonly storage: () => BrowserStorage;
@@ -19,6 +21,10 @@ export class FieldStorage {
     return this.unsaved.size === 0;
   }
 
+  isUnsaved(key: string): boolean {
+    return this.unsaved.has(key);
+  }
+
   /** Returns null for a missing value, and undefined for a corrupted one. */
   read(key: string): unknown {
     return attempt(() => JSON.parse(this.unsaved.get(key) ?? this.storage().getItem(key) ?? 'null'));
@@ -31,6 +37,11 @@ export class FieldStorage {
 
   write(key: string, value: unknown): void {
     this.unsaved.set(key, JSON.stringify(value));
+    this.retry();
+  }
+
+  /** Stores the values that the browser rejected earlier, if it now accepts them. */
+  retry(): void {
     for (const [unsavedKey, text] of this.unsaved) {
       attempt(() => {
         this.storage().setItem(unsavedKey, text);
@@ -53,14 +64,16 @@ export class FieldStorage {
     return [...keys].filter((key) => key.startsWith(prefix)).sort();
   }
 
-  /** Whether the storage is neither blocked nor full. */
-  canStore(): boolean {
-    const isStored = attempt(() => {
+  findProblem(): StorageProblem | null {
+    try {
       this.storage().setItem(probeKey, ' '.repeat(probeChars));
       this.storage().removeItem(probeKey);
-      return true;
-    });
-    return isStored === true;
+      return null;
+    } catch (error) {
+      // Some browsers block the storage by giving it a quota of zero.
+      const isFull = (error as Error).name === 'QuotaExceededError' && this.storage().length > 0;
+      return isFull ? 'full' : 'blocked';
+    }
   }
 }
 

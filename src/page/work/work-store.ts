@@ -2,7 +2,7 @@
 
 import { type CourseProgress, isObject, toProgress } from '../../course/progress.ts';
 import type { PageMove } from '../../simulator/json-trace/page-challenge.ts';
-import { type BrowserStorage, FieldStorage } from './field-storage.ts';
+import { type BrowserStorage, FieldStorage, type StorageProblem } from './field-storage.ts';
 import { listWholeRecordKeys, readWholeRecords } from './whole-records.ts';
 
 export interface PageProgress extends CourseProgress {
@@ -43,8 +43,16 @@ export class WorkStore {
     return this.storage.isSaved;
   }
 
-  canStore(): boolean {
-    return this.storage.canStore();
+  findProblem(): StorageProblem | null {
+    return this.storage.findProblem();
+  }
+
+  /** Tries again to store the student's code or moves in a challenge. Returns false if some are only in this tab. */
+  flushChallenge(id: string): boolean {
+    this.storage.retry();
+    const texts = this.storage.listKeys(`${this.prefix}text:${id}:`);
+    const keys = [...texts, `${this.prefix}moves:${id}`, `${this.prefix}schedule:${id}`];
+    return !keys.some((key) => this.storage.isUnsaved(key)) || !hasWork(this.readChallenge(id));
   }
 
   isEmpty(): boolean {
@@ -156,6 +164,10 @@ export class WorkStore {
 /** Whether an answer to the question would count. Only the first does, and only before the page reveals the answer. */
 export function isOpenQuestion({ answers, revealed }: PageProgress, question: string): boolean {
   return !answers?.[question] && !revealed.includes(question);
+}
+
+function hasWork({ texts, moves, schedule }: ChallengeWork): boolean {
+  return Object.keys(texts).length + moves.length + schedule.length > 0;
 }
 
 function selectFields(fields: ReadonlyMap<string, unknown>, prefix: string): [string, unknown][] {

@@ -221,6 +221,27 @@ describe('a quiz', { tags: 'slow' }, () => {
   });
 });
 
+it('asks before leaving code that is neither stored nor saved to a file, and names a full storage', async () => {
+  const student = await openChallenge('save-boris');
+  const { page } = student;
+  const prompts: string[] = [];
+  page.on('dialog', (dialog) => {
+    prompts.push(dialog.type());
+    return dialog.dismiss();
+  });
+  const leave = () => page.locator('.header-course a').click({ noWaitAfter: true });
+  await fillStorage(page);
+  await student.write(code, 'SELECT 1');
+  await leave();
+  await expect.poll(() => prompts).toEqual(['beforeunload']);
+  expect(await student.textOf(code)).toBe('SELECT 1');
+  await Promise.all([page.waitForEvent('download'), student.action('save-file').click()]);
+  await leave();
+  await page.locator('.start').waitFor();
+  const notes = await page.getByRole('note').allInnerTexts();
+  expect([prompts, notes]).toEqual([['beforeunload'], [expect.stringContaining('storage for this site is full')]]);
+});
+
 it('says at once that an answer, code or a move cannot be saved', { tags: 'slow' }, async () => {
   const student = await openChallenge('save-boris');
   const { page } = student;
@@ -228,10 +249,16 @@ it('says at once that an answer, code or a move cannot be saved', { tags: 'slow'
   await fillStorage(page);
   await student.write(code, 'SELECT 1');
   expect([await alert.count(), await student.textOf(code)]).toEqual([1, 'SELECT 1']);
+  const prompts: string[] = [];
+  page.on('dialog', (dialog) => {
+    prompts.push(dialog.type());
+    return dialog.accept();
+  });
   await page.goto(new URL('be-the-scheduler.html', page.url()).href);
   await student.runLines(turns('billing-1'));
   await alert.waitFor();
   await page.goto(new URL('duplicate-900.html', page.url()).href);
+  expect(prompts).toEqual(['beforeunload', 'beforeunload']);
   const player = new Player(page);
   await player.part('next').waitFor();
   await player.walkTo('answers');

@@ -32,7 +32,7 @@ export class MemoryStorage implements BrowserStorage {
   }
 
   setItem(key: string, value: string): void {
-    if (this.isFull) throw new Error('QuotaExceededError');
+    if (this.isFull) throw new DOMException('The quota has been exceeded.', 'QuotaExceededError');
     this.items.set(key, value);
   }
 

@@ -1,4 +1,4 @@
-import { useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { limits } from '../../../common/base/limits.ts';
 import { solutionFileName } from '../../../course/challenge/solution-format.ts';
 import type { PageSolution } from '../../../course/playground/load-solution.ts';
@@ -29,6 +29,8 @@ export function FileButtons(props: Props) {
   // While the simulator starts, the student may keep working or choose another file.
   const latestProps = useRef(props);
   latestProps.current = props;
+  const downloadedText = useRef<string | null>(null);
+  useLeavePrompt(() => !props.game.store.flushChallenge(id) && latestProps.current.text !== downloadedText.current);
   const latestFile = useRef<File | null>(null);
   const load = async (file: File) => {
     const { name } = file;
@@ -46,6 +48,7 @@ export function FileButtons(props: Props) {
     if (props.text === null) return setNotice({ kind: 'nothingToSave', name: '' });
     setNotice(null);
     downloadYaml(solutionFileName(id), props.text);
+    downloadedText.current = props.text;
   };
   return (
     <>
@@ -82,6 +85,17 @@ export function FileButtons(props: Props) {
       )}
     </>
   );
+}
+
+/** Makes the browser ask before it leaves or reloads the page. It calls the `losesWork` of the first render. */
+function useLeavePrompt(losesWork: () => boolean): void {
+  useLayoutEffect(() => {
+    const ask = (event: Event) => {
+      if (losesWork()) event.preventDefault();
+    };
+    addEventListener('beforeunload', ask);
+    return () => removeEventListener('beforeunload', ask);
+  }, []);
 }
 
 const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' });

@@ -31,14 +31,14 @@ test.each([
   const keys = ['progress:spring', 'challenge:spring:b', ...fields.map((field) => `work:spring:${field}`)];
   const storage = new MemoryStorage(Object.fromEntries(keys.map((key) => [`inbox-sim:${key}`, value])));
   const store = new WorkStore('spring', () => storage);
-  expect([store.readProgress(), store.readChallenge('b'), store.canStore()]).toEqual([noProgress, noWork, true]);
+  expect([store.readProgress(), store.readChallenge('b'), store.findProblem()]).toEqual([noProgress, noWork, null]);
 });
 
 test('work stays in the tab if the browser blocks storage', () => {
   const store = new WorkStore('spring', () => {
     throw new Error('SecurityError');
   });
-  expect([store.isSaved, store.canStore()]).toEqual([true, false]);
+  expect([store.isSaved, store.findProblem()]).toEqual([true, 'blocked']);
   store.markRead('a');
   expect([store.isSaved, store.readProgress()]).toEqual([false, { ...noProgress, done: ['a'] }]);
 });
@@ -56,4 +56,25 @@ test('the next change saves what a full storage rejected', () => {
     true,
     { ...noWork, texts: { 'code:billing': 'SELECT 1' }, hints: 1 },
   ]);
+});
+
+test.each([
+  [{ other: 'data' }, 'full'],
+  [{}, 'blocked'],
+])('a storage that holds %j and exceeds its quota is %s', (items, problem) => {
+  const storage = Object.assign(new MemoryStorage(items), { isFull: true });
+  expect(new WorkStore('spring', () => storage).findProblem()).toBe(problem);
+});
+
+test('only code and moves keep a challenge unsaved, until the storage has room', () => {
+  const storage = Object.assign(new MemoryStorage(), { isFull: true });
+  const store = new WorkStore('spring', () => storage);
+  const flush = () => ['hint', 'code', 'turns', 'undone'].filter((id) => !store.flushChallenge(id));
+  store.revealHint('hint');
+  store.setText('code', 'code:billing', 'SELECT 1');
+  store.setSchedule('turns', ['billing-1']);
+  store.setSchedule('undone', []);
+  expect(flush()).toEqual(['code', 'turns']);
+  storage.isFull = false;
+  expect(flush()).toEqual([]);
 });
