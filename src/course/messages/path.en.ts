@@ -30,6 +30,8 @@ export const path = {
   won: 'won',
   changed: {
     mark: 'a question has changed',
+    question: 'A question in this lesson has changed, so your earlier answer no longer counts. Answer it again.',
+    challenge: 'This challenge has changed since you worked on it. Open it to check your work.',
     inTerminal: (title: string) =>
       `A question in "${title}" has changed, so your earlier answer no longer counts. To answer it again:`,
   },

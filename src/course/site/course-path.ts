@@ -68,7 +68,7 @@ ${[...challengeLines, ...tasks].join('\n')}
 
 export function challengeLine(challenge: CatalogEntry, { isOptional = false } = {}): string {
   const label = renderMessage((words) => (isOptional ? `${words.optionalChallenge}:` : words.beforeChallenge));
-  return `<p data-challenge="${challenge.id}">${label} ${lessonLink(challenge)} <b></b></p>`;
+  return `<p data-challenge="${challenge.id}" data-starter="${challenge.starterVersion}">${label} ${lessonLink(challenge)} <b></b></p>`;
 }
 
 function finalCard({ minutes, challenges }: FinalStop): string {

@@ -66,13 +66,14 @@ export function courseSite(
     ...(challenge && { challenge }),
   }));
   const site = new Map([...playground.files, ...indexCode.files]);
-  for (const { id, questions } of courseEntries(contents)) {
+  for (const { id, questions, starterVersion } of courseEntries(contents)) {
     const buildPageCourse = (): PageCourse => ({
       id: contents.id,
       index: indexAddress,
       lessons,
       lesson: id,
       questions: questions.map(({ key, signature }) => ({ key, signature })),
+      ...(starterVersion && { starterVersion }),
       position: localText(({ language }) => describePosition(contents, id, language)),
       next: suggestNext(contents, id),
       ...(nextOnPath(contents, id, lang).length > 0 && { isOnPath: true }),

@@ -4,7 +4,9 @@ import type { Language } from '../../common/model/text.ts';
 import { type AnswerKey, scoreLessons } from '../../course/gradebook/lesson-scores.ts';
 import type { Score } from '../../course/progress.ts';
 import { cleanName, renderResultsFile, resultsFileName } from '../../course/results-file.ts';
+import { courseLessons } from '../../simulator/catalog/course.ts';
 import { openStore } from '../work/open-store.ts';
+import { showChanges, trackStarters } from './change-notices.ts';
 import { showPath, showWins } from './path-progress.ts';
 
 const en = {
@@ -66,6 +68,7 @@ export function showProgress(): void {
     .join(' · ');
   for (const element of document.querySelectorAll('.totals')) element.textContent = hasBegun ? totals : '';
   if (path && hasBegun) findElement('.intro .totals').textContent = path.summary;
+  showChanges(store, courseLessons(answerKey));
   const problem = store.findProblem();
   for (const note of document.querySelectorAll<HTMLElement>('.no-storage'))
     note.hidden = note.dataset.problem !== problem;
@@ -108,6 +111,7 @@ export function watchProgress(refresh: () => void): void {
     form.reset();
     store.reset();
   });
+  trackStarters(store);
   store.subscribe(refresh);
 }
 

@@ -34,6 +34,8 @@ const en = {
     revealed: 'You have seen the answer, so this question is not scored.',
   },
   notStored: 'This browser cannot save your progress: its storage is blocked or full.',
+  changedQuestion:
+    'A question in this lesson has changed, so your earlier answer no longer counts. Go through the lesson to answer it again.',
   branch: 'Branch',
   fork: (position: number, count: number) => `Branch ${position} of ${count}:`,
   forkSame: 'Up to here, this branch matches the previous one. They diverge at the next action.',
@@ -108,6 +110,8 @@ const ru: typeof en = {
     revealed: 'Ответ вы уже видели, поэтому вопрос не засчитывается.',
   },
   notStored: 'Браузер не может сохранить ваш прогресс: хранилище заблокировано или заполнено.',
+  changedQuestion:
+    'В этом уроке изменился вопрос, поэтому прежний ответ больше не засчитывается. Пройдите урок и ответьте заново.',
   branch: 'Ветка',
   fork: (position, count) => `Ветка ${position} из ${count}:`,
   forkSame: 'Пока всё как в предыдущей ветке. Дальше начнутся отличия.',

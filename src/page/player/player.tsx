@@ -94,6 +94,11 @@ export function PlayerView({ playback, home, tools, children }: ViewProps) {
                 {tools}
               </div>
             )}
+            {playback.quiz.hasChangedQuestion && (
+              <p class="quiz-changed" data-part="changed" role="note">
+                {words.changedQuestion}
+              </p>
+            )}
             {children}
             <div class="sides">
               {sides.map((sideRun, side) => (

@@ -32,10 +32,17 @@ export function useQuiz(course: PageCourse | undefined) {
   return {
     stateOf,
     isSaved: store.isSaved,
+    hasChangedQuestion:
+      course !== undefined && store.hasChangedQuestion({ id: course.lesson, questions: course.questions }, progress),
     answer(question: PictureQuestion, at: number, choice: number) {
       setAttempts({ ...attempts, [questionKey(question, at)]: choice });
       const key = findQuestionKey(course, question);
-      if (key !== undefined) store.answer(key, choice + 1);
+      if (key !== undefined)
+        store.answer(
+          key,
+          choice + 1,
+          course?.questions.map((other) => other.key),
+        );
     },
     reveal(question: PictureQuestion) {
       const key = findQuestionKey(course, question);

@@ -40,6 +40,11 @@ export class FieldStorage {
     this.retry();
   }
 
+  /** For a value that is not the student's work: if the browser rejects it, it is dropped. */
+  tryWrite(key: string, value: unknown): void {
+    attempt(() => this.storage().setItem(key, JSON.stringify(value)));
+  }
+
   /** Stores the values that the browser rejected earlier, if it now accepts them. */
   retry(): void {
     for (const [unsavedKey, text] of this.unsaved) {

@@ -1,6 +1,12 @@
 // The one record of a student's work in a course. Every page reads it, and changes it field by field.
 
-import { type CourseProgress, isObject, toProgress } from '../../course/progress.ts';
+import {
+  type CourseProgress,
+  isObject,
+  listOutdatedAnswers,
+  type QuizLesson,
+  toProgress,
+} from '../../course/progress.ts';
 import type { PageMove } from '../../simulator/json-trace/page-challenge.ts';
 import { type BrowserStorage, FieldStorage, type StorageProblem } from './field-storage.ts';
 import { listWholeRecordKeys, readWholeRecords } from './whole-records.ts';
@@ -89,9 +95,42 @@ export class WorkStore {
     this.addTo('done', lesson);
   }
 
-  /** Ignores an answer that does not count. `answerNumber` is 1-based. */
-  answer(question: string, answerNumber: number): void {
-    if (isOpenQuestion(this.readProgress(), question)) this.write(`answer:${question}`, answerNumber);
+  /** Ignores an answer that does not count. `answerNumber` is 1-based. `lessonQuestions` has the keys of its lesson. */
+  answer(question: string, answerNumber: number, lessonQuestions: readonly string[] = []): void {
+    if (!isOpenQuestion(this.readProgress(), question)) return;
+    this.write(`answer:${question}`, answerNumber);
+    const others = lessonQuestions.filter((key) => key !== question);
+    if (others.length > 0) this.storage.tryWrite(`${this.prefix}asked-with:${question}`, others);
+  }
+
+  /**
+   * Whether the author has replaced an answered question with one that is still open. A question that the student merely
+   * skipped, as in an optional branch, is no replacement.
+   */
+  hasChangedQuestion(lesson: QuizLesson, progress = this.readProgress()): boolean {
+    return listOutdatedAnswers(progress, lesson).some((outdated) => {
+      const others = this.storage.read(`${this.prefix}asked-with:${outdated}`);
+      const isNew = (key: string) => !Array.isArray(others) || !others.includes(key);
+      return lesson.questions.some(({ key }) => isNew(key) && isOpenQuestion(progress, key));
+    });
+  }
+
+  /** Whether the student's code or moves were made for another version of the starter code. */
+  hasChangedStarter(challenge: string, version: string): boolean {
+    const stored = this.storage.read(this.starterKey(challenge));
+    return isText(stored) && stored !== version && hasWork(this.readChallenge(challenge));
+  }
+
+  /** Notes `version` for work that has none: new work, or that of release 0.14.0. Without work, removes the note. */
+  trackStarter(challenge: string, version: string): void {
+    const key = this.starterKey(challenge);
+    if (!hasWork(this.readChallenge(challenge))) this.storage.remove(key);
+    else if (!isText(this.storage.read(key))) this.storage.tryWrite(key, version);
+  }
+
+  /** Declares that the work fits `version`. */
+  acceptStarter(challenge: string, version: string): void {
+    if (this.hasChangedStarter(challenge, version)) this.write(`starter:${challenge}`, version);
   }
 
   revealAnswer(question: string): void {
@@ -144,6 +183,10 @@ export class WorkStore {
   /** Call this after another tab has changed the storage. */
   notify(): void {
     for (const listener of this.listeners) listener();
+  }
+
+  private starterKey(challenge: string): string {
+    return `${this.prefix}starter:${challenge}`;
   }
 
   private readFields(): Map<string, unknown> {

@@ -6,6 +6,7 @@ import { isScalable } from '../scenario/generate/instances.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { CatalogEntry, TestedProgram } from './course.ts';
 import { type AuthoredQuestion, courseQuestions } from './questions.ts';
+import { computeStarterVersion } from './starter-version.ts';
 import { listShownConditions } from './taught-conditions.ts';
 
 export function toCatalogEntry({ id, title, teaches, processes, actors, branches, challenge }: Scenario): CatalogEntry {
@@ -22,6 +23,7 @@ export function toCatalogEntry({ id, title, teaches, processes, actors, branches
     questions: courseQuestions(id, collectAuthoredQuestions(branches), (text) => withFormerNames(text, { actors })),
     // The catalog and the pages store a fix challenge as `mend`.
     ...(challenge && { challenge: challenge.kind === 'fix' ? 'mend' : 'break' }),
+    ...(challenge && { starterVersion: computeStarterVersion(challenge.parts) }),
     ...(challenge?.kind === 'fix' && { testedPrograms: listTestedPrograms({ processes, challenge }) }),
     ...(shownConditions.length > 0 && { shownConditions }),
   };

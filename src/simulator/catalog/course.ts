@@ -13,6 +13,8 @@ export interface CatalogEntry {
   readonly questions: readonly CourseQuestion[];
   /** The challenge type, where `mend` is the stored value for a fix challenge. Absent for a lesson. */
   readonly challenge?: 'break' | 'mend';
+  /** Present for a challenge. It changes with the starter code or a schema. */
+  readonly starterVersion?: string;
   /** Present for a fix challenge. */
   readonly testedPrograms?: readonly TestedProgram[];
   /** The conditions that a lesson's steps show. Never empty. */

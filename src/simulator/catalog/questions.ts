@@ -51,7 +51,7 @@ function normalizeTexts(texts: readonly LocalText[]): string[] {
 }
 
 /** Students' stored answers are keyed by this hash, so it must never change. */
-function hashJson(value: unknown): string {
+export function hashJson(value: unknown): string {
   const hash = fnv1a(new TextEncoder().encode(JSON.stringify(value)));
   return (hash >>> 0).toString(16).padStart(8, '0');
 }

@@ -48,6 +48,8 @@ export interface PageCourse {
   readonly isOnPath?: boolean;
   /** Whether the learning path starts with this lesson. */
   readonly startsPath?: boolean;
+  /** Present on a challenge's page. It changes with the starter code or a schema. */
+  readonly starterVersion?: string;
   /** The quiz questions in this page's lesson. */
   readonly questions: readonly { readonly key: string; readonly signature: string }[];
   /** Suggestions after this lesson: its challenge, its companion lesson, the next lesson or the homework. */

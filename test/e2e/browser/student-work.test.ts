@@ -141,6 +141,25 @@ describe('a challenge', { tags: 'slow' }, () => {
     expect([await help.count(), await page.evaluate('localStorage.length')]).toEqual([0, 0]);
   });
 
+  it('keeps the code after its starter schema changes, with a notice until the student closes it', async () => {
+    const { page, challenge, rebuild, visit } = await publishCourse();
+    const student = new Student(page, 'laptop');
+    const readState = async () => {
+      await visit('index.html');
+      const onContents = await page.locator('[data-challenge] .changed').count();
+      await visit('save-boris.html');
+      return [await student.textOf(code), onContents, await page.locator('[data-part=changed]').count()];
+    };
+    await visit('save-boris.html');
+    await student.write(code, 'SELECT 1');
+    await rebuild({ 'boris.yaml': challenge.replace('Save Boris', 'Help Boris') });
+    expect(await readState()).toEqual(['SELECT 1', 0, 0]);
+    await rebuild({ 'boris.yaml': challenge.replace('amount integer);', 'amount integer, note text);') });
+    expect([await readState(), await axeFindings(page)]).toEqual([['SELECT 1', 1, 1], []]);
+    await student.action('accept-change').click();
+    expect(await readState()).toEqual(['SELECT 1', 0, 0]);
+  });
+
   it('shows the code of a process that the author has renamed', async () => {
     const { page, challenge, rebuild, visit } = await publishCourse();
     const student = new Student(page, 'laptop');
@@ -211,6 +230,30 @@ describe('a quiz', { tags: 'slow' }, () => {
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Save my results').click()]);
     const { out } = await cli(['results', await download.path(), '--course', '.', '--format', 'json'], { cwd });
     expect(JSON.parse(out).students).toMatchObject([{ answered: 1, right: 1 }]);
+  });
+
+  it('has a notice on its lesson after a question is reworded, until that question is answered', async () => {
+    const { page, player, visit, rebuild } = await publishCourse();
+    const withTwoQuestions = (question: string) => ({
+      'lessons/first.yaml': `${ownLesson('first', question)}  - anna: SELECT 1
+    ask: { question: Which number?, answers: [Zero, One], right: 2, because: It selects one. }
+    expect: { rows: [[1]] }`,
+    });
+    const countNotices = async () => {
+      await visit('index.html');
+      const onCards = await page.locator('[data-id] .changed').count();
+      await visit('first.html#at=1a');
+      await player.part('answers').first().waitFor();
+      return [onCards, await page.locator('[data-part=changed]').count()];
+    };
+    await rebuild(withTwoQuestions('How many rows?'));
+    expect(await countNotices()).toEqual([0, 0]);
+    await player.part('answers').nth(1).click();
+    await rebuild(withTwoQuestions('How many orders?'));
+    expect([await countNotices(), await axeFindings(page)]).toEqual([[1, 1], []]);
+    await player.part('answers').nth(1).click();
+    expect(await countNotices()).toEqual([0, 0]);
+    expect(Object.values((await readStore(page, 'own')).readProgress().answers ?? {})).toEqual([2, 2]);
   });
 
   it('ends with links to the challenge and to the next lesson', async () => {

@@ -38,6 +38,12 @@ const en = {
   confirmRestart: 'Replace your code with the starter code?',
   confirmSolution: 'Replace your code with the solution?',
   notStored: 'This browser cannot save your work: its storage is blocked or full. Save it to a file before you leave.',
+  changedForCode:
+    'The starter code or schema of this challenge has changed since you wrote your code. Your code is kept, but may no longer fit. Update it, or press “Start again”.',
+  changedForMoves:
+    'The code or schema of this challenge has changed since you made your moves. They are kept, but may end differently. Check them, or undo them.',
+  currentStarter: (part: string) => `${part} (current starter version)`,
+  acceptChange: 'Got it',
   orphan: (name: string) =>
     `The challenge has changed, and has no editor for ${name} now. Here is what you wrote; copy what you need.`,
   discard: 'Delete this code',
@@ -120,6 +126,12 @@ const ru: typeof en = {
   confirmSolution: 'Заменить ваш код решением?',
   notStored:
     'Браузер не может сохранить вашу работу: хранилище заблокировано или заполнено. Сохраните её в файл, прежде чем уйти.',
+  changedForCode:
+    'С тех пор как вы писали код, в задаче изменился исходный код или схема. Ваш код на месте, но может уже не подходить. Поправьте его или нажмите «Начать заново».',
+  changedForMoves:
+    'С тех пор как вы делали ходы, в задаче изменился код или схема. Ходы на месте, но результат может быть другим. Проверьте их или отмените.',
+  currentStarter: (part) => `${part} (текущая исходная версия)`,
+  acceptChange: 'Понятно',
   orphan: (name) => `Задача изменилась, и редактора для ${name} в ней больше нет. Вот ваш код: скопируйте, что нужно.`,
   discard: 'Удалить этот код',
   confirmDiscard: 'Удалить этот код? Вернуть его будет нельзя.',

@@ -17,7 +17,7 @@ import { BoardDatabases, BoardPrograms, describeProcess, TurnButton } from './sc
 import { useTurns } from './schedule-turns.ts';
 import { type Game, useChallenge } from './use-challenge.ts';
 import { AfterWin, Verdict } from './verdict.tsx';
-import { UnsavedNotice } from './work-notices.tsx';
+import { ChangedStarter, UnsavedNotice } from './work-notices.tsx';
 
 type ScheduleChallenge = PageChallenge & { readonly kind: 'schedule' };
 
@@ -58,6 +58,7 @@ function ScheduleTask({ game, challenge }: { game: Game; challenge: ScheduleChal
   const otherParts = challenge.parts.filter(({ start }) => board.processes.every(({ code }) => code.trim() !== start));
   return (
     <main data-turns={schedule.length}>
+      <ChangedStarter game={game} />
       <Goal game={game} />
       <BoardPrograms attempt={attempt} lang={lang} />
       <fieldset class="schedule-turns" aria-label={texts.question}>

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { Goal } from './goal.tsx';
 import type { Game } from './use-challenge.ts';
+import { ChangedStarter } from './work-notices.tsx';
 
 interface Props {
   readonly game: Game;
@@ -18,6 +19,7 @@ export function TaskLayout({ game, children, result, help }: Props) {
   return (
     <>
       <section class="challenge-task" aria-label={game.words.task}>
+        <ChangedStarter game={game} />
         <Goal game={game} />
         {children}
         {isNarrow && resultArea}

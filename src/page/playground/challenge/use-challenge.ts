@@ -1,5 +1,6 @@
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { assertDefined } from '../../../common/base/assert.ts';
+import { computeStarterVersion } from '../../../simulator/catalog/starter-version.ts';
 import type { PageChallenge } from '../../../simulator/json-trace/page-challenge.ts';
 import type { Picture } from '../../../simulator/picture/picture.ts';
 import { useAddress } from '../../player/use-address.ts';
@@ -33,6 +34,9 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
   const { id } = assertDefined(traces[0], 'trace').scenario;
   const { store, progress, revision } = useStore(course?.id);
   const { work, orphanedTexts } = useMemo(() => splitOrphans(store.readChallenge(id), challenge), [revision]);
+  const starterVersion = course?.starterVersion ?? computeStarterVersion(challenge.parts);
+  useLayoutEffect(() => store.trackStarter(id, starterVersion), [revision]);
+  const acceptStarter = () => store.acceptStarter(id, starterVersion);
   const isWon = progress.wins?.includes(id) === true;
   const hasSeenSolution = progress.solutions.includes(id);
   // Only a course records a win, and only until the student opens the solution.
@@ -66,6 +70,8 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
     store,
     work,
     orphanedTexts,
+    hasChangedStarter: store.hasChangedStarter(id, starterVersion),
+    acceptStarter,
     lang: playback.lang,
     words: labels[playback.lang],
     source: playground.source,
@@ -75,6 +81,7 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
     },
     win() {
       if (course) store.recordWin(id);
+      acceptStarter();
       setWonHere(true);
     },
   };

@@ -36,7 +36,7 @@ describe('the progress file', () => {
     });
   });
 
-  test.each([
+  test.each<[string | Buffer, string]>([
     ['{"done": ["a', `it is not valid JSON. ${repair}`],
     [Buffer.from('{"done": ["\xe0"]}', 'latin1'), `it is not in UTF-8 or UTF-16. ${repair}`],
     ['{"version": 2, "done": []}', 'a newer version of inbox-sim wrote it. Upgrade inbox-sim.'],
@@ -50,8 +50,8 @@ describe('the progress file', () => {
       '{"check": {"passed": 1}}',
       '{"courses": []}',
       '{"courses": {"own": {"answers": {"a/1": "2"}}}}',
-    ].map((content) => [content, `its content has an unexpected structure. ${repair}`]),
-  ])('is not replaced if it holds %s', (content = '', problem) =>
+    ].map((content): [string, string] => [content, `its content has an unexpected structure. ${repair}`]),
+  ])('is not replaced if it holds %s', (content, problem) =>
     withProgress(content, (path, env) => {
       const failure = openProgressFile(env).write({ ...empty, lang: 'ru' });
       expect([failure, readFileSync(path)]).toEqual([`${path} cannot be read: ${problem}`, Buffer.from(content)]);

@@ -78,3 +78,34 @@ test('only code and moves keep a challenge unsaved, until the storage has room',
   storage.isFull = false;
   expect(flush()).toEqual([]);
 });
+
+test.each([
+  ['is reworded', ['a/new', 'a/skipped'], true],
+  ['is unchanged', ['a/old', 'a/skipped', 'a/new'], false],
+  ['is removed', ['a/skipped'], false],
+  ['is reworded and answered again', ['a/answered', 'a/skipped'], false],
+  ['is reworded, and its answer is revealed', ['a/revealed', 'a/skipped'], false],
+])('if an answered question %s, the lesson with %j has a notice: %s', (_, keys, hasNotice) => {
+  const storage = new MemoryStorage();
+  const store = new WorkStore('spring', () => storage);
+  store.answer('a/old', 1, ['a/old', 'a/skipped']);
+  if (keys.includes('a/answered')) store.answer('a/answered', 1, keys);
+  store.revealAnswer('a/revealed');
+  expect(store.hasChangedQuestion({ id: 'a', questions: keys.map((key) => ({ key })) })).toBe(hasNotice);
+});
+
+test('work belongs to the starter code that it was first seen with, until it is accepted or undone', () => {
+  const storage = new MemoryStorage({ 'inbox-sim:work:spring:schedule:b': '["billing-1"]' });
+  const store = new WorkStore('spring', () => storage);
+  const visit = (version: string) => {
+    store.trackStarter('b', version);
+    return store.hasChangedStarter('b', version);
+  };
+  expect(['v1', 'v2', 'v2', 'v1'].map(visit)).toEqual([false, true, true, false]);
+  store.acceptStarter('b', 'v2');
+  expect(['v2', 'v3'].map(visit)).toEqual([false, true]);
+  store.setSchedule('b', []);
+  expect(visit('v3')).toBe(false);
+  store.setSchedule('b', ['billing-2']);
+  expect(['v3', 'v4'].map(visit)).toEqual([false, true]);
+});
