@@ -35,6 +35,8 @@ const en = {
   lines: (count: number) => `${count} ${count === 1 ? 'line' : 'lines'}`,
   remove: 'Delete',
   confirmRemove: (draft: string) => `Delete this draft? You cannot undo this.\n${draft}`,
+  unreadableWork:
+    'Some of your stored work here cannot be read. Reload the page, in case the site was updated. If you go on, a copy stays in the browser’s local storage, under “inbox-sim:unreadable”.',
   notStored: 'The browser does not let this page store your text. Copy it before you close the tab.',
   unknownRun: 'The link names a variant or branch that this scenario does not have.',
   opening: 'Preparing the run…',
@@ -83,6 +85,8 @@ const ru: typeof en = {
   lines: (count) => `строк: ${count}`,
   remove: 'Удалить',
   confirmRemove: (draft) => `Удалить черновик? Восстановить его не получится.\n${draft}`,
+  unreadableWork:
+    'Часть вашей сохранённой работы не удалось прочитать. Обновите страницу: возможно, вышла новая версия сайта. Если продолжите, копия останется в local storage браузера, под ключом «inbox-sim:unreadable».',
   notStored: 'Браузер не даёт странице сохранить ваш текст. Скопируйте его, прежде чем закрыть вкладку.',
   unknownRun: 'В этом сценарии нет варианта или ветки из ссылки.',
   opening: 'Готовим прогон…',

@@ -1,5 +1,7 @@
 // Browser storage with one key per field. It has no transactions, so two tabs that rewrote one key would lose updates.
 
+import { isReadable, replaceValue } from './unreadable-values.ts';
+
 export type BrowserStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>;
 
 export const probeKey = 'inbox-sim:probe';
@@ -10,11 +12,13 @@ export type StorageProblem = 'blocked' | 'full';
 /** Reads and writes JSON values. A value that the browser rejects stays in memory, and the next write retries it. */
 export class FieldStorage {
   private readonly storage: () => BrowserStorage;
+  private readonly isValid: (key: string, value: unknown) => boolean;
   private readonly unsaved = new Map<string, string>();
 
   /** `storage` is a function because accessing `localStorage` throws if the browser blocks storage. */
-  constructor(storage: () => BrowserStorage) {
+  constructor(storage: () => BrowserStorage, isValid: (key: string, value: unknown) => boolean) {
     this.storage = storage;
+    this.isValid = isValid;
   }
 
   get isSaved(): boolean {
@@ -23,6 +27,10 @@ export class FieldStorage {
 
   isUnsaved(key: string): boolean {
     return this.unsaved.has(key);
+  }
+
+  isUnreadable(key: string): boolean {
+    return !isReadable(attempt(() => this.storage().getItem(key)) ?? null, (value) => this.isValid(key, value));
   }
 
   /** Returns null for a missing value, and undefined for a corrupted one. */
@@ -49,7 +57,7 @@ export class FieldStorage {
   retry(): void {
     for (const [unsavedKey, text] of this.unsaved) {
       attempt(() => {
-        this.storage().setItem(unsavedKey, text);
+        replaceValue(this.storage(), unsavedKey, text, (value) => this.isValid(unsavedKey, value));
         this.unsaved.delete(unsavedKey);
       });
     }

@@ -9,6 +9,7 @@ import {
 } from '../../course/progress.ts';
 import type { PageMove } from '../../simulator/json-trace/page-challenge.ts';
 import { type BrowserStorage, FieldStorage, type StorageProblem } from './field-storage.ts';
+import { copyPrefix, type ValueCheck } from './unreadable-values.ts';
 import { listWholeRecordKeys, readWholeRecords } from './whole-records.ts';
 
 export interface PageProgress extends CourseProgress {
@@ -40,7 +41,7 @@ export class WorkStore {
 
   constructor(course: string, storage: () => BrowserStorage = () => localStorage) {
     this.course = course;
-    this.storage = new FieldStorage(storage);
+    this.storage = new FieldStorage(storage, (key, value) => isValidField(key.slice(this.prefix.length), value));
     this.prefix = `inbox-sim:work:${course}:`;
   }
 
@@ -56,9 +57,11 @@ export class WorkStore {
   /** Tries again to store the student's code or moves in a challenge. Returns false if some are only in this tab. */
   flushChallenge(id: string): boolean {
     this.storage.retry();
-    const texts = this.storage.listKeys(`${this.prefix}text:${id}:`);
-    const keys = [...texts, `${this.prefix}moves:${id}`, `${this.prefix}schedule:${id}`];
-    return !keys.some((key) => this.storage.isUnsaved(key)) || !hasWork(this.readChallenge(id));
+    return !this.listWorkKeys(id).some((key) => this.storage.isUnsaved(key)) || !hasWork(this.readChallenge(id));
+  }
+
+  hasUnreadableWork(challenge: string): boolean {
+    return this.listWorkKeys(challenge).some((key) => this.storage.isUnreadable(key));
   }
 
   isEmpty(): boolean {
@@ -169,7 +172,11 @@ export class WorkStore {
 
   /** Deletes all work in this course. */
   reset(): void {
-    const keys = [...listWholeRecordKeys(this.storage, this.course), ...this.storage.listKeys(this.prefix)];
+    const keys = [
+      ...listWholeRecordKeys(this.storage, this.course),
+      ...this.storage.listKeys(this.prefix),
+      ...this.storage.listKeys(copyPrefix + this.prefix),
+    ];
     for (const key of keys) this.storage.remove(key);
     this.notify();
   }
@@ -183,6 +190,11 @@ export class WorkStore {
   /** Call this after another tab has changed the storage. */
   notify(): void {
     for (const listener of this.listeners) listener();
+  }
+
+  private listWorkKeys(challenge: string): string[] {
+    const texts = this.storage.listKeys(`${this.prefix}text:${challenge}:`);
+    return [...texts, `${this.prefix}moves:${challenge}`, `${this.prefix}schedule:${challenge}`];
   }
 
   private starterKey(challenge: string): string {
@@ -207,6 +219,20 @@ export class WorkStore {
 /** Whether an answer to the question would count. Only the first does, and only before the page reveals the answer. */
 export function isOpenQuestion({ answers, revealed }: PageProgress, question: string): boolean {
   return !answers?.[question] && !revealed.includes(question);
+}
+
+/** By the first word of a field's name. The other fields hold counts. */
+const fieldChecks: Readonly<Record<string, ValueCheck>> = {
+  name: isText,
+  starter: isText,
+  text: (value) => value === null || isText(value),
+  moves: (value) => Array.isArray(value) && value.every(isMove),
+  schedule: (value) => Array.isArray(value) && value.every(isText),
+};
+
+function isValidField(field: string, value: unknown): boolean {
+  const [kind = ''] = field.split(':');
+  return (fieldChecks[kind] ?? isCount)(value);
 }
 
 function hasWork({ texts, moves, schedule }: ChallengeWork): boolean {

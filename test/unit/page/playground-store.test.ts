@@ -8,6 +8,7 @@ import { textOf } from '../../../src/page/playground/state/run-set.ts';
 import { PlaygroundStore } from '../../../src/page/playground/state/store.ts';
 import type { Tab } from '../../../src/page/playground/state/tab.ts';
 import type { PageCourse } from '../../../src/simulator/json-trace/page-data.ts';
+import { MemoryStorage } from '../../support/browser/storage.ts';
 
 const lesson: RunSpec = { source: { lesson: 'demo' }, variant: null, branch: 'one', edits: [] };
 const edits: Edit[] = [{ kind: 'wait', at: 'end' }];
@@ -238,6 +239,21 @@ it('keeps a text in the tab if the browser forbids storage', () => {
   drafts.save('mine', null);
   expect([drafts.list(), drafts.isStored]).toEqual([[{ id: 1, text: 'mine', savedAt }], false]);
 });
+
+it.each(['[{"id":1,"text":"old"}', '{"drafts":["old"]}', '[{"id":1,"lines":["old"]}]', '[null]'])(
+  'copies the unreadable drafts %s before it stores new ones',
+  (value) => {
+    const storage = new MemoryStorage({ key: value, 'inbox-sim:unreadable:key:1': 'earlier' });
+    const drafts = new Drafts('key', () => storage);
+    expect([drafts.list(), drafts.hasUnreadable]).toEqual([[], true]);
+    const draft = drafts.save('newer', drafts.save('new', null));
+    expect(Object.fromEntries(storage.items)).toEqual({
+      key: JSON.stringify([draft]),
+      'inbox-sim:unreadable:key:1': 'earlier',
+      'inbox-sim:unreadable:key:2': value,
+    });
+  },
+);
 
 it('preserves a text that the user overwrites completely', () => {
   const drafts = new Drafts('key', memory());

@@ -1,13 +1,14 @@
 // Notices about work that the student could otherwise lose.
 
+import { labels as playgroundLabels } from '../labels.ts';
 import { Listing } from './help.tsx';
 import type { Game } from './use-challenge.ts';
 
-export function UnsavedNotice({ game: { store, words } }: { game: Game }) {
-  if (store.isSaved) return null;
+export function UnsavedNotice({ game: { id, lang, store, words } }: { game: Game }) {
+  if (store.isSaved && !store.hasUnreadableWork(id)) return null;
   return (
     <p class="playground-notice" data-kind="warning" data-part="unsaved" role="alert" ref={reveal}>
-      {words.notStored}
+      {store.isSaved ? playgroundLabels[lang].unreadableWork : words.notStored}
     </p>
   );
 }

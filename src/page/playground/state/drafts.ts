@@ -1,3 +1,6 @@
+import { isObject } from '../../../course/progress.ts';
+import { isReadable, replaceValue } from '../../work/unreadable-values.ts';
+
 export interface Draft {
   readonly id: number;
   readonly text: string;
@@ -26,12 +29,21 @@ export class Drafts {
     this.fallbackKey = fallbackKey;
   }
 
+  /** Whether the list omits drafts that cannot be read. The next write copies them aside. */
+  get hasUnreadable(): boolean {
+    try {
+      return !isReadable(this.storage().getItem(this.key), isDraftList);
+    } catch {
+      return false;
+    }
+  }
+
   list(): readonly Draft[] {
     try {
-      const stored: Draft[] = JSON.parse(
+      const stored: unknown[] = JSON.parse(
         this.storage().getItem(this.key) ?? this.storage().getItem(this.fallbackKey) ?? '[]',
       );
-      const valid = stored.filter(({ id, text }) => Number.isInteger(id) && typeof text === 'string');
+      const valid = stored.filter(isDraft);
       if (this.isStored) this.current = valid;
       else this.addFromOtherTabs(valid);
       this.lastRead = valid;
@@ -76,12 +88,20 @@ export class Drafts {
   private write(drafts: readonly Draft[]): void {
     this.current = drafts;
     try {
-      this.storage().setItem(this.key, JSON.stringify(drafts));
+      replaceValue(this.storage(), this.key, JSON.stringify(drafts), isDraftList);
       this.isStored = true;
     } catch {
       this.isStored = false;
     }
   }
+}
+
+function isDraft(stored: unknown): stored is Draft {
+  return isObject(stored) && Number.isInteger(stored.id) && typeof stored.text === 'string';
+}
+
+function isDraftList(stored: unknown): boolean {
+  return Array.isArray(stored) && stored.every(isDraft);
 }
 
 function nextId(drafts: readonly Draft[]): number {

@@ -48,6 +48,11 @@ function Workspace({ playground, texts }: { playground: Playground; texts: Scena
           {playground.words.notStored}
         </p>
       )}
+      {playground.store.drafts.hasUnreadable && (
+        <p class="playground-notice" data-kind="warning" role="alert">
+          {playground.words.unreadableWork}
+        </p>
+      )}
       <EditsNotice playground={playground} />
       <div class="write-text" ref={host} />
       {editor && <ProblemList editor={editor} problems={problems} lang={lang} />}

@@ -109,3 +109,23 @@ test('work belongs to the starter code that it was first seen with, until it is 
   store.setSchedule('b', ['billing-2']);
   expect(['v3', 'v4'].map(visit)).toEqual([false, true]);
 });
+
+test.each([
+  ['text:b:code:x', '"SELECT 1'],
+  ['text:b:code:x', '{"lines":["SELECT 1"]}'],
+  ['moves:b', '[{"pause":"billing"}]'],
+])('the unreadable %s with the value %s is reported, and copied before a change', (field, value) => {
+  const key = `inbox-sim:work:spring:${field}`;
+  const storage = new MemoryStorage({ [key]: value });
+  const store = new WorkStore('spring', () => storage);
+  const change = () => (field === 'moves:b' ? store.setMoves('b', []) : store.setText('b', 'code:x', 'new'));
+  expect([store.hasUnreadableWork('b'), store.hasUnreadableWork('other')]).toEqual([true, false]);
+  change();
+  change();
+  expect([store.hasUnreadableWork('b'), Object.fromEntries(storage.items)]).toEqual([
+    false,
+    { [key]: field === 'moves:b' ? '[]' : '"new"', [`inbox-sim:unreadable:${key}:1`]: value },
+  ]);
+  store.reset();
+  expect(storage.length).toBe(0);
+});
