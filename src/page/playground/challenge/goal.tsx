@@ -1,12 +1,15 @@
+import type { ComponentChildren } from 'preact';
 import type { Language } from '../../../common/model/text.ts';
 import { splitGoal } from '../../../course/report/challenge/goal.ts';
 import type { PageChallenge } from '../../../simulator/json-trace/page-challenge.ts';
 import { Prose } from '../../popup/terms.tsx';
 import type { Game } from './use-challenge.ts';
 
-export function Goal({ game: { challenge, words, lang, winStatus } }: { game: Game }) {
+export function Goal({ game, children }: { game: Game; children?: ComponentChildren }) {
+  const { challenge, words, lang, winStatus } = game;
   return (
     <div class="challenge-goal">
+      {children}
       <h2>
         {words.kinds[challenge.kind]} {winStatus.isWon && <small>✓ {words.isWon}</small>}
       </h2>

@@ -58,8 +58,10 @@ function ScheduleTask({ game, challenge }: { game: Game; challenge: ScheduleChal
   const otherParts = challenge.parts.filter(({ start }) => board.processes.every(({ code }) => code.trim() !== start));
   return (
     <main data-turns={schedule.length}>
-      <ChangedStarter game={game} />
-      <Goal game={game} />
+      {/* The grid has one cell for both. */}
+      <Goal game={game}>
+        <ChangedStarter game={game} />
+      </Goal>
       <BoardPrograms attempt={attempt} lang={lang} />
       <fieldset class="schedule-turns" aria-label={texts.question}>
         {board.processes.map((process) => (
