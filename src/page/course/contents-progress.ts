@@ -62,7 +62,8 @@ export function showProgress(): void {
   const answers = answersText(scores);
   const path = showPath(progress);
   const hasWins = showWins(progress);
-  const hasBegun = lessons.some(isRead) || hasWins || answers !== '' || path?.hasBegun === true;
+  const hasBegun =
+    lessons.some(({ answered }) => answered > 0) || lessons.some(isRead) || hasWins || path?.hasBegun === true;
   const totals = [words().lessons(scores.read, lessons.filter(({ isCounted }) => isCounted).length), answers]
     .filter(Boolean)
     .join(' · ');
