@@ -1,4 +1,6 @@
+import { existsSync } from 'node:fs';
 import { exitCodes } from '../../cli/exit-codes.ts';
+import { isFolder } from '../../cli/files/file-names.ts';
 import { openNamedOutput } from '../../cli/files/named-output.ts';
 import { withoutSignalHandlers } from '../../cli/interrupt.ts';
 import { standardOutput } from '../../cli/output.ts';
@@ -38,7 +40,9 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   if (flags.name !== undefined && flags.save === undefined) throw new UsageError(texts.nameNeedsSave);
   if (paths.length === 0) return personalResults(flags);
   if (flags.save !== undefined) throw new UsageError(texts.saveWithFolder);
-  if (flags.feedback === '') throw new UsageError(texts.feedback.noFolder);
+  const { feedback } = flags;
+  if (feedback !== undefined && (feedback === '' || (existsSync(feedback) && !isFolder(feedback))))
+    throw new UsageError(texts.feedback.noFolder);
   const isSummary = flags.summary || flags.roster !== undefined;
   const format = resolveTableFormat(isSummary ? { format: 'csv', ...flags } : flags);
   if (isSummary && format !== 'csv') throw new UsageError(texts.summary.needsCsv);
@@ -55,14 +59,13 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
     ...collectReportWarnings(gradebook, flags),
     ...(roster ? collectRosterWarnings(summary) : collectMatchingWarnings(gradebook)),
   ]);
-  if ((isSummary || flags.feedback !== undefined) && gradebook.assignments.length === 0)
+  if ((isSummary || feedback !== undefined) && gradebook.assignments.length === 0)
     throw new UsageError(texts.summary.needsReports);
   if (gradebook.students.length === 0 && !roster)
     throw new UsageError(texts.noFiles(escapeControlChars(paths.join(', '))));
   const inputs = folder.inputs.concat(flags.roster ?? []);
   await writeTable(gradebook, isSummary ? summary : null, format, { ...flags, inputs });
-  const feedbackFiles =
-    flags.feedback === undefined ? [] : await writeFeedback(flags.feedback, gradebook, summary, flags);
+  const feedbackFiles = feedback === undefined ? [] : await writeFeedback(feedback, gradebook, summary, flags);
   printLines(await collectGitWarnings([...inputs, ...gradebook.otherWork, ...feedbackFiles].concat(flags.out ?? [])));
   return exitCodes.success;
 }

@@ -1,8 +1,10 @@
 // `run --solution` without a challenge grades each file for the challenge of the course that it solves.
 
+import { existsSync } from 'node:fs';
 import { dirname, normalize } from 'node:path';
 import { checkNameEncoding, isFolder } from '../../../cli/files/file-names.ts';
 import { withoutSignalHandlers } from '../../../cli/interrupt.ts';
+import { cliMessages } from '../../../cli/messages/cli-messages.ts';
 import { limits } from '../../../common/base/limits.ts';
 import { currentLanguage } from '../../../common/messages/language.ts';
 import { UsageError } from '../../../common/model/errors.ts';
@@ -20,7 +22,7 @@ import { splitPath } from '../../gradebook/moodle-participant.ts';
 import { findNamedChallenges } from '../../gradebook/path-names.ts';
 import { listChallengeIds, readClassFile } from '../class-file.ts';
 import { readSolutionFile } from '../read-solution.ts';
-import { findClassFiles } from './class-files.ts';
+import { findClassFiles, isFolderOrPattern } from './class-files.ts';
 import type { GradeRecord } from './grade.ts';
 import { gradeWork, resolveClassFormat } from './grade-class.ts';
 
@@ -50,6 +52,9 @@ export async function gradeCourse(paths: readonly string[], flags: RunFlags): Pr
   const ids = listChallengeIds();
   if (ids.length === 0) throw new UsageError(solutionMessages.noChallenges[lang]);
   for (const path of paths) checkNameEncoding(path);
+  // A mistyped folder must not replace the report of a class with that of one missing file.
+  const missingPath = paths.find((path) => !existsSync(path) && !isFolderOrPattern(path));
+  if (missingPath !== undefined) throw new UsageError(cliMessages().nothingMatches(escapeControlChars(missingPath)));
   const filter = {
     accepts: (file: string) => readClassFile(file).kind === 'solution',
     reason: solutionMessages.notSolution,

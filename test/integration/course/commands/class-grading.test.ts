@@ -300,6 +300,8 @@ test.each([
   ["run --solution 'in/Olga Ng'", 'found no solutions'],
   ["run --solution in --out 'in/Anna Kim/mine.yml' --force", 'cannot write .yml'],
   ['run --solution in --out reports/a.xlsx', 'use --out reports/a.csv'],
+  ['run --solution typo --out reports/grades.json', 'no file matches typo'],
+  ['results in --feedback course.yaml', '--feedback needs the name of a folder'],
   ['results in --feedback feedback', 'there are no grades'],
   ['results --feedback feedback', '--feedback applies to a class table'],
 ])('%s is a usage error, and writes nothing', (line, message) =>
