@@ -61,8 +61,8 @@ async function followGuides(folder: string): Promise<string[]> {
     } else if (program === 'mkdir') mkdirSync(join(cwd, first));
     else if (program === 'mv') renameSync(join(cwd, first), join(cwd, second, first));
     else if (first !== 'open') {
-      const input = args.includes('--predict') ? '2\n' : undefined;
-      const { code, out, err } = await cli(args, { cwd, env: { XDG_STATE_HOME: folder }, input });
+      const answer = args.includes('--predict') && { input: '2\n' };
+      const { code, out, err } = await cli(args, { cwd, env: { XDG_STATE_HOME: folder }, ...answer });
       expect(code, `${line}\n${out}${err}`).toBe(args.includes('--solution') ? 1 : 0);
       warnings.push(...((out + err).match(/.*warning(?!s).*/g) ?? []));
     }
