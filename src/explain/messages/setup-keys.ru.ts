@@ -212,6 +212,7 @@ export const setupKeys: Readonly<Record<string, string>> = {
     'Если true, ветка показывается по умолчанию, как и первая. Подходит для ветки с исправлением бага.',
   'branches.databases': 'Переопределяет "schema" базы в этой ветке.',
   'branches.actors': 'Переопределяет "listing" или настройки Kafka у актора в этой ветке.',
+  'branches.broker': 'Настройки брокера, которые эта ветка добавляет или меняет.',
   'branches.topics': 'Переопределяет "config" топика в этой ветке.',
   'branches.processes': 'Переопределяет "code", "group" или настройки Kafka у процесса в этой ветке.',
   'branches.groups': 'Переопределяет "reset" и "committed" группы в этой ветке.',

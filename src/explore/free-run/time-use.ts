@@ -54,7 +54,9 @@ export function analyzeTimeDependence(
     : [];
   const inSql =
     mayReadClock(withoutUnreadTimestamps(text, scenario, branch)) || scenario.processes.some(hasBuiltInClock);
-  const offsetRetentionMinutes = configure(brokerSettings, scenario.broker)['offsets.retention.minutes'];
+  const offsetRetentionMinutes = configure(brokerSettings, branch.broker ?? scenario.broker)[
+    'offsets.retention.minutes'
+  ];
   const offsetsExpire = totalMilliseconds >= offsetRetentionMinutes * 60_000;
   // A record with an explicit timestamp may already be old when the run starts.
   const hasTimestampKey = timestampKeyPattern.test(text);

@@ -24,7 +24,7 @@ export function resolveBranch(scenario: Scenario, branch: BranchSpec): Scenario 
   const setup = withBranchCode(scenario, branch);
   const processes = setup.processes.map((spec) =>
     spec.consumer && !spec.consumer.defaults
-      ? { ...spec, consumer: applyDefaults(scenario, spec, spec.consumer) }
+      ? { ...spec, consumer: applyDefaults({ ...scenario, broker: setup.broker }, spec, spec.consumer) }
       : spec,
   );
   return { ...setup, processes };
@@ -121,9 +121,9 @@ function changesGroup({ groups, steps, end }: BranchSpec, spec: ProcessSpec, gro
 }
 
 /** Whether enough time passes to expire the offsets of a group without members. */
-export function outlastsOffsets(scenario: Scenario, { steps }: BranchSpec): boolean {
+export function outlastsOffsets(scenario: Scenario, { steps, broker = scenario.broker }: BranchSpec): boolean {
   const elapsed = sum(steps.map((step) => (step.action === 'advance' ? step.milliseconds : 0)));
-  return elapsed >= configure(brokerSettings, scenario.broker)['offsets.retention.minutes'] * 60_000;
+  return elapsed >= configure(brokerSettings, broker)['offsets.retention.minutes'] * 60_000;
 }
 
 /** Whether the process stays frozen until its session expires. Running all processes waits for that. */

@@ -60,6 +60,8 @@ export interface BranchSpec {
   readonly databases?: readonly DatabaseSpec[];
   /** All topics. Present only if the branch overrides the settings of one. */
   readonly topics?: readonly TopicSpec[];
+  /** All broker settings, if the branch changes some. */
+  readonly broker?: ConfigValues;
   /** All processes. Present only if the branch overrides one. */
   readonly processes?: readonly ProcessSpec[];
   /** All actors. Present only if the branch overrides one. */
@@ -138,7 +140,7 @@ export type Step = StepAction & {
 
 /** The scenario with the code and the Kafka settings of one of its branches. External handlers stay in place. */
 export function withBranchCode(scenario: Scenario, branch: BranchSpec | undefined): Scenario {
-  if (!branch?.topics && !branch?.processes && !branch?.actors) return scenario;
+  if (!branch?.topics && !branch?.broker && !branch?.processes && !branch?.actors) return scenario;
   const processes = scenario.processes.map((spec) => {
     const { programOptions, sendsTo, codeLines, consumer, producer } =
       branch.processes?.find(({ name }) => name === spec.name) ?? spec;
@@ -149,7 +151,7 @@ export function withBranchCode(scenario: Scenario, branch: BranchSpec | undefine
     const { config } = branch.topics?.find(({ name }) => name === spec.name) ?? spec;
     return { ...spec, config };
   });
-  return { ...scenario, topics, processes, actors };
+  return { ...scenario, topics, broker: branch.broker ?? scenario.broker, processes, actors };
 }
 
 export function listInvariants({ invariants, dataInvariants, customInvariants }: BranchSpec): string[] {

@@ -103,7 +103,8 @@ function checkRebalance(
   return members.some(rejoins) ? null : texts.nobodyRejoins(group);
 }
 
-function checkBrokerChange(change: BrokerChange, { broker }: World): LocalText | null {
+function checkBrokerChange(change: BrokerChange, world: World): LocalText | null {
+  const { broker } = world;
   const { outages } = broker;
   switch (change.kind) {
     case 'down':
@@ -124,9 +125,18 @@ function checkBrokerChange(change: BrokerChange, { broker }: World): LocalText |
       return null;
     default: {
       const state = nodeStates[change.kind];
-      return broker.nodeState(change.broker) === state ? texts.node[state](change.broker) : null;
+      if (broker.nodeState(change.broker) === state) return texts.node[state](change.broker);
+      return change.kind === 'stall' && isOnlyLeader(change.broker, world) ? texts.onlyLeader(change.broker) : null;
     }
   }
+}
+
+/** Whether the broker leads every partition of which it has a replica. */
+function isOnlyLeader(id: number, { broker, options }: World): boolean {
+  const views = options.scenario.topics.flatMap(({ name }) =>
+    broker.partitions(name).flatMap(({ partition }) => broker.replication(name, partition) ?? []),
+  );
+  return views.every(({ leader, replicas }) => leader === id || replicas.every((replica) => replica.node !== id));
 }
 
 /** With acks=0, a fault of the reply has nothing to hit. */

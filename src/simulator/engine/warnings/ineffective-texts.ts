@@ -48,6 +48,11 @@ export const ineffectiveTexts = {
     stopped: (id: number) =>
       changesNothing({ en: `broker ${id} is already stopped`, ru: `брокер ${id} уже остановлен` }),
   },
+  onlyLeader: (id: number) =>
+    changesNothing({
+      en: `only a follower fetches, and broker ${id} leads all of its partitions; stall another broker, or use "stop: ${id}"`,
+      ru: `записи забирают только фолловеры, а брокер ${id} — лидер всех своих партиций; укажите другой брокер или "stop: ${id}"`,
+    }),
   'replication-paused': (topic: string) =>
     changesNothing({ en: `the replication of ${topic} is already paused`, ru: `репликация ${topic} уже остановлена` }),
   'replication-resumed': (topic: string) =>

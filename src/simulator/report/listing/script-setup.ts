@@ -110,6 +110,7 @@ export function branchOverrideLines(
   return [
     ...section(wording.script.databases, databases),
     ...section(wording.script.topics, topics),
+    ...section(wording.script.broker, branch.broker ? [entry(settingTexts(branch.broker).join(', '))] : []),
     ...section(wording.script.processes, processes),
     ...section(wording.script.actors, actors),
   ];

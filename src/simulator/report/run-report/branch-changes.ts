@@ -10,6 +10,7 @@ import { type Formatter, indent } from '../formatter.ts';
 const en = {
   changes: (subject: string) => `This branch changes ${subject}:`,
   topic: (name: string) => `topic ${name}`,
+  broker: 'the broker',
   group: (name: string) => `group ${name}`,
   schema: (database: string) => `the schema of ${database}`,
   insteadOf: (value: string) => `instead of ${value}`,
@@ -18,6 +19,7 @@ const en = {
 const ru: typeof en = {
   changes: (subject) => `Эта ветка меняет ${subject}:`,
   topic: (name) => `топик ${name}`,
+  broker: 'настройки брокера',
   group: (name) => `группу ${name}`,
   schema: (database) => `схему базы ${database}`,
   insteadOf: (value) => `вместо ${value}`,
@@ -38,6 +40,7 @@ export function branchChangeLines(scenario: Scenario, branch: BranchSpec, format
     ...(branch.topics ?? []).flatMap(({ name, config }) =>
       settingLines(words.topic(name), findByName(scenario.topics, name)?.config, config),
     ),
+    ...settingLines(words.broker, scenario.broker, branch.broker),
     ...(branch.declaredGroups ?? []).flatMap(({ name, reset }) =>
       settingLines(words.group(name), { reset }, { reset: findByName(branch.groups, name)?.reset ?? reset }),
     ),

@@ -52,7 +52,7 @@ function mayExpireOffsets({ scenario, branch: name }: Generation): boolean {
   const branch = scenario.branches.find((candidate) => candidate.name === name);
   const hasLongRecovery = (branch?.recoveryMilliseconds ?? 0) > limits.recovery.milliseconds;
   return (
-    'offsets.retention.minutes' in scenario.broker ||
+    'offsets.retention.minutes' in (branch?.broker ?? scenario.broker) ||
     hasLongRecovery ||
     (branch !== undefined && outlastsOffsets(scenario, branch))
   );

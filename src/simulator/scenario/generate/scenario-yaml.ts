@@ -115,6 +115,7 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
   const root = cloneKeys(original);
   const branch = cloneKeys(asMap(asMap(original.get('branches')).get(base.branch ?? '')));
   for (const owner of [root, branch]) splitInstances(asMap(owner.get('processes')), base.scenario.processes);
+  moveBrokerSettings(branch, root);
   const document = new Document<Node>({}, { customTags: (tags) => [...keepNumberText(tags), requestLiteralTag] });
   const result = new YAMLMap();
   const setTopLevelKey = (key: string, value: unknown) => result.set(document.createNode(key), value);
@@ -169,6 +170,15 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
   });
   if (script.withoutComments) visit(document, { Node: (_, node) => void Object.assign(node, noComments) });
   return document.toString({ lineWidth: 0, flowCollectionPadding: true });
+}
+
+/** Unlike the other sections, `broker` has no named entries, and a branch may have it alone. */
+function moveBrokerSettings(branch: YAMLMap, root: YAMLMap): void {
+  if (!branch.has('broker')) return;
+  const settings = asMap(root.get('broker'));
+  for (const { key, value } of asMap(branch.get('broker')).items) settings.set(key, value);
+  root.set('broker', settings);
+  branch.delete('broker');
 }
 
 function itemsOf(node: unknown): readonly Node[] {

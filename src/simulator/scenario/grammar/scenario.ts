@@ -172,6 +172,7 @@ export const branch = mapping(
         ),
       ),
     ),
+    broker: optional(described('Broker settings to add or change in this branch.', config)),
     processes: optional(
       described(
         'Overrides the "code", the "group" or the Kafka settings of a process in this branch.',

@@ -112,7 +112,7 @@ function mergeKafkaSettings(declared: KafkaSettings, changes: KafkaSettings) {
 }
 
 /** The changes come first, because a conflict between settings is reported at the first one. */
-function mergeSettings(declared: Settings | undefined, changes: Settings | undefined): Settings | undefined {
+export function mergeSettings(declared: Settings | undefined, changes: Settings | undefined): Settings | undefined {
   if (!changes) return declared;
   const changedNames = changes.map(({ name }) => name.value);
   return [...changes, ...(declared ?? []).filter(({ name }) => !changedNames.includes(name.value))];

@@ -37,6 +37,9 @@ export function linkRecord(parsed: Read<typeof sentRecord>, context: RecordConte
   }
   const { partition } = parsed;
   if (partition?.template && !checkPartition(partition.template, topic, partition.span, symbols)) return undefined;
+  const eventPartition = partition || parsed.topic ? null : event?.partition;
+  const isAddedLater = typeof eventPartition === 'number' && eventPartition >= symbols.partitionCount(topic);
+  if (isAddedLater && parsed.event) symbols.checkPartition({ value: eventPartition, span: parsed.event.span }, topic);
   if (parsed.value) checkPayload(parsed.value.payload, parsed.value.span, context);
   if (parsed.value) warnOfNonStringEventId(parsed.value, topic, symbols);
   const literal = (value: string | null): ValueTemplate => (value === null ? null : [value]);

@@ -1,9 +1,10 @@
+import { isMap } from 'yaml';
 import { limits } from '../../../common/base/limits.ts';
 import type { Span } from '../../../common/model/diagnostic.ts';
 import { INVARIANTS, type InvariantName, RESERVED_WORDS } from '../../../common/model/names.ts';
 import type { Headers } from '../../../common/model/record.ts';
 import { toLocalText } from '../../../common/yaml/collections.ts';
-import type { Reader } from '../../../common/yaml/reader.ts';
+import type { Located, Reader } from '../../../common/yaml/reader.ts';
 import { unsignedInteger } from '../../../common/yaml/rules.ts';
 import { findNamedDatabase } from '../../../servers/postgres/sql/qualifiers.ts';
 import { isQuery } from '../../../servers/postgres/sql/statement.ts';
@@ -21,7 +22,7 @@ import { defaultVariantName } from '../variants.ts';
 import { markAbsentProcesses } from './absent-processes.ts';
 import { checkFormerNames, linkActors } from './actors.ts';
 import { BranchErrors } from './branch-errors.ts';
-import { overrideActors, overrideProcesses, overrideTopics } from './branch-overrides.ts';
+import { mergeSettings, overrideActors, overrideProcesses, overrideTopics } from './branch-overrides.ts';
 import { linkChallenge } from './challenge.ts';
 import { linkConfig } from './config.ts';
 import { linkDataInvariant } from './data-invariants.ts';
@@ -134,6 +135,7 @@ export class Linker {
     const end = branch.end ?? parsed.end;
     const databases = branch.databases && this.#overrideSchemas(parsed, branch.databases, symbols);
     const topics = branch.topics && overrideTopics(parsed, branch.topics, symbols);
+    if (branch.broker) symbols.broker = linkConfig('broker', mergeSettings(parsed.broker, branch.broker), this.reader);
     if (branch.processes) symbols.processes = overrideProcesses(parsed, branch.processes, symbols);
     if (branch.actors) symbols.actors = overrideActors(parsed, branch.actors, symbols);
     const { processes, actors } = symbols;
@@ -150,6 +152,7 @@ export class Linker {
       ...(branch['always-shown']?.value && { isAlwaysShown: true }),
       ...(databases && { databases }),
       ...(topics && { topics }),
+      ...(branch.broker && { broker: symbols.broker }),
       ...(branch.processes && { processes }),
       ...(branch.actors && { actors }),
       groups,
@@ -190,18 +193,17 @@ export class Linker {
       if (constant === undefined) reader.report('wrong-expression', span, { found: '${...}', why: 'event' });
       return constant ?? null;
     };
-    const partition = value.partition ? requireConstant(value.partition.template, value.partition.span) : null;
-    if (partition !== null && value.partition) {
-      const { span } = value.partition;
-      if (unsignedInteger.test(partition)) symbols.checkPartition({ value: Number(partition), span }, topic.name);
-      else reader.wrongValue(span, 'partition-number', partition);
-    }
+    const partitionText = value.partition ? requireConstant(value.partition.template, value.partition.span) : null;
+    const partition =
+      partitionText === null || !value.partition
+        ? null
+        : this.#linkEventPartition({ value: partitionText, span: value.partition.span }, topic.name);
     warnOfNonStringEventId(value.value, topic.name, symbols);
     const text = requireConstant(value.value.payload, value.value.span);
     return {
       name: name.value,
       topic: topic.name,
-      partition: partition === null ? null : Number(partition),
+      partition,
       key: value.key ? requireConstant(value.key.template, value.key.span) : null,
       value: text,
       headers: (value.headers ?? []).flatMap(
@@ -210,6 +212,24 @@ export class Linker {
       ),
       timestamp: value.timestamp ? Date.parse(value.timestamp.value) : null,
     };
+  }
+
+  /** Returns null after an error. If a step adds the partition, the step that sends the event checks it. */
+  #linkEventPartition({ value: text, span }: Located<string>, topic: string): number | null {
+    if (!unsignedInteger.test(text)) {
+      this.reader.wrongValue(span, 'partition-number', text);
+      return null;
+    }
+    const value = Number(text);
+    return this.#addsPartition(topic, value) || this.symbols.checkPartition({ value, span }, topic) ? value : null;
+  }
+
+  #addsPartition(topic: string, partition: number): boolean {
+    const { steps = [], branches = [] } = this.parsed;
+    return [...steps, ...branches.flatMap(({ value }) => value.steps ?? [])].some(({ node }) => {
+      const added = isMap(node) && node.get('add-partitions');
+      return isMap(added) && added.get('topic') === topic && Number(added.get('partitions')) > partition;
+    });
   }
 
   /** The names that produce or enqueue in some step but have no definition. */

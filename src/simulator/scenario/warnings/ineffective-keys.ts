@@ -5,6 +5,7 @@ import type { LocalText } from '../../../common/model/text.ts';
 import type { Entry } from '../../../common/yaml/collections.ts';
 import type { Located, Reader } from '../../../common/yaml/reader.ts';
 import type { ParsedScenario } from '../grammar/scenario.ts';
+import { mergeSettings } from '../link/branch-overrides.ts';
 import { type ConfigOwner, findSetting } from '../link/config.ts';
 import { findByName } from '../link/symbol-table.ts';
 import type { Scenario, Step } from '../scenario.ts';
@@ -81,7 +82,8 @@ function listSettingUses(branch: BranchUse, parsed: ParsedScenario, reader: Read
       return check(client, entries, { setup, steps, config, participant });
     }),
   );
-  return [...check('broker', parsed.broker, { setup, steps, config: setup.broker }), ...topicUses, ...clientUses];
+  const brokerEntries = mergeSettings(parsed.broker, overrides?.broker);
+  return [...check('broker', brokerEntries, { setup, steps, config: setup.broker }), ...topicUses, ...clientUses];
 }
 
 /** The settings that the sections give to a topic or a participant. A later entry overrides an earlier one. */

@@ -3,6 +3,8 @@
 import type { SettingNeed } from '../../../common/model/kafka-setting.ts';
 import type { LocalText } from '../../../common/model/text.ts';
 import { findIdempotenceConflict } from '../../../servers/kafka/config/client-config.ts';
+import { programOf } from '../../programs/registry.ts';
+import { resolveVariant } from '../../programs/resolve-variant.ts';
 import { isGroupMember, usesAutoCommit } from '../consumer-defaults.ts';
 import { constantPayload } from '../grammar/values.ts';
 import { findByName } from '../link/symbol-table.ts';
@@ -60,7 +62,9 @@ export const settingNeeds: Readonly<Record<SettingNeed, Need>> = {
       ru: 'этот продюсер ничего не отправляет; добавьте отправку или уберите настройку',
     },
     isMet: (place) =>
-      findTargets(place).length > 0 || hasStep(place, 'init-transactions') || hasStep(place, 'begin-transaction'),
+      (findTargets(place).length > 0 && !neverProduces(place)) ||
+      hasStep(place, 'init-transactions') ||
+      hasStep(place, 'begin-transaction'),
   },
   'ack-steps': {
     text: {
@@ -189,6 +193,16 @@ function hasStep(place: SettingPlace, action: Step['action']): boolean {
 
 function runsUserCode({ participant }: SettingPlace): boolean {
   return participant !== undefined && 'module' in participant;
+}
+
+/** Whether a built-in program sends no record in its own variant, or in one that the scenario declares. */
+function neverProduces({ participant, setup }: SettingPlace): boolean {
+  if (!participant || !('program' in participant) || participant.module) return false;
+  const program = programOf(participant);
+  const declared = setup.branches.flatMap(({ end }) => Object.keys(end.violates?.byVariant ?? {}));
+  const { variant } = resolveVariant(program, participant.variant, participant.programOptions);
+  const variants = [variant, ...program.variants.filter(({ name }) => declared.includes(name))];
+  return variants.every(({ sends }) => sends?.produce === 0);
 }
 
 function findTargets({ participant, setup, steps }: SettingPlace): TopicSpec[] {
