@@ -63,8 +63,8 @@ steps:
         платёж лежит в payments, а её маркер order-1 — в inbox.
   - shop: { produce: order-2 }
     say:
-      en: Boris places his order again.
-      ru: Борис снова оформляет заказ.
+      en: As before, Boris places one order.
+      ru: Как и в прошлый раз, Борис оформляет один заказ.
   - billing: { fetch: 1 }
     as: order
     expect: { records: [order-2] }

@@ -4,11 +4,11 @@ title:
   ru: Спасите Бориса
 teaches:
   en: >-
-    The record can still arrive twice, but the second delivery no longer charges anybody. Such a handler is called an
-    idempotent consumer.
+    The record can still arrive twice, but the second delivery no longer charges anybody. An idempotent consumer must
+    also do that when two instances get the copies at once, which a later lesson covers.
   ru: >-
-    Запись по-прежнему может прийти дважды, но при повторной доставке деньги уже не списываются. Такой консьюмер
-    называют идемпотентным.
+    Запись по-прежнему может прийти дважды, но при повторной доставке деньги уже не списываются. Идемпотентный
+    консьюмер справляется и тогда, когда копии одновременно получают два инстанса; об этом будет отдельный урок.
 
 survives: [duplicates, pauses, outages, replay, backlog]
 challenge:

@@ -111,7 +111,7 @@ function describeWin(record: GradingRecord, concurrencyLesson: number | null): G
     untestedConditions.every(({ condition }) => condition !== held),
   );
   const { scenario } = edited;
-  const tried = describeCoverage(scenario, {
+  const coverage = describeCoverage(scenario, {
     runs: record.faultFreeRuns,
     faults: challenge.faults.filter((kind) => record.firedFaults.has(kind)),
     maxFaults: challenge.maxFaults,
@@ -127,7 +127,7 @@ function describeWin(record: GradingRecord, concurrencyLesson: number | null): G
   return {
     kind: 'won',
     schedules: String(record.schedules),
-    tried,
+    ...coverage,
     ...(remark && { remark }),
     ...(untested.length > 0 && { untested }),
   };

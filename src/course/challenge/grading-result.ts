@@ -14,6 +14,8 @@ export type GradingResult =
       readonly kind: 'won';
       readonly schedules: string;
       readonly tried: LocalText;
+      /** The same as `tried`, on several lines. */
+      readonly triedList: LocalText;
       readonly remark?: LocalText;
       readonly untested?: readonly LocalText[];
     }

@@ -4,7 +4,7 @@ import { limits } from '../../common/base/limits.ts';
 import { defaultFaults, type FaultKind, isCrash, isError, isLoss } from '../../common/model/fault.ts';
 import { recordName } from '../../common/model/record.ts';
 import type { Condition } from '../../common/model/survives.ts';
-import type { LocalText } from '../../common/model/text.ts';
+import type { Language, LocalText } from '../../common/model/text.ts';
 import type { FeedbackWording } from '../../explore/messages/cause.en.ts';
 import { feedbackWordings } from '../../explore/messages/feedback-wordings.ts';
 import { listTestedPrograms } from '../../simulator/catalog/catalog-entry.ts';
@@ -34,7 +34,8 @@ export interface Coverage {
   readonly concurrencyLesson: number | null;
 }
 
-export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalText {
+/** `tried` is one sentence, for a report. `triedList` has the same facts, one group of them to a line. */
+export function describeCoverage(scenario: Scenario, coverage: Coverage): { tried: LocalText; triedList: LocalText } {
   const { runs, faults, maxFaults, conditions, skipsInnerRaces, concurrencyLesson } = coverage;
   const programs = listTestedPrograms(scenario);
   const instances = Math.max(1, ...programs.map((program) => program.instances));
@@ -55,19 +56,23 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
   }
   const hasConsumer = programs.some(({ program }) => program === 'handler');
   const unusedFaults = defaultFaults.filter((kind) => !faults.includes(kind));
-  return localText(({ language }) => {
+  const listCases = (language: Language) => {
     const texts = feedbackWordings[language].win;
     const tried = [
-      faults.length > 0 ? texts.faults(nameFaults(faults, texts), maxFaults) : texts.noFaults,
-      instances > 1 && texts.instances(instances),
-      hasPauses && conditionTexts.survivedPause[language],
-      conditions.includes('outages') && texts.outage,
-      conditions.includes('backlog') && texts.backlog,
-      hasGeneratedInputs && inputWordings[language].survived,
-      isOutOfOrder && texts.outOfOrder,
-      requestDelays.length > 0 && texts.repeatedRequest(Math.max(...requestDelays)),
-      duplicateDelays.length > 0 && texts.duplicate(Math.max(...duplicateDelays)),
-      hasReplay && texts.replay(coverage.replayedBacklog),
+      [faults.length > 0 ? texts.faults(nameFaults(faults, texts), maxFaults) : texts.noFaults],
+      [instances > 1 && texts.instances(instances)],
+      [
+        hasPauses && conditionTexts.survivedPause[language],
+        conditions.includes('outages') && texts.outage,
+        conditions.includes('backlog') && texts.backlog,
+      ],
+      [
+        hasGeneratedInputs && inputWordings[language].survived,
+        isOutOfOrder && texts.outOfOrder,
+        requestDelays.length > 0 && texts.repeatedRequest(Math.max(...requestDelays)),
+        duplicateDelays.length > 0 && texts.duplicate(Math.max(...duplicateDelays)),
+      ],
+      [hasReplay && texts.replay(coverage.replayedBacklog)],
     ];
     const untried = [
       ...(faults.length > 0
@@ -81,11 +86,29 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
       skipsInnerRaces && texts.innerRaces,
       instances === 1 && texts.secondInstance(concurrencyLesson),
     ];
-    return texts.sentence(
-      tried.filter((phrase) => phrase !== false),
-      untried.filter((phrase) => phrase !== false),
-    );
-  });
+    const groups = tried.map((group) => group.filter((phrase) => phrase !== false));
+    return {
+      texts,
+      groups: groups.filter((group) => group.length > 0),
+      untested: untried.filter((phrase) => phrase !== false),
+    };
+  };
+  return {
+    tried: localText(({ language }) => {
+      const { texts, groups, untested } = listCases(language);
+      return texts.sentence(groups.flat(), untested);
+    }),
+    triedList: localText(({ language }) => {
+      const { texts, groups, untested } = listCases(language);
+      const toItem = (text: string) => `- ${text}`;
+      return [
+        texts.survived,
+        ...groups.map((group) => toItem(group.join(', '))),
+        texts.notTested,
+        ...untested.map(toItem),
+      ].join('\n');
+    }),
+  };
 }
 
 interface Arrival {

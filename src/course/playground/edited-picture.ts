@@ -30,7 +30,7 @@ export function toDisplayPicture(executed: SpecResult): Picture {
   if (!isChanged(edited)) return picture;
   const summary = editText((words) => words.summary[evaluateEdits(executed)]);
   const problems = [...verdictNotes(executed), ...describeRunProblems(run)];
-  return { ...picture, end: { ...picture.end, summary, problems, teaches: null, next: [] } };
+  return { ...picture, end: { ...picture.end, summary, problems, differences: [], teaches: null, next: [] } };
 }
 
 export function evaluateEdits(executed: SpecResult): EditVerdict {

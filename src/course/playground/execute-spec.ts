@@ -9,7 +9,7 @@ import type { LoadedScenario } from '../../simulator/load/load.ts';
 import { checkVariant } from '../../simulator/load/variants.ts';
 import type { Report } from '../../simulator/report/report.ts';
 import { explainError } from '../../simulator/run/error-texts.ts';
-import { runLoadedScenario } from '../../simulator/run/run-branches.ts';
+import { runAsWritten, runLoadedScenario } from '../../simulator/run/run-branches.ts';
 import { toCurrentName } from '../../simulator/scenario/former-names.ts';
 import type { PlaygroundContext } from './context.ts';
 import { editMessages } from './edit-texts.ts';
@@ -70,7 +70,8 @@ export async function executeSpec(spec: RunSpec, context: PlaygroundContext): Pr
   // Do not cache a run that hit a time or memory limit, because it may succeed next time.
   const allRuns = [...runs, ...runsAfterEdits.map(({ run }) => run)];
   if (!isPrefixCached && !allRuns.some(isStopped)) cache = { key, runs, runsAfterEdits };
-  const report = { scenario, runs, options: { target: file.target, variant, lang, server: description } };
+  const writtenRuns = edits.length === 0 ? await runAsWritten(loaded, server, variant) : undefined;
+  const report = { scenario, runs, writtenRuns, options: { target: file.target, variant, lang, server: description } };
   return { loaded, report, original, edited, server };
 }
 

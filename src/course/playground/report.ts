@@ -1,6 +1,6 @@
 import { checkVariant } from '../../simulator/load/variants.ts';
 import { renderText } from '../../simulator/report/run-report/render.ts';
-import { runLoadedScenario } from '../../simulator/run/run-branches.ts';
+import { runAsWritten, runLoadedScenario } from '../../simulator/run/run-branches.ts';
 import type { PlaygroundContext } from './context.ts';
 import type { RunSpec } from './run-spec.ts';
 import { loadSource } from './source.ts';
@@ -25,7 +25,12 @@ export async function report(
     explainsSettings: true,
   });
   return renderText(
-    { scenario, runs, options: { target: file.target, variant, lang, server: description } },
+    {
+      scenario,
+      runs,
+      writtenRuns: await runAsWritten(loaded, server, variant),
+      options: { target: file.target, variant, lang, server: description },
+    },
     {
       columns: 80,
       color: 0,

@@ -265,6 +265,8 @@ export const challengeFeedback = {
   win: {
     sentence: (testedCases: readonly string[], untestedCases: readonly string[]) =>
       `Your code survived ${formatList(testedCases)}; it was not tested with ${formatList(untestedCases, 'disjunction')}.`,
+    survived: 'Your code survived:',
+    notTested: 'It was not tested with:',
     faultNames: {
       crash: 'a crash',
       'crash-before': 'a crash before a request',

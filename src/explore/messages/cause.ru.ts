@@ -252,6 +252,8 @@ export const challengeFeedback: FeedbackWording = {
   win: {
     sentence: (testedCases, untestedCases) =>
       `Код выдержал ${formatList(testedCases)}. Что не проверялось: ${formatList(untestedCases)}.`,
+    survived: 'Код выдержал:',
+    notTested: 'Что не проверялось:',
     faultNames: {
       crash: 'падение',
       'crash-before': 'падение перед запросом',

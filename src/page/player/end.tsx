@@ -12,7 +12,7 @@ const MAX_LISTED = 2;
 
 export function End({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
   const { lang, words, runs, nextBranch } = playback;
-  const { summary, problems, invariants } = run.picture.end;
+  const { summary, problems, differences = [], invariants } = run.picture.end;
   const branches = siblingBranches(runs, run);
   // The lesson summary covers all branches, so it would give away the answers in later branches.
   const teaches = nextBranch ? null : run.picture.end.teaches;
@@ -40,6 +40,9 @@ export function End({ playback, run, side }: { playback: Playback; run: Run; sid
           <p class="end-problem">{problem[lang]}</p>
         ))}
         <Invariants playback={playback} run={run} />
+        {differences.map((difference) => (
+          <p>{difference[lang]}</p>
+        ))}
       </div>
       {side === 0 && <Suggestions playback={playback} />}
     </>

@@ -1,5 +1,6 @@
 import { isApplied } from '../../common/model/names.ts';
 import { partitionKey, recordName } from '../../common/model/record.ts';
+import type { RecordConcluded } from '../trace/event.ts';
 import { isAborted, type PartitionState } from '../trace/partition-state.ts';
 import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from './findings.ts';
 import { affectsForwarding, type ForwardingState, isSentToRetry, trackForwarding } from './forwarded-records.ts';
@@ -14,10 +15,16 @@ const texts = {
   lesson: 'highest-offset-wins',
   notExercised: { en: 'No consumer committed an offset.', ru: 'Ни один консьюмер не коммитил offset.' },
   evidence: {
-    'offset-over-unresolved': ({ process, group, offset, record }) => ({
-      en: `${process} committed offset ${offset} for group ${group} before ${record} was processed.`,
-      ru: `${process} закоммитил offset ${offset} группы ${group}, хотя ещё не обработал ${record}.`,
-    }),
+    'offset-over-unresolved': ({ process, group, offset, record, outcome }) =>
+      outcome === 'unknown'
+        ? {
+            en: `${process} committed offset ${offset} for group ${group} before it knew the outcome of ${record}.`,
+            ru: `${process} закоммитил offset ${offset} группы ${group}, хотя не знал, удалось ли обработать ${record}.`,
+          }
+        : {
+            en: `${process} committed offset ${offset} for group ${group} before ${record} was processed.`,
+            ru: `${process} закоммитил offset ${offset} группы ${group}, хотя ещё не обработал ${record}.`,
+          },
     'write-of-unknown-record': ({ process }) => ({
       en: `${process} writes after an offset commit, and inbox-sim cannot tell whether that is the work of a committed record. Store the event id in a column named event_id.`,
       ru: `${process} пишет данные после коммита offset, и непонятно, относятся ли они к уже закоммиченной записи. Сохраняйте id события в колонке event_id.`,
@@ -32,7 +39,7 @@ interface PartitionProgress {
   /** All records in [starting offset, `resolvedUpTo`) are resolved. */
   resolvedUpTo: number;
   /** Offsets with an `unknown` or `rejected` outcome since the consumer started. A seek past them does not resolve them. */
-  readonly failedOffsets: Record<number, true>;
+  readonly failedOffsets: Record<number, RecordConcluded['outcome']>;
 }
 
 export interface State {
@@ -99,7 +106,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         if (isApplied(event.outcome)) {
           resolved[offset] = true;
           delete failedOffsets[offset];
-        } else if (!resolved[offset]) failedOffsets[offset] = true;
+        } else if (!resolved[offset]) failedOffsets[offset] = event.outcome;
         break;
       }
       case 'log-truncated':
@@ -138,16 +145,16 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         };
         const unresolved = findFirstUnresolved(progress, isResolved, log, event.offset);
         if (unresolved === null) return;
-        addEvidence(state.findings, {
-          code: 'offset-over-unresolved',
-          step: world.step,
-          args: {
-            group: event.group,
-            offset: String(event.offset),
-            record: recordName({ topic, partition, offset: unresolved }),
-            process: event.process,
-          },
-        });
+        const args = {
+          group: event.group,
+          offset: String(event.offset),
+          record: recordName({ topic, partition, offset: unresolved }),
+          process: event.process,
+        };
+        // The record may well be stored, as after a lost reply to COMMIT.
+        const isUnknown = progress.failedOffsets[unresolved] === 'unknown';
+        const shown = isUnknown && { shownArgs: { ...args, outcome: 'unknown' } };
+        addEvidence(state.findings, { code: 'offset-over-unresolved', step: world.step, args, ...shown });
         break;
       }
     }

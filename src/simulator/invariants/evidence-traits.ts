@@ -13,6 +13,8 @@ export type EvidenceTrait =
    * reports blame the step at which the second write failed.
    */
   | 'partial-write'
+  /** It can come from a record that no consumer ever read, so reports blame the step that skipped the record. */
+  | 'skipped-record'
   /** It has nothing to do with the records that a group reads, so `toleratedBy` does not apply to it. */
   | 'unrelated-to-reads';
 
@@ -22,7 +24,7 @@ export const evidenceTraits = {
   'marker-without-row': ['partial-write'],
   'row-without-marker': ['partial-write'],
   'lost-behind-offset': ['missing', 'partial-write'],
-  'lost-behind-reset': ['partial-write'],
+  'lost-behind-reset': ['partial-write', 'skipped-record'],
   'lost-without-position': [],
   'lost-with-record': [],
   'lost-by-compaction': [],
@@ -56,8 +58,8 @@ export const evidenceTraits = {
   'offset-behind': [],
   'row-pending': ['stuck', 'unrelated-to-reads'],
   unfinished: ['unrelated-to-reads'],
-  'copy-differs': ['wrong'],
-  'copy-lacks-row': ['missing', 'partial-write'],
+  'copy-differs': ['wrong', 'skipped-record'],
+  'copy-lacks-row': ['missing', 'partial-write', 'skipped-record'],
   'copy-has-extra-row': ['unexpected', 'partial-write'],
   'copy-repeats-row': ['duplicated', 'irreparable'],
   'source-lacks-values': [],
@@ -65,19 +67,19 @@ export const evidenceTraits = {
   'no-shared-columns': [],
   'rows-of-one-fact': ['duplicated', 'irreparable'],
   'calls-for-one-fact': ['duplicated', 'irreparable'],
-  'fact-without-row': ['missing', 'partial-write'],
+  'fact-without-row': ['missing', 'partial-write', 'skipped-record'],
   'response-without-row': ['missing'],
   'request-without-fact': [],
-  'fact-without-call': ['missing', 'partial-write'],
+  'fact-without-call': ['missing', 'partial-write', 'skipped-record'],
   'records-of-one-fact': ['irreparable'],
-  'fact-without-record': ['partial-write'],
+  'fact-without-record': ['partial-write', 'skipped-record'],
   'fact-of-aborted': ['irreparable'],
   'no-record-with-fact': [],
   'call-of-unknown-fact': [],
   'no-event-with-fact': [],
   'no-row-with-fact': [],
   'no-call-with-fact': [],
-  'counter-differs': [],
+  'counter-differs': ['skipped-record'],
   'no-event-to-count': [],
   'counter-not-a-number': [],
   'waits-for-offset': [],

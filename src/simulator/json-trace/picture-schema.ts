@@ -176,13 +176,16 @@ export const pictureDefinitions = {
       assignment: { topic: text },
     },
   ),
-  pictureEnd: object({
-    summary: localText,
-    invariants: list(
-      object({ name: text, verdict: { enum: VERDICTS }, expected: flag, text: localText, evidence: list(localText) }),
-    ),
-    problems: list(localText),
-    teaches: orNull(localText),
-    next: list(object({ text: localText, command: text }, { lesson: text, variant: text })),
-  }),
+  pictureEnd: object(
+    {
+      summary: localText,
+      invariants: list(
+        object({ name: text, verdict: { enum: VERDICTS }, expected: flag, text: localText, evidence: list(localText) }),
+      ),
+      problems: list(localText),
+      teaches: orNull(localText),
+      next: list(object({ text: localText, command: text }, { lesson: text, variant: text })),
+    },
+    { differences: list(localText) },
+  ),
 };

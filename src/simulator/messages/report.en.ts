@@ -10,6 +10,7 @@ import type { StepSkipped } from '../trace/skip-event.ts';
 import { brokerFacts } from './broker.en.ts';
 import { comparison } from './comparison.en.ts';
 import { end, subjects } from './end.en.ts';
+import { experiment } from './experiment.en.ts';
 import { failure } from './failure.en.ts';
 import { kafka } from './kafka.en.ts';
 import { moments } from './moments.en.ts';
@@ -81,7 +82,8 @@ export const en = {
     offset: (offset: number) => `offset ${offset}`,
     nothingNew: 'nothing new',
   },
-  commitsPastRecord: (offset: number) => `the program skips the record anyway and commits offset ${offset}`,
+  commitsPastRecord: (offset: number) => `the program commits offset ${offset} anyway, so the record is not retried`,
+  alreadyCommitted: (offset: number) => `offset ${offset} was already committed, so a restart skips this record`,
   furtherRecords: (count: number, outcomes: string) => `... ${count} more records: ${outcomes}`,
   furtherAttempts: (count: number, records: number, outcomes: string) =>
     `... ${count} more attempts at ${pluralize(records, 'record')}: ${outcomes}`,
@@ -129,11 +131,10 @@ export const en = {
   /** Reports a stopped step. `line` is `-` if all steps had finished; `why` is a message from `failure.stopped`. */
   stoppedStep: (line: string, step: number, reason: string) =>
     line === '-' ? `stopped after the steps: ${reason}` : `line ${line}: step ${step} was stopped: ${reason}`,
-  noExpectationsFor: (variant: string) =>
-    `The scenario has no expectations for ${variant}, so those for its default variant apply.`,
   atEnd: end,
   suite,
   comparison,
+  experiment,
   nextLesson,
   prediction,
   failure,

@@ -4,6 +4,7 @@ import { quoteBlank } from '../../common/text/visible.ts';
 import { brokerFacts } from './broker.ru.ts';
 import { comparison } from './comparison.ru.ts';
 import { end, subjects } from './end.ru.ts';
+import { experiment } from './experiment.ru.ts';
 import { failure } from './failure.ru.ts';
 import { kafka } from './kafka.ru.ts';
 import { moments } from './moments.ru.ts';
@@ -69,7 +70,8 @@ export const ru = {
     offset: (offset) => `offset ${offset}`,
     nothingNew: 'новых записей нет',
   },
-  commitsPastRecord: (offset) => `программа всё равно пропускает запись и коммитит offset ${offset}`,
+  commitsPastRecord: (offset) => `программа всё равно коммитит offset ${offset}, так что ретрая не будет`,
+  alreadyCommitted: (offset) => `offset ${offset} уже закоммичен, поэтому после рестарта эта запись не придёт`,
   furtherRecords: (count, outcomes) => `... ещё записей: ${count} (${outcomes})`,
   furtherAttempts: (count, records, outcomes) => `... ещё попыток: ${count}, разных записей: ${records} (${outcomes})`,
   repeatedAttempts: (process, record, count) =>
@@ -109,11 +111,10 @@ export const ru = {
   nothingChecked: 'проверять нечего: добавьте "invariants", "end" или "expect"',
   stoppedStep: (line, step, reason) =>
     line === '-' ? `остановлено после шагов: ${reason}` : `строка ${line}: шаг ${step} остановлен: ${reason}`,
-  noExpectationsFor: (variant) =>
-    `Для варианта ${variant} в сценарии нет ожиданий, поэтому взяты ожидания основного варианта.`,
   atEnd: end,
   suite,
   comparison,
+  experiment,
   nextLesson,
   prediction,
   failure,

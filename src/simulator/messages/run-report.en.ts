@@ -34,8 +34,8 @@ export const runReport = {
   errorOf: (operation: string, error: string) => `the ${operation} error, ${error}`,
   programError: (message: string) => `an application error: "${message}"`,
   offsetStays: 'the committed offset does not change',
-  mayBeRedelivered: (hasSentCommit: boolean) =>
-    `no confirmed ${hasSentCommit ? 'COMMIT' : 'success'} and no offset commit: the record can be redelivered`,
+  mayBeRedelivered: (isCommitInDoubt: boolean) =>
+    `no confirmed ${isCommitInDoubt ? 'COMMIT' : 'success'} and no offset commit: the record can be redelivered`,
 
   timedOut: 'the client times out; the connection stays open',
   deliveryTimedOut: 'the delivery timeout expires',
@@ -129,8 +129,8 @@ export const runReport = {
   skippedColumns: (skipped: string) => `Skipped, because the source lacks them: ${skipped}.`,
   holdingNames: (names: string, count: number) =>
     count === 1 ? `Invariant ${names} holds.` : `Invariants ${names} hold.`,
-  holdingCount: (count: number, isAll: boolean) =>
-    isAll ? `All ${count} invariants hold.` : `${count} other invariants hold.`,
+  allHolding: (firstName: string, otherCount: number) => `${firstName} and ${otherCount} other invariants hold.`,
+  othersHolding: (count: number) => `${count} other invariants hold.`,
   notExercised: (names: string) => `Not exercised: ${names}.`,
   expectedToHold: (name: string) => `${name}: expected to hold, found violated.`,
   expectedViolated: (name: string) => `${name}: expected a violation, found none.`,

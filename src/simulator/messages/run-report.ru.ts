@@ -43,8 +43,8 @@ export const runReport = {
   errorOf: (operation, error) => `ошибку от ${operation}: ${error}`,
   programError: (message) => `ошибку "${message}"`,
   offsetStays: 'закоммиченный offset не меняется',
-  mayBeRedelivered: (hasSentCommit) =>
-    `${hasSentCommit ? 'COMMIT' : 'успех'} не подтверждён, поэтому offset на месте и запись может прийти снова`,
+  mayBeRedelivered: (isCommitInDoubt) =>
+    `${isCommitInDoubt ? 'COMMIT' : 'успех'} не подтверждён, поэтому offset на месте и запись может прийти снова`,
 
   timedOut: 'у клиента сработал таймаут, но соединение осталось открытым',
   deliveryTimedOut: 'истёк таймаут доставки',
@@ -128,7 +128,8 @@ export const runReport = {
   comparedColumns: (name, compared) => `${name} сравнил колонки: ${compared}.`,
   skippedColumns: (skipped) => `Пропущены, потому что их нет в источнике: ${skipped}.`,
   holdingNames: (names, count) => (count === 1 ? `Инвариант ${names} соблюдён.` : `Инварианты ${names} соблюдены.`),
-  holdingCount: (count, isAll) => `${isAll ? 'Все' : 'Остальные'} инварианты соблюдены (${count}).`,
+  allHolding: (firstName, otherCount) => `Инварианты: ${firstName} и ещё ${otherCount}.`,
+  othersHolding: (count) => `Остальные инварианты соблюдены (${count}).`,
   notExercised: (names) => `Не проверялось: ${names}.`,
   expectedToHold: (name) => `${name}: должен соблюдаться, но нарушен.`,
   expectedViolated: (name) => `${name}: ожидалось нарушение, но его нет.`,

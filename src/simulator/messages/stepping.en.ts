@@ -55,6 +55,8 @@ export const stepping = {
   },
   query: 'SQL (its changes are not kept)',
   whichDatabase: 'In which database?',
+  movesOn: (process: string) =>
+    `${process} does not retry now: its position in memory is past the record, and only the committed offset stays before it.`,
   noSqlYet: 'No SQL so far.',
   backTo: 'Go back to which point? Your later changes are undone.',
   beginning: 'the beginning',

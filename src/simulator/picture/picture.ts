@@ -301,6 +301,8 @@ export interface PictureEnd {
     readonly evidence: readonly LocalText[];
   }[];
   readonly problems: readonly LocalText[];
+  /** For a variant that the scenario does not declare, how the run differs from the scenario as written. */
+  readonly differences?: readonly LocalText[];
   readonly teaches: LocalText | null;
   /** Suggested next commands. If a command runs a lesson, `lesson` and `variant` identify it. */
   readonly next: readonly {

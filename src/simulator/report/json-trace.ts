@@ -9,7 +9,12 @@ import type { Report } from './report.ts';
 
 /** The JSON trace, indented so that its diffs are readable. */
 export function renderJson(report: Report): string {
-  return `${toEscapedJson(traceDocument(report), 2)}\n`;
+  return `${toEscapedJson(storedTraceDocument(report), 2)}\n`;
+}
+
+/** The trace that users store. It describes a test, also for a variant that the scenario does not declare. */
+export function storedTraceDocument(report: Report): TraceDocument {
+  return traceDocument({ ...report, options: { ...report.options, keepsExpectations: true } });
 }
 
 /** Builds the trace document: each branch in its stored format, plus its picture and any external handler findings. */

@@ -7,6 +7,8 @@ export interface Report {
   readonly scenario: Scenario;
   readonly runs: readonly Run[];
   readonly options: ReportOptions;
+  /** For an experiment, the runs of the scenario as written. */
+  readonly writtenRuns?: readonly Run[] | undefined;
 }
 
 /** The run options that affect the report. */
@@ -17,4 +19,6 @@ export interface ReportOptions {
   readonly lang: Language;
   /** The server's version, such as `PostgreSQL 18.4`. Null or absent for the embedded PostgreSQL. */
   readonly server?: string | null;
+  /** Set to report an undeclared variant as a failed test, as stored output does. */
+  readonly keepsExpectations?: true;
 }

@@ -7,6 +7,7 @@ import { hintText, notesText } from '../report/errors/failures.ts';
 import { includedEntry, includedStatement } from '../report/errors/included-location.ts';
 import { rebalancingNotes } from '../report/findings/rebalancing.ts';
 import { describeRunWarning, listRunWarnings } from '../report/findings/run-warnings.ts';
+import { isExperiment } from '../report/narration/experiment.ts';
 import { BranchesRefused, type BranchRunOptions, runAllBranches } from '../suite/run-all-branches.ts';
 import { explainError } from './error-texts.ts';
 
@@ -47,6 +48,21 @@ export async function runSupportedBranches(
     if (runs.length === 0 || !(explained instanceof UsageError)) throw explained;
     return { runs, unsupported: explained };
   }
+}
+
+/** Returns the runs that an experiment is compared with, or undefined for a variant that the scenario declares. */
+export async function runAsWritten(
+  loaded: LoadedScenario,
+  server: DatabaseServer,
+  variant: string | null,
+): Promise<readonly Run[] | undefined> {
+  if (!isExperiment(loaded.scenario, { variant })) return undefined;
+  // The experiment has its own report, even if the default variant cannot run.
+  return runAllBranches(loaded.scenario, server, {}).catch((error) => {
+    if (error instanceof BranchesRefused) return error.runs;
+    if (explainRunError(error, loaded) instanceof UsageError) return undefined;
+    throw explainRunError(error, loaded);
+  });
 }
 
 function explainRunError(error: unknown, { scenario, file, lang }: LoadedScenario): unknown {

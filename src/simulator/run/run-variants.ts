@@ -3,7 +3,7 @@ import type { LoadedScenario } from '../load/load.ts';
 import type { Report } from '../report/report.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { declaredCases } from '../suite/cases.ts';
-import { type BranchResults, runSupportedBranches } from './run-branches.ts';
+import { type BranchResults, runAsWritten, runSupportedBranches } from './run-branches.ts';
 
 /** The scenario as written (null), and each other variant that its `violates` names. */
 export function declaredVariants(scenario: Scenario): (string | null)[] {
@@ -23,7 +23,13 @@ export async function runVariants(
   const reports: (Report & BranchResults)[] = [];
   for (const variant of new Set(variants)) {
     const executed = await runSupportedBranches(loaded, server, { variant: variant ?? undefined, withPicture: true });
-    reports.push({ scenario, ...executed, options: { target: file.target, variant, lang, server: description } });
+    const writtenRuns = await runAsWritten(loaded, server, variant);
+    reports.push({
+      scenario,
+      ...executed,
+      writtenRuns,
+      options: { target: file.target, variant, lang, server: description },
+    });
   }
   return reports;
 }

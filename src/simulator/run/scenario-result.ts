@@ -4,14 +4,14 @@ import { overallVerdict } from '../engine/run.ts';
 import type { LoadedScenario } from '../load/load.ts';
 import { wordings } from '../messages/wordings.ts';
 import { causeText, groupByCause, linkedFindings } from '../report/findings/causes.ts';
-import { traceDocument } from '../report/json-trace.ts';
+import { storedTraceDocument } from '../report/json-trace.ts';
 import { storedResult } from '../stored/result.ts';
 import type { SuiteCase } from '../suite/cases.ts';
 
 /** The result of `runScenario`. */
 export function toScenarioResult(suiteCase: SuiteCase, runs: readonly Run[], variant: string | null, notes: string) {
   const { scenario } = suiteCase;
-  const trace = traceDocument({ scenario, runs, options: { target: scenario.id, variant, lang: 'en' } });
+  const trace = storedTraceDocument({ scenario, runs, options: { target: scenario.id, variant, lang: 'en' } });
   return storedResult(suiteCase, runs, variant, { trace, notes });
 }
 

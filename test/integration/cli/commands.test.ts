@@ -79,16 +79,14 @@ describe('run', () => {
       'none',
     ]);
     expect(code).toBe(0);
-    expect(out).toContain('   the program skips the record anyway and commits offset 1\n   commit-offset 1\n');
+    expect(out).toContain('   the program commits offset 1 anyway, so the record is not retried\n   commit-offset 1\n');
     expect(out).not.toMatch(/no offset commit:|offset does not change/);
   });
 
-  test('a variant without expectations is checked against those of the default variant, and the report says so', async () => {
+  test('a variant without expectations fails those of the default variant, and is reported as an experiment', async () => {
     const { code, out } = await cli(['run', 'two-events-901', '--variant', 'no-inbox', '--tables', 'none']);
     expect(code).toBe(1);
-    expect(out).toContain(
-      'The scenario has no expectations for no-inbox, so those for its default\n   variant apply.\n',
-    );
+    expect(out).toContain('   This run is an experiment: the steps were written for another variant.\n');
   });
 
   test('exit codes: 1 if not as expected, 3 if inconclusive', async () => {

@@ -37,7 +37,7 @@ export async function showGrading(
   else if (result.kind === 'won')
     screen.show([
       ...format.item(`✓ ${texts.won}`, 0).map(paint.good),
-      ...format.prose(result.tried[language], 2),
+      ...result.triedList[language].split('\n').flatMap((line) => format.item(line, 2)),
       ...(result.remark ? format.item(`! ${result.remark[language]}`, 0).map(paint.warning) : []),
     ]);
   else {

@@ -164,7 +164,7 @@ function Result({ game, result, isOutdated }: { game: Game; result: GradingResul
         </p>
       )}
       {end.kind === 'won' && <AfterWin game={game} isOutdated={isOutdated} />}
-      {end.kind === 'won' && <p class="playground-hint">{end.tried[lang]}</p>}
+      {end.kind === 'won' && <p class="playground-hint challenge-tried">{end.triedList[lang]}</p>}
       {end.kind === 'lost' && end.faults === 0 && <p class="playground-hint">{words.noFault}</p>}
       {end.kind === 'lost' && end.isOtherInput && <p class="playground-hint">{words.otherInput}</p>}
       <div class="playground-row">

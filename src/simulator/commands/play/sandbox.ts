@@ -18,10 +18,10 @@ import { RunReport } from '../../report/run-report/run-report.ts';
 import { listExpandedTexts } from '../../scenario/generate/expanded-steps.ts';
 import { type BaseScenario, guestName } from '../../scenario/generate/scenario-yaml.ts';
 import type { ScheduledStep } from '../../scenario/generate/schedule.ts';
+import { redeliveryHints } from '../redelivery.ts';
 import { stepNotes, unfiredFaults } from '../run/step-notes.ts';
 import { ScenarioSaver } from '../scenario-saver.ts';
 import { newViolations } from './new-violations.ts';
-import { redeliveryHints } from './redelivery.ts';
 import { buildExamples, explainRejectedLine } from './typed-hints.ts';
 import { readStep } from './typed-step.ts';
 

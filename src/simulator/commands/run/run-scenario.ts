@@ -23,10 +23,17 @@ import { simulatorMessages } from '../../messages/simulator-messages.ts';
 import { wordings } from '../../messages/wordings.ts';
 import { unsupportedSentence } from '../../report/errors/failures.ts';
 import type { TextOptions } from '../../report/formatter.ts';
+import { isExperiment } from '../../report/narration/experiment.ts';
 import type { ReportOptions } from '../../report/report.ts';
 import { RunReport } from '../../report/run-report/run-report.ts';
 import { abortReasonText } from '../../run/error-texts.ts';
-import { type BranchResults, renderNotes, renderRunWarnings, runSupportedBranches } from '../../run/run-branches.ts';
+import {
+  type BranchResults,
+  renderNotes,
+  renderRunWarnings,
+  runAsWritten,
+  runSupportedBranches,
+} from '../../run/run-branches.ts';
 import { runVariants } from '../../run/run-variants.ts';
 import { listExternalHandlers } from '../../scenario/external-handlers.ts';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.ts';
@@ -103,8 +110,10 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
       output.write(await withoutSignalHandlers(() => renderFormat(format, reports, textOptions.branch)));
     }
     await output.finish();
-    if (format !== 'text' && flags.replay === undefined) writeStderr(renderRunWarnings(loaded, runs));
-    writeStderr(renderNotes(loaded, runs));
+    if (format === 'json' || !isExperiment(scenario, options)) {
+      if (format !== 'text' && flags.replay === undefined) writeStderr(renderRunWarnings(loaded, runs));
+      writeStderr(renderNotes(loaded, runs));
+    }
     if (unsupported) throw unsupported;
     if (wasReadToEnd) lessonProgress?.markRead();
     // The menu counts a lesson as done by its exit code.
@@ -221,6 +230,7 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
     if (unsupported && !hasBranch(scenario, runs, textOptions.branch)) throw unsupported;
     const { predict } = await import('../../../course/commands/quiz/predict.ts');
     const report = new RunReport(scenario, options, { ...textOptions, branch: textOptions.branch ?? 'all' });
+    report.writtenRuns = await runAsWritten(loaded, server, options.variant);
     const quitCode = await predict(report, runs, {
       output,
       answersFile: file,
@@ -242,6 +252,7 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
   const { loaded, server, flags, options, textOptions, output } = context;
   const { scenario, file, lang } = loaded;
   const report = new RunReport(scenario, options, textOptions);
+  report.writtenRuns = await runAsWritten(loaded, server, options.variant);
   let runningWorld: { readonly step: number } | undefined;
   const stepText = () => (runningWorld ? report.format.words.pager.running(runningWorld.step) : null);
   const progress = showStepProgress(stepText, listExternalHandlers(scenario).size > 0);

@@ -21,6 +21,7 @@ import type { Scenario, Step } from '../../scenario/scenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { findUncommitted, type OpenTransaction } from '../../trace/session-history.ts';
 import { WorldState } from '../../trace/world-state.ts';
+import { explainMovingOn } from '../redelivery.ts';
 import { stepNotes, unfiredFaults } from './step-notes.ts';
 
 /** The output of `run --step`. Prints each operation as it happens, and each step when it ends. */
@@ -117,6 +118,7 @@ export class StepScreen {
     const isWithinStep = trace.slice(this.#shownEvents, traceIndex).every(({ kind }) => kind !== 'step-ended');
     for (const event of trace.slice(this.#shownEvents, traceIndex)) {
       this.#write(this.#applyEvent(event));
+      if (event.kind === 'step-ended') this.showNotes(explainMovingOn(trace, event.step));
       if (event.kind === 'world-began') this.#write(this.#report.header(this.#world));
       // The text of a finished step already includes its operations.
       if (isWithinStep && event.kind === 'operation') this.#print(operationLines(event, this.#world, this.#format));

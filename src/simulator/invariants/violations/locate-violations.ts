@@ -5,6 +5,7 @@ import { locateByQueries } from './by-queries.ts';
 import { locateByReplay } from './by-replay.ts';
 import type { CheckedRun } from './checked-run.ts';
 import { findSecondWriteFailure } from './second-write.ts';
+import { findRecordSkip } from './skipped-record.ts';
 import { type AffectedData, findAffectedData } from './subjects.ts';
 
 /**
@@ -42,7 +43,8 @@ function computeLocations(run: CheckedRun): LocatedViolation[] {
     const indexes = custom ? locateByQueries(run, custom, pieces.length) : locateByReplay(run, name, pieces);
     return pieces.map((evidence, evidenceIndex) => {
       const index = Math.min(indexes[evidenceIndex] ?? lastStepEndIndex, maxIndex);
-      return { invariant: name, evidence, evidenceIndex, traceIndex: findSecondWriteFailure(evidence, index, trace) };
+      const traceIndex = findRecordSkip(evidence, index, trace) ?? findSecondWriteFailure(evidence, index, trace);
+      return { invariant: name, evidence, evidenceIndex, traceIndex };
     });
   });
   located.sort((one, other) => one.traceIndex - other.traceIndex);

@@ -44,8 +44,8 @@ export const historyVariants: readonly HistoryVariant[] = [
     name: 'split-history-first',
     correct: false,
     summary: {
-      en: 'writes the history row before the inbox row, in its own transaction; the foreign key rejects it',
-      ru: 'пишет историю отдельной транзакцией раньше записи в inbox и получает ошибку внешнего ключа',
+      en: 'writes the history row before the inbox row, in its own transaction',
+      ru: 'пишет историю отдельной транзакцией раньше записи в inbox',
     },
     strategy: { ...correctStrategy, handle: buggy.splitHistoryFirst },
     claims: [],

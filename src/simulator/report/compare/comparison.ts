@@ -75,7 +75,7 @@ export function compare(
  * variant.
  */
 export function* narratedSteps(scenario: Scenario, run: Run): Generator<[NarratedStep, WorldState]> {
-  const narrator = new Narrator(scenario, run.variant, undefined, { ...buildLookahead(run), questions: [] });
+  const narrator = new Narrator(scenario, run, undefined, { ...buildLookahead(run), questions: [] });
   const world = new WorldState();
   const steps = new StepCollector();
   for (const event of run.trace) {

@@ -10,10 +10,12 @@ import { problemsOf } from '../../stored/problems/problems.ts';
 import { programDetails } from '../findings/external-handler.ts';
 import { block, Formatter, indent, type TextOptions } from '../formatter.ts';
 import { listingDiffLines, listingTexts } from '../listing/code-lines.ts';
+import { isExperiment, withoutExpectedViolations } from '../narration/experiment.ts';
 import { scenarioHeading } from '../narration/heading.ts';
 import { isIdleDrain } from '../narration/narrator.ts';
 import { buildLookahead } from '../narration/violation.ts';
 import { branchHeading } from '../run-report/branches.ts';
+import { describeUnplanned } from '../run-report/experiment-end.ts';
 import { differingStores } from '../run-report/final-states.ts';
 import { stepLines } from '../run-report/step.ts';
 import { labeledList, storeLines } from '../run-report/stores.ts';
@@ -173,7 +175,10 @@ function endLines(
       .flatMap((pair) => pair[side] ?? [])
       .map(({ label, text }) => `${labelText(label, format)} (${format.inlineValue(text)})`);
     const stateLines = storeSummaries.flat().length > 0 ? (storeSummaries[sideIndex] ?? []) : rows;
-    return [...labeledList(words.finalState, stateLines, narrowFormat), ...verdictLines(runs[side], narrowFormat)];
+    return [
+      ...labeledList(words.finalState, stateLines, narrowFormat),
+      ...verdictLines(runs[side], isExperiment(scenario, runs[side]), narrowFormat),
+    ];
   });
   const notes = [
     ...(firstDifference === null ? [words.noDifference] : []),
@@ -196,8 +201,12 @@ function labelText(label: string, { language }: Formatter): string {
  * Renders a run's verdicts. Skipped steps and untriggered faults come first, because they make passing invariants weak
  * evidence.
  */
-function verdictLines(run: Run, format: Formatter): string[] {
+function verdictLines(run: Run, isUndeclared: boolean, format: Formatter): string[] {
   const { wording, paint, columns } = format;
+  if (isUndeclared) {
+    const unplanned = describeUnplanned(run, format).flatMap((text) => format.item(text).map(paint.warning));
+    return [...unplanned, ...invariantLines(withoutExpectedViolations(run), format)];
+  }
   const problems = problemsOf(run, wording, limits.report).filter(({ event }) => event && event.kind !== 'expectation');
   const isViolated = run.invariants.some(({ verdict }) => verdict === 'violated');
   const omitted = problems.length - limits.report.unmet;

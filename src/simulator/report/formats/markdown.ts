@@ -85,7 +85,7 @@ function questionBlocks({ text, quiz }: PictureQuestion, lang: Language): string
   ];
 }
 
-function verdictBlocks({ invariants, problems, summary }: PictureEnd, lang: Language): string[] {
+function verdictBlocks({ invariants, problems, differences = [], summary }: PictureEnd, lang: Language): string[] {
   const items = invariants.flatMap(({ verdict, text, evidence }) => [
     `- ${verdictMark(verdict)} ${escapeInline(text[lang])}`,
     ...evidence.map((line) => `  - ${escapeInline(line[lang])}`),
@@ -93,6 +93,7 @@ function verdictBlocks({ invariants, problems, summary }: PictureEnd, lang: Lang
   return [
     items.join('\n'),
     ...problems.map((problem) => `✗ ${escapeInline(problem[lang])}`),
+    ...differences.map((difference) => escapeInline(difference[lang])),
     escapeInline(summary[lang]),
   ];
 }

@@ -101,14 +101,18 @@ const momentBuilders: { readonly [Event in OtherEvent as Event['kind']]: MomentB
   'offset-pending': transactionOffsetMoment,
   'log-compacted': compactionMoment,
   'replicas-changed': replicasMoment,
-  'step-skipped': (event) =>
-    failureMoment(event, isOptionalOperation(event) ? 'quiet' : 'bad', ({ wording: { step } }) => {
-      const text = step.skipped[event.why](event.subject, event);
-      return [event.of ? step.ofStep(event.of.step, text) : text];
-    }),
+  'step-skipped': (event, { isExperiment }) =>
+    failureMoment(
+      event,
+      isExperiment || isOptionalOperation(event) ? 'quiet' : 'bad',
+      ({ wording: { step, experiment } }) => {
+        const text = isExperiment ? experiment.skipped(event) : step.skipped[event.why](event.subject, event);
+        return [event.of ? step.ofStep(event.of.step, text) : text];
+      },
+    ),
   'run-stopped': (event) => failureMoment(event, 'bad', ({ wording }) => [stopText(event, wording)]),
-  expectation: (event) =>
-    event.met
+  expectation: (event, { isExperiment }) =>
+    event.met || isExperiment
       ? null
       : failureMoment(event, 'difference', ({ wording }) => differenceLines(event, wording, limits.report)),
   'world-began': null,

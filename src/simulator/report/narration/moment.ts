@@ -60,6 +60,8 @@ export interface Request {
 export interface StepContext {
   readonly scenario: Scenario;
   readonly code?: CodeTrace | undefined;
+  /** Whether the scenario was written for other code, so that advice for its author does not apply. */
+  readonly isExperiment?: boolean;
   readonly began: StepBegan;
   readonly events: readonly TraceEvent[];
   readonly world: WorldState;

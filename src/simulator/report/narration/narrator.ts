@@ -8,8 +8,10 @@ import { emptyFetchReason, isEmptyPoll, transientGroupStates } from '../../trace
 import { eventsOf, operationsSentByStep, type StepEvents } from '../../trace/steps.ts';
 import type { RecordAppended } from '../../trace/store-event.ts';
 import type { WorldState } from '../../trace/world-state.ts';
+import type { ReportOptions } from '../report.ts';
 import { showsAuthorTexts } from './author-texts.ts';
 import { eventMoment, timeMoment } from './events.ts';
+import { isExperiment } from './experiment.ts';
 import { flushMoment, groupBrokerEventsByCall, withElectionsFirst } from './kafka-events.ts';
 import type { Moment, StepContext } from './moment.ts';
 import { operationMoment } from './operation.ts';
@@ -24,11 +26,14 @@ export interface NarratedStep extends StepEvents {
   readonly violations: readonly Violation[];
 }
 
+type NarratorOptions = Pick<ReportOptions, 'variant' | 'keepsExpectations'>;
+
 /** Converts a run's steps, in order, into moments. Every report format takes its text from these moments. */
 export class Narrator {
   readonly scenario: Scenario;
   readonly sessions: SessionHistory | undefined;
   readonly #hidesAuthorTexts: boolean;
+  readonly #isExperiment: boolean;
   #alwaysShowsQuestions = false;
   /** After a failure, the answers of a quiz may no longer be true. */
   #hasFailed = false;
@@ -41,11 +46,12 @@ export class Narrator {
   #unusedTopics: ReadonlySet<string> = new Set();
 
   /** With `sessions`, a sentence names the session that sends a statement instead of its owner. */
-  constructor(scenario: Scenario, variant: string | null, sessions?: SessionHistory, lookahead?: Lookahead) {
+  constructor(scenario: Scenario, options: NarratorOptions, sessions?: SessionHistory, lookahead?: Lookahead) {
     this.scenario = scenario;
     this.sessions = sessions;
     this.setLookahead(lookahead);
-    this.#hidesAuthorTexts = !showsAuthorTexts(scenario, variant);
+    this.#hidesAuthorTexts = !showsAuthorTexts(scenario, options.variant);
+    this.#isExperiment = isExperiment(scenario, options);
   }
 
   /** Sets the lookahead. Use it if the verdicts become available only after narration has started. */
@@ -67,7 +73,11 @@ export class Narrator {
   }
 
   #buildMoments(step: StepEvents, world: WorldState): Moment[] {
-    const context = { ...buildStepContext(this.scenario, step, world, this.#positions), code: this.#code };
+    const context = {
+      ...buildStepContext(this.scenario, step, world, this.#positions),
+      code: this.#code,
+      isExperiment: this.#isExperiment,
+    };
     const { action, subject } = step.began;
     const endsIdle =
       action === 'drain' || action === 'run-all' || (subject.until === 'idle' && context.sentOperations.length > 1);

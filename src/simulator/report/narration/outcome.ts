@@ -9,7 +9,7 @@ import { errorText, operationName } from './reply.ts';
 /** Describes a consumer's outcome for a record, and its effect on the committed offset. */
 export function outcomeMoment(
   event: RecordConcluded,
-  { began, world, sentOperations, operationsInUnit }: StepContext,
+  { began, events, world, sentOperations, operationsInUnit }: StepContext,
 ): Moment | null {
   if (runsInlineProgram(event.process, world)) return retryMoment(event);
   const { process, outcome, record, reason, errorFrom } = event;
@@ -51,13 +51,17 @@ export function outcomeMoment(
       const status = checkpointStatus(event, operations, world);
       // A paused process may still commit, and the offset of a rejected record depends on the send that follows.
       if (status === 'stays' && began.subject.until !== 'commit-offset' && outcome !== 'rejected') {
-        const hasSentCommit = operations.some(({ name, client }) => name === 'commit' && client !== 'not-sent');
-        return [
-          { text: outcome === 'unknown' ? words.mayBeRedelivered(hasSentCommit) : words.offsetStays, tone: 'warning' },
-        ];
+        const isCommitInDoubt = operations.some(
+          ({ name, client }) => name === 'commit' && client !== 'not-sent' && client !== 'ok',
+        );
+        const text = outcome === 'unknown' ? words.mayBeRedelivered(isCommitInDoubt) : words.offsetStays;
+        return [{ text, tone: 'warning' }];
       }
-      const isSkipped = outcome === 'unknown' && typeof status === 'object';
-      return isSkipped ? [{ text: wording.commitsPastRecord(status.past), tone: 'bad' }] : [];
+      if (outcome !== 'unknown' || typeof status !== 'object') return [];
+      const commit = operations.find(({ name, server }) => name === 'commit-offset' && server === 'done');
+      const wasCommitted = commit !== undefined && events.indexOf(commit) < events.indexOf(event);
+      const describeCommit = wasCommitted ? wording.alreadyCommitted : wording.commitsPastRecord;
+      return [{ text: describeCommit(status.past), tone: 'bad' }];
     },
   };
 }

@@ -5,7 +5,7 @@ import { formatLocation } from '../../../common/model/place-text.ts';
 import { quoteBlank } from '../../../common/text/visible.ts';
 import type { CodeTrace } from '../../engine/listings/trace-code.ts';
 import type { Run } from '../../engine/run.ts';
-import { invariantTraits } from '../../invariants/registry.ts';
+import { hasEvidenceTrait, invariantTraits } from '../../invariants/registry.ts';
 import { type LocatedViolation, locateViolations } from '../../invariants/violations/locate-violations.ts';
 import { eventsOf } from '../../trace/steps.ts';
 import type { Formatter } from '../formatter.ts';
@@ -76,8 +76,11 @@ export class ViolationQueue {
   take(currentStep: number, showsQuestions: boolean): Violation[] {
     if (currentStep < this.#firstShownStep) return [];
     const mayRevealAnswers = !showsQuestions || currentStep >= this.#lastQuestion;
-    const isDue = ({ invariant, step }: LocatedViolation) =>
-      step <= currentStep && (mayRevealAnswers || !invariantTraits(invariant)?.reportsLostEvents);
+    // The tables show a duplicate anyway, but only the verdict says that something missing will never arrive.
+    const foretells = ({ invariant, evidence }: LocatedViolation) =>
+      invariantTraits(invariant)?.reportsLostEvents || hasEvidenceTrait(evidence.code, 'missing');
+    const isDue = (violation: LocatedViolation) =>
+      violation.step <= currentStep && (mayRevealAnswers || !foretells(violation));
     const groups = new Map<string, LocatedViolation[]>();
     for (const violation of this.#waiting.filter(isDue)) {
       const key = `${violation.step} ${violation.invariant}`;

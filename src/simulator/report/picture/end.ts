@@ -9,8 +9,10 @@ import { eventsOf } from '../../trace/steps.ts';
 import { describeHandlerBugs } from '../findings/external-handler.ts';
 import { explainNotExercised } from '../findings/not-exercised.ts';
 import { showsAuthorTexts } from '../narration/author-texts.ts';
+import { isExperiment, withoutExpectedViolations } from '../narration/experiment.ts';
 import type { Report } from '../report.ts';
 import { deadLetterTexts } from '../run-report/dead-letters.ts';
+import { describeExperimentEnd } from '../run-report/experiment-end.ts';
 import { missingIdTexts } from '../run-report/missing-ids.ts';
 import { runVerdictText } from '../run-report/run-verdict.ts';
 import { suggestionsFor } from '../run-report/suggestions.ts';
@@ -24,6 +26,7 @@ export function buildPictureEnd(report: Report, run: Run): PictureEnd {
   const blocked = eventsOf(run.trace, 'run-ended')
     .flatMap((ended) => ended.blocked)
     .join(', ');
+  if (isExperiment(scenario, options)) return buildExperimentEnd(report, run, blocked);
   return {
     summary: sentence(({ wording }) =>
       hasExternalHandler ? wording.programReport.verdict[run.verdict] : runVerdictText([run], wording),
@@ -39,6 +42,24 @@ export function buildPictureEnd(report: Report, run: Run): PictureEnd {
       blocked && format.wording.atEnd.stillBlocked(blocked),
     ]),
     teaches: showsAuthorTexts(scenario, options.variant) && run.verdict === 'as-expected' ? scenario.teaches : null,
+    next: buildSuggestions(report),
+  };
+}
+
+function buildExperimentEnd(report: Report, run: Run, blocked: string): PictureEnd {
+  return {
+    summary: sentence(({ wording }) => wording.experiment.summary),
+    invariants: withoutExpectedViolations(run)
+      .invariants.filter(({ applies }) => applies)
+      .map((invariant) => buildVerdict(invariant, run, false))
+      // Why an invariant had nothing to check matters only to the author.
+      .map((verdict) => (verdict.verdict === 'not-exercised' ? { ...verdict, evidence: [] } : verdict)),
+    problems: [],
+    differences: sentences((format) => [
+      ...describeExperimentEnd(run, report.writtenRuns, format),
+      blocked && format.wording.atEnd.stillBlocked(blocked),
+    ]),
+    teaches: null,
     next: buildSuggestions(report),
   };
 }

@@ -42,7 +42,7 @@ export function buildPicture(report: Report, run: Run, sessions: SessionHistory)
   for (const { name, alive } of state.world.processes.values())
     if (!alive) initial.push({ kind: 'participant', name, state: 'stopped' });
   const lookahead = buildLookahead(run);
-  const narrator = new Narrator(report.scenario, report.options.variant, sessions, lookahead);
+  const narrator = new Narrator(report.scenario, report.options, sessions, lookahead);
   const steps = groupBySteps(run.trace).map((events) => {
     const step = narrator.narrate(events, state.world);
     const heading = localText(({ wording, language }) => actionHeading(step, wording, language));

@@ -34,7 +34,12 @@ export function branchHeading(scenario: Scenario, branch: BranchSpec, format: Fo
  * Renders a row for each branch: its title, how its final state differs, and the invariants that it violates. A branch
  * that the engine rejected has no run.
  */
-export function branchTable(scenario: Scenario, runs: readonly Run[], format: Formatter): string[] {
+export function branchTable(
+  scenario: Scenario,
+  runs: readonly Run[],
+  format: Formatter,
+  isExperiment = false,
+): string[] {
   const { words, paint, columns } = format;
   const differencesByRun = finalStateDifferences(scenario, runs, format);
   const rows = scenario.branches.map((branch, index) => {
@@ -45,8 +50,9 @@ export function branchTable(scenario: Scenario, runs: readonly Run[], format: Fo
     const facts = (differencesByRun[runIndex] ?? [])
       .map((fact) => escapeControlChars(fact).replace(unbreakableSpace, noBreakSpace))
       .join('\n');
-    const cells = [...numberAndTitle, facts, verdictCell(run, format)];
-    return run.verdict === 'as-expected' ? { cells } : { cells, paint: paint.bad };
+    const verdict = isExperiment ? 'as-expected' : run.verdict;
+    const cells = [...numberAndTitle, facts, verdictCell({ ...run, verdict }, format)];
+    return verdict === 'as-expected' ? { cells } : { cells, paint: paint.bad };
   });
   const tableRows = [{ cells: ['', ...words.branchColumns], paint: paint.quiet }, ...rows];
   const shownRows =

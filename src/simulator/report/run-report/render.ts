@@ -10,8 +10,9 @@ import type { Report } from '../report.ts';
 import { RunReport } from './run-report.ts';
 import { allStoreLines } from './stores.ts';
 
-export function renderText({ scenario, runs, options }: Report, textOptions: TextOptions): string {
+export function renderText({ scenario, runs, options, writtenRuns }: Report, textOptions: TextOptions): string {
   const report = new RunReport(scenario, options, textOptions);
+  report.writtenRuns = writtenRuns;
   let text = '';
   for (const run of runs.filter(({ branch }) => report.shows(branch))) {
     if (text === '') text = report.header(run.world);

@@ -2,7 +2,7 @@ import { isLoss } from '../../../common/model/fault.ts';
 import { widthOf } from '../../../common/text/layout.ts';
 import { withoutColors } from '../../../common/text/paint.ts';
 import { quoteArgument } from '../../../common/text/shell.ts';
-import { hasExpectationsFor, runningVariants } from '../../engine/participants/running-variants.ts';
+import { runningVariants } from '../../engine/participants/running-variants.ts';
 import { overallVerdict, type Run } from '../../engine/run.ts';
 import { listExternalHandlers } from '../../scenario/external-handlers.ts';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.ts';
@@ -13,6 +13,7 @@ import { eventsOf } from '../../trace/steps.ts';
 import type { WorldState } from '../../trace/world-state.ts';
 import { block, Formatter, indent, type TextOptions } from '../formatter.ts';
 import { showsAuthorTexts } from '../narration/author-texts.ts';
+import { isExperiment, withoutExpectedViolations } from '../narration/experiment.ts';
 import { scenarioHeading } from '../narration/heading.ts';
 import { isIdleDrain, type NarratedStep, Narrator } from '../narration/narrator.ts';
 import { collapsesRoutines } from '../narration/routines.ts';
@@ -22,6 +23,7 @@ import type { ReportOptions } from '../report.ts';
 import { branchChangeLines } from './branch-changes.ts';
 import { branchHeading, branchTable } from './branches.ts';
 import { dataFlowLines } from './data-flow.ts';
+import { describeExperimentEnd } from './experiment-end.ts';
 import { commandNotes, diagnosisLines } from './external-handler.ts';
 import { NewListings } from './new-listings.ts';
 import { RoutineLines } from './routine-lines.ts';
@@ -48,6 +50,10 @@ export class RunReport {
   readonly scenario: Scenario;
   readonly options: ReportOptions;
   readonly format: Formatter;
+  /** Whether the variant is one that the author did not declare. */
+  readonly isExperiment: boolean;
+  /** For an experiment, the runs of the scenario as written. Set them before the first branch ends. */
+  writtenRuns: readonly Run[] | undefined;
   readonly #steps = new StepCollector();
   #narrator: Narrator;
   #lookahead: Lookahead | undefined;
@@ -68,7 +74,8 @@ export class RunReport {
     this.scenario = scenario;
     this.options = options;
     this.format = new Formatter(options.lang, textOptions);
-    this.#narrator = new Narrator(scenario, options.variant);
+    this.isExperiment = isExperiment(scenario, options);
+    this.#narrator = new Narrator(scenario, options);
     this.#termHints = textOptions.offersTerms ? new TermHints(scenario, this.format) : null;
     this.#warnings = new WarningLines(this.format);
     this.#routines = collapsesRoutines(scenario, options) ? new RoutineLines(this.format) : null;
@@ -142,7 +149,7 @@ export class RunReport {
    */
   addEvent(event: TraceEvent, world: WorldState): StepText {
     if (event.kind === 'world-began')
-      this.#narrator = new Narrator(this.scenario, this.options.variant, undefined, this.#lookahead);
+      this.#narrator = new Narrator(this.scenario, this.options, undefined, this.#lookahead);
     const step = this.#steps.add(event);
     if (event.kind === 'step-began' && event.step === 1) this.#initialKafka = initialKafkaLines(world, this.format);
     return !step || isIdleDrain(step) ? emptyStep : this.#stepText(this.#narrator.narrate(step, world), world);
@@ -175,7 +182,8 @@ export class RunReport {
     }
     const routine = this.#routines?.find(step.began.step, this.#lookahead);
     const routineLines = routine && this.#routines?.add(routine, step, stateLines, world);
-    const warnings = routineLines ? [] : this.#warnings.atStep(step.began.step, this.#lookahead?.warnings);
+    const warnings =
+      routineLines || this.isExperiment ? [] : this.#warnings.atStep(step.began.step, this.#lookahead?.warnings);
     const lines = routineLines ?? [
       ...heading,
       ...body,
@@ -199,20 +207,30 @@ export class RunReport {
     const hidesLoss = eventsOf(events, 'operation').some(
       ({ attempt, fault, client }) => attempt === 'retry' && isLoss(fault?.kind) && client === 'ok',
     );
-    if (!hidesLoss || this.#hasExplainedRetry) return [];
+    if (!hidesLoss || this.#hasExplainedRetry || this.isExperiment) return [];
     this.#hasExplainedRetry = true;
     return format.prose(format.words.howToFailRetries).map(format.paint.quiet);
   }
 
   /** The verdicts of a run's invariants. */
   verdicts(run: Run): string {
-    return this.#noteTerms(block(invariantLines(run, this.format)));
+    return this.#noteTerms(block(this.#invariantLines(run)));
+  }
+
+  #invariantLines(run: Run): string[] {
+    return invariantLines(this.isExperiment ? withoutExpectedViolations(run) : run, this.format);
+  }
+
+  #experimentLines(run: Run): string[] {
+    const texts = this.isExperiment ? describeExperimentEnd(run, this.writtenRuns, this.format) : [];
+    return texts.flatMap((text) => this.format.item(text));
   }
 
   /** The code that the branch has not shown yet, and its verdicts. For an only branch, {@link closing} prints those. */
   branchEnd(run: Run): string {
     if (this.scenario.branches.length === 1) return '';
-    return this.#listings.linesAtBranchEnd().map(block).join('') + this.verdicts(run);
+    const verdicts = this.#noteTerms(block([...this.#invariantLines(run), ...this.#experimentLines(run)]));
+    return this.#listings.linesAtBranchEnd().map(block).join('') + verdicts;
   }
 
   /** Renders the end of an aborted report, or the end of a rejected branch if `othersContinue` is set. */
@@ -230,21 +248,19 @@ export class RunReport {
   /** The table that compares the branches, or '' if the default report shows them all. */
   comparison(runs: readonly Run[]): string {
     return this.scenario.branches.slice(1).some(({ isAlwaysShown }) => !isAlwaysShown)
-      ? this.#section(this.format.words.allBranches, branchTable(this.scenario, runs, this.format))
+      ? this.#section(this.format.words.allBranches, branchTable(this.scenario, runs, this.format, this.isExperiment))
       : '';
   }
 
   /** The conclusion and suggested commands, followed by the reasons if a run did not end as expected. */
   closing(runs: readonly Run[]): string {
     const { scenario, options, format } = this;
-    const { words, wording, paint } = format;
+    const { words, paint } = format;
     const verdict = overallVerdict(runs);
-    const isExpected = verdict === 'as-expected';
+    const isExpected = verdict === 'as-expected' || this.isExperiment;
     // If a branch was rejected, that error ends the report.
     if (isExpected && runs.length < scenario.branches.length) return '';
-    const verdictText = this.#hasExternalHandler
-      ? wording.programReport.verdict[verdict]
-      : runVerdictText(runs, wording);
+    const verdictText = this.#describeVerdict(runs);
     const showsTakeaway = isExpected && showsAuthorTexts(scenario, options.variant);
     const conclusion = [
       ...(showsTakeaway && scenario.teaches ? format.prose(scenario.teaches[options.lang]) : []),
@@ -260,26 +276,32 @@ export class RunReport {
     );
     const summary = this.#noteTerms(this.#section(words.whatYouSaw, conclusion));
     const advice = suggestionLines.length === 0 ? [] : [paint.heading(words.tryNext), ...suggestionLines];
-    const text =
-      summary + block([...advice, ...(this.#termHints?.hintLines() ?? [])]) + block(this.#warnings.atEnd(runs));
+    const warnings = this.isExperiment ? [] : this.#warnings.atEnd(runs);
+    const text = summary + block([...advice, ...(this.#termHints?.hintLines() ?? [])]) + block(warnings);
     if (isExpected) return text;
-    const { variant } = options;
-    const lacksExpectations = variant !== null && !this.#hasExternalHandler && !hasExpectationsFor(scenario, variant);
     const reasons = [
       ...format
         .prose(verdictText, 0)
         .map((line) => paint.heading(verdict === 'inconclusive' ? paint.warning(line) : paint.bad(line))),
-      ...(lacksExpectations ? format.prose(wording.noExpectationsFor(variant)) : []),
       ...runs.flatMap((run) => reasonLines(run, format)),
       ...diagnosisLines(runs, format),
     ];
     return text + block(reasons);
   }
 
+  #describeVerdict(runs: readonly Run[]): string {
+    const { wording } = this.format;
+    if (this.isExperiment) return wording.experiment.summary;
+    return this.#hasExternalHandler
+      ? wording.programReport.verdict[overallVerdict(runs)]
+      : runVerdictText(runs, wording);
+  }
+
   /** The invariants of a scenario without branches, and `verdictText`. They share a line if it has room for both. */
   #verdictLines(runs: readonly Run[], verdictText: string | null): string[] {
     const { format } = this;
-    const lines = this.scenario.branches.length > 1 ? [] : runs.flatMap((run) => invariantLines(run, format));
+    const ownRuns = this.scenario.branches.length > 1 ? [] : runs;
+    const lines = ownRuns.flatMap((run) => [...this.#invariantLines(run), ...this.#experimentLines(run)]);
     if (verdictText === null) return lines;
     const joined = `${lines[0]} ${format.paint.quiet(verdictText)}`;
     const fits = lines.length === 1 && widthOf(withoutColors(joined)) <= format.columns;

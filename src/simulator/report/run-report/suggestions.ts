@@ -5,6 +5,7 @@ import type { Run } from '../../engine/run.ts';
 import { programOf } from '../../programs/registry.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Formatter } from '../formatter.ts';
+import { isExperiment } from '../narration/experiment.ts';
 import type { Report } from '../report.ts';
 import { branchNumber, branchTitle } from './branches.ts';
 
@@ -27,7 +28,7 @@ export function suggestionsFor(
     format.options.isReplay || scenario.processes.some(({ module }) => module)
       ? []
       : [{ command: `${rerun} --step`, why: suggestions.step }];
-  const failedRun = runs.find(({ verdict }) => verdict !== 'as-expected');
+  const failedRun = isExperiment(scenario, options) ? undefined : runs.find(({ verdict }) => verdict !== 'as-expected');
   const externalProcess = scenario.processes.find(({ externalHandler }) => externalHandler);
   if (externalProcess) {
     if (format.options.isReplay) return [];

@@ -4,7 +4,7 @@ import { wrapDiffLine } from '../../../common/text/layout.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
 import type { CheckedInvariant, Run } from '../../engine/run.ts';
 import { matchesBuiltIn } from '../../invariants/matches-built-in.ts';
-import { invariantTraits } from '../../invariants/registry.ts';
+import { hasEvidenceTrait, invariantTraits } from '../../invariants/registry.ts';
 import { locateViolations } from '../../invariants/violations/locate-violations.ts';
 import { problemsOf, unmetInStepText } from '../../stored/problems/problems.ts';
 import { isOptionalOperation } from '../../trace/external-handler.ts';
@@ -20,7 +20,7 @@ import { missingIdTexts } from './missing-ids.ts';
 const shownCounts = limits.report;
 
 /**
- * Lists the verdicts, with evidence for violations. If more than two invariants hold, they are named only with
+ * Lists the verdicts, with evidence for violations. If more than two invariants hold, they are all named only with
  * `--tables all`.
  */
 export function invariantLines(run: Run, format: Formatter): string[] {
@@ -34,9 +34,10 @@ export function invariantLines(run: Run, format: Formatter): string[] {
   const holding = withVerdict('holds');
   const unexercised = withVerdict('not-exercised').filter(({ name }) => name !== matchesBuiltIn);
   const listsNames = format.options.tables === 'all' || holding.length <= 2;
-  const holdingText = listsNames
-    ? words.holdingNames(joinNames(holding), holding.length)
-    : words.holdingCount(holding.length, violated.length + unexercised.length === 0);
+  let holdingText = words.othersHolding(holding.length);
+  if (listsNames) holdingText = words.holdingNames(joinNames(holding), holding.length);
+  else if (violated.length + unexercised.length === 0)
+    holdingText = words.allHolding(joinNames(holding.slice(0, 1)), holding.length - 1);
   return [
     ...(blocked.length > 0 ? format.item(wording.atEnd.stillBlocked(blocked.join(', '))).map(paint.warning) : []),
     ...violated.flatMap((invariant) => [
@@ -89,7 +90,9 @@ export function evidenceTexts(
   const stepsByText = new Map<string, Set<number>>();
   for (const evidenceItem of shownEvidence) {
     const { code, args, shownArgs } = evidenceItem;
-    const step = findViolatingStep(name, evidenceItem, run);
+    // The second copy violates the invariant, but the sentence counts all of them.
+    const countsLaterCopies = hasEvidenceTrait(code, 'duplicated') && Number(args.count) > 2;
+    const step = Math.max(findViolatingStep(name, evidenceItem, run), countsLaterCopies ? evidenceItem.step : 0);
     const row = isMessageShown || evidenceItem !== shownEvidence[0] ? describeFoundRow(evidenceItem, format) : null;
     const text = format.truncate(row ?? wording.evidence[code](args, shownArgs));
     stepsByText.set(text, (stepsByText.get(text) ?? new Set<number>()).add(step));

@@ -21,6 +21,11 @@ function over(step: number, offset: number, record: string, process = 'history')
   };
 }
 
+function overUnknown(step: number, offset: number, record: string): Evidence {
+  const evidence = over(step, offset, record);
+  return { ...evidence, shownArgs: { ...evidence.args, outcome: 'unknown' } };
+}
+
 /** A running consumer at the start of partition 1, with `count` records to read. */
 function reading(trace: TraceBuilder, count: number): TraceBuilder {
   trace.process('started').position('committed', 0).step();
@@ -67,7 +72,7 @@ const cases: readonly TraceCase[] = [
   {
     what: 'is violated over an unknown record, although a later one is resolved',
     trace: (t) => reading(t, 2).concluded('unknown', 0).concluded('applied', 1).step().commit(2),
-    verdict: violated(over(3, 2, '1@0')),
+    verdict: violated(overUnknown(3, 2, '1@0')),
   },
   {
     what: 'is violated by a commit before its record is resolved, even if it is resolved afterwards',
@@ -85,7 +90,7 @@ const cases: readonly TraceCase[] = [
         .step()
         .concluded('unknown', 3)
         .commit(4),
-    verdict: violated(over(2, 3, '1@1'), over(3, 4, '1@1')),
+    verdict: violated(overUnknown(2, 3, '1@1'), overUnknown(3, 4, '1@1')),
   },
   {
     what: 'holds once a redelivery has resolved the record',
@@ -121,7 +126,7 @@ const cases: readonly TraceCase[] = [
   {
     what: 'still counts an unknown record after a seek past it',
     trace: (t) => reading(t, 3).concluded('unknown', 0).position('seek', 2).concluded('applied', 2).commit(3),
-    verdict: violated(over(2, 3, '1@0')),
+    verdict: violated(overUnknown(2, 3, '1@0')),
   },
   {
     what: 'is not blocked by a record that ended unknown after it had been resolved',
@@ -179,7 +184,7 @@ const cases: readonly TraceCase[] = [
         .record(null)
         .concluded('unknown', 0, { errorFrom: 'other' })
         .commit(1),
-    verdict: violated(over(1, 1, '1@0')),
+    verdict: violated(overUnknown(1, 1, '1@0')),
   },
   {
     what: 'judges each partition separately',

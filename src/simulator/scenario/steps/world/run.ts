@@ -24,6 +24,7 @@ import { programOf } from '../../../programs/registry.ts';
 import { type RequestValue, requestTexts } from '../../../programs/request.ts';
 import type { OperationDone } from '../../../trace/event.ts';
 import { fetchedRecords } from '../../../trace/fetched-records.ts';
+import type { StepSkipped } from '../../../trace/skip-event.ts';
 import { eventsOf, operationsSentByStep, type StepEvents } from '../../../trace/steps.ts';
 import { firstCharacterOf } from '../../first-character.ts';
 import { codeLineRule } from '../../grammar/values.ts';
@@ -103,6 +104,8 @@ export const run = defineWorldStep({
     ...(request ? { text: requestText(request) } : {}),
   }),
   heading({ until, codeLine, text: request }, step) {
+    const isSkipped = eventsOf(step.events, 'step-skipped').some(({ why, of }) => !of && skipsWholeRun.includes(why));
+    if (isSkipped) return { en: 'cannot run', ru: 'не может работать' };
     if (until === 'idle') return { en: 'runs until idle', ru: 'обрабатывает всё, что есть' };
     const isPauseMissed = eventsOf(step.events, 'step-skipped').some(({ why, of }) => why === 'never-came' && !of);
     const place = codeLine ? { en: `line ${codeLine}`, ru: `строкой ${codeLine}` } : { en: until, ru: until };
@@ -133,6 +136,8 @@ export const run = defineWorldStep({
       : withPause({ en: `reads ${event} at offset ${offset}`, ru: `читает ${event}, offset ${offset}` });
   },
 });
+
+const skipsWholeRun: readonly StepSkipped['why'][] = ['dead', 'not-started', 'frozen', 'waiting'];
 
 function describeBatch(names: readonly string[]): LocalText {
   const shown = (names.length > 3 ? [names[0], '…', names.at(-1)] : names).join(', ');

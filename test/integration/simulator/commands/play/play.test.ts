@@ -41,7 +41,7 @@ describe('play', () => {
       const { code, out, err } = await typed(cwd, [...lines, 'run until idle', 'save mine.yaml'], story);
       expect([code, err]).toEqual([0, '']);
       expect(out.match(/^\d.*/gm)).toEqual([
-        '1  old runs',
+        '1  old cannot run',
         '2  old starts, which takes 3 s',
         '3  old reads o1 at offset 0',
         '4  old reads o2 at offset 1',

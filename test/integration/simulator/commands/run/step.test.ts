@@ -45,8 +45,11 @@ describe('run --step', () => {
       const lost = /✗ commit \(line 6\): [\s\S]*?can be redelivered\n/;
       expect(step).toMatch(lost);
       expect(lost.exec(step)?.[0]).toBe(lost.exec(twin)?.[0]);
+      expect(step.replace(/\s+/g, ' ')).toContain(
+        'history does not retry now: its position in memory is past the record',
+      );
       terminal.choose(actions.end);
-      await terminal.shown(/✓ All 7 invariants hold[\s\S]*End of the scenario[\s\S]*↑ ↓/);
+      await terminal.shown(/✓ one-row-per-event and 6 other invariants hold[\s\S]*End of the scenario[\s\S]*↑ ↓/);
       terminal.choose(afterAll.save);
       await terminal.shown(/File name/);
       terminal.press('\r');
@@ -55,7 +58,10 @@ describe('run --step', () => {
       expect(await terminal.ended).toBe(0);
       expect(readFileSync(join(cwd, 'duplicate-900-by-hand.yaml'), 'utf8')).toContain('fault: { commit: lost-reply }');
       const again = await cli(['run', 'duplicate-900-by-hand.yaml'], { cwd });
-      expect([again.code, again.out]).toEqual([0, expect.stringContaining('✓ All 7 invariants hold')]);
+      expect([again.code, again.out]).toEqual([
+        0,
+        expect.stringContaining('✓ one-row-per-event and 6 other invariants hold'),
+      ]);
       expect((await cli(['test', 'duplicate-900-by-hand.yaml'], { cwd })).code).toBe(0);
     });
   });
@@ -193,7 +199,7 @@ describe('run --step', () => {
       terminal.choose(0);
       await terminal.shown(/Next: restart history[\s\S]*↑ ↓/);
       terminal.choose(actions.end);
-      await terminal.shown(/tryInbox false[\s\S]*✓ All 7[\s\S]*↑ ↓/);
+      await terminal.shown(/tryInbox false[\s\S]*✓ one-row-per-event and 6 other[\s\S]*↑ ↓/);
       terminal.press('\u0004');
       expect(await terminal.ended).toBe(0);
     });

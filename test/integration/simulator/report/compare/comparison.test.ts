@@ -140,8 +140,8 @@ describe('a comparison', () => {
       "What you saw
       ── inbox ───────────────────────────────────────────────── │ ── no-inbox ──────────────────────────────────────────────
          at the end: history_events 1 row, group at offset 1     │    at the end: history_events 2 rows, group at offset 2
-         ✓ Invariant one-row-per-event holds.                    │    line 17: the fault crash-before of step 3 never
-                                                                 │      triggered: no tryInbox number 1 was sent
+         ✓ Invariant one-row-per-event holds.                    │    The fault of step 3 did not happen, because this
+                                                                 │      variant did not send that tryInbox.
                                                                  │    ✗ Invariant one-row-per-event is violated:
                                                                  │      step 5: e1 has 2 rows in history.history_events.
       "
