@@ -231,6 +231,17 @@ test('a cell starts with the part that distinguishes its value', () => {
   ]);
 });
 
+test.each([
+  [{ to_status: 'resolved', from_status: 'open' }, 'open → resolved'],
+  [{ to: 'Boris', from: 'Anna', amount: 5 }, 'Anna → Boris, 5'],
+  [{ newPrice: 2, oldPrice: 3 }, 'price 3 → 2'],
+  [{ to_status: 'open', from_status: null }, 'open'],
+  [{ newer: 1, older: 2 }, 'newer 1, older 2'],
+])('a record shows the change %j in its direction', (fields, expected) => {
+  const value = JSON.stringify(fields);
+  expect(createValueSummarizer([value])({ offset: 0, key: 'u', event: 'e1', value })).toBe(expected);
+});
+
 test('a value wraps across lines without losing digits', () => {
   expect(prettyPrintValue('{"n":12345678901234567890,"s":"a, {b}: \\"c\\"","o":{"x":[1,2]}}')).toBe(
     '{\n  "n": 12345678901234567890,\n  "s": "a, {b}: \\"c\\"",\n  "o": {"x": [1, 2]}\n}',
