@@ -20,7 +20,7 @@ export const aliases: Readonly<Partial<Record<Word | Identifier | Outcome | Inva
     'идемпотентные консюмеры',
   ],
   deadlock: ['взаимоблокировка'],
-  cdc: ['change data capture', 'захват изменений данных'],
+  cdc: ['change data capture', 'захват изменений', 'захват изменений данных'],
   replica: ['replica lag', 'отставание реплики', 'read replica', 'read-реплика', 'replication', 'репликация'],
   unknown: [
     'unknown outcome',

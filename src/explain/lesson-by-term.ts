@@ -57,6 +57,7 @@ export const lessonByTerm: Readonly<
   'transactional outbox': 'transactional-outbox',
   cdc: 'cdc-relay',
   'replication slot': 'cdc-relay',
+  'confirmed position': 'cdc-relay',
   projection: 'stale-dashboard',
   'eventual consistency': 'stale-dashboard',
   'optimistic ui': 'optimistic-ui',

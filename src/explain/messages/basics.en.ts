@@ -44,10 +44,6 @@ export const basics = {
     name: 'polling',
     text: 'A relay queries the outbox on a timer and sends a batch of unpublished rows. A new event waits for the next poll. The alternative is CDC.',
   },
-  wal: {
-    name: 'WAL',
-    text: 'The write-ahead log: PostgreSQL records each change there before it updates the table files. Crash recovery, replicas and CDC all use it. A position in the WAL is called an LSN.',
-  },
   debezium: {
     name: 'Debezium',
     text: 'An open-source CDC tool that often serves as an outbox relay. It receives committed changes through a replication slot and sends them to Kafka. By default it can repeat events after a crash, so consumers still need an inbox. inbox-sim does not run Debezium; the relay variant cdc models the same approach.',

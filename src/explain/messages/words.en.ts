@@ -103,14 +103,6 @@ export const words = {
     name: 'transactional outbox',
     text: 'The pattern that replaces a dual write. The service changes its data and inserts the event into an outbox in one transaction. A relay then publishes the event at least once.',
   },
-  cdc: {
-    name: 'CDC',
-    text: 'With change data capture, a relay reads the stream of commits from a database instead of polling its tables. It receives changes in commit order and confirms its position. After a crash it receives the unconfirmed changes again.',
-  },
-  'replication slot': {
-    name: 'replication slot',
-    text: 'The place where PostgreSQL stores the position that one CDC client has confirmed. The slot survives a crash of the client. A new slot starts at the moment of its creation and has no earlier changes.',
-  },
   projection: {
     name: 'projection',
     text: 'A table that a consumer builds from events. Clients read it instead of the tables of the service that owns the data. A change appears there only after its event arrives.',

@@ -164,8 +164,32 @@ export const glossary = {
   relay: {
     name: 'relay',
     forms: ['relay*', 'publisher*'],
-    text: 'The publisher of an outbox: a process that reads its rows, sends them to Kafka and marks them as sent.',
-    more: 'If it crashes between sending and marking, it sends the row again. That is why consumers need an inbox. The built-in relay reads the table outbox: the key from ticket_id or aggregate_id, the event id from event_id or id, and the value from payload and event_type. By default it orders rows by seq and sets published_at.',
+    text: 'The publisher of an outbox: a process that reads its rows, sends them to Kafka and records which of them it has sent.',
+    more: 'A polling relay marks each row as sent. If it crashes between sending and marking, it sends the row again. That is why consumers need an inbox. The built-in relay reads the table outbox: the key from ticket_id or aggregate_id, the event id from event_id or id, and the value from payload and event_type. By default it orders rows by seq and sets published_at.',
+  },
+  wal: {
+    name: 'WAL',
+    forms: ['WAL', 'write-ahead log', 'WAL position*', 'position* in the WAL', 'LSN'],
+    text: 'The write-ahead log: PostgreSQL records each change there before it updates the table files. A position in the WAL is called an LSN.',
+    more: 'Crash recovery, replicas and CDC all use it.',
+  },
+  cdc: {
+    name: 'CDC',
+    forms: ['CDC', 'change data capture'],
+    text: 'With change data capture, a relay reads the stream of commits from a database instead of polling its tables.',
+    more: 'It receives changes in commit order and confirms its position. After a crash it receives the unconfirmed changes again.',
+  },
+  'replication slot': {
+    name: 'replication slot',
+    forms: ['replication slot*', 'slot*'],
+    text: 'The place where PostgreSQL stores how far one reader of its changes, such as a CDC relay, has got.',
+    more: 'The slot survives a crash of the client. A new slot starts at the moment of its creation and has no earlier changes.',
+  },
+  'confirmed position': {
+    name: 'confirmed position',
+    forms: ['confirmed position*', 'position*'],
+    text: 'The point in the WAL up to which a relay has reported its work as done. PostgreSQL stores it in the replication slot. It is not a Kafka offset.',
+    more: 'PostgreSQL shows it as confirmed_flush_lsn. After a restart, the slot delivers the transactions that were committed after it.',
   },
   'dual write': {
     name: 'dual write',

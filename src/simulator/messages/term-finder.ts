@@ -17,31 +17,8 @@ export const wordEndings: Readonly<Record<Language, string>> = {
 
 /** Phrases in which a term has a different meaning and must not match. */
 const otherSenses: Readonly<Record<Language, readonly string[]>> = {
-  en: [
-    'WAL position*',
-    'position* in the WAL',
-    'write-ahead log',
-    'replica lag',
-    'replicas lag',
-    'log* in',
-    'only logs',
-    'confirms its position',
-    'confirmed its position',
-    'confirmed position',
-    'read committed',
-  ],
-  ru: [
-    'сторон* записи',
-    'модел* записи',
-    'после записи',
-    'позици* в WAL',
-    'позици* WAL',
-    'лаг* реплики',
-    'слоту позицию',
-    'подтвердил позицию',
-    'подтвердив позицию',
-    'подтверждённ* позици*',
-  ],
+  en: ['replica lag', 'replicas lag', 'log* in', 'only logs', 'read committed'],
+  ru: ['сторон* записи', 'модел* записи', 'после записи', 'лаг* реплики'],
 };
 
 /**
@@ -57,6 +34,12 @@ const homonyms: Readonly<Record<Language, readonly RegExp[]>> = {
   ],
 };
 
+/** A term that shares a form with another term. It applies if the sentence, up to the end of the form, matches. */
+const contexts: Readonly<Record<string, RegExp>> = {
+  'confirmed position': /(?:confirm|slot|слот|подтвер(?:жда|ждённ|ди))[^.?!]*$/i,
+};
+const maxContextLength = 200;
+
 /** Code in backticks, and an SQL statement up to the end of its sentence or the next Russian word. */
 const codePattern =
   /`[^`]*`|\b(?:SELECT\b[^.;]{0,200}?\bFROM|INSERT INTO|UPDATE \S+ SET|DELETE FROM|(?:CREATE|ALTER|DROP|LOCK) [A-Z]+)\b(?:[^.;\p{sc=Cyrillic}]|\.(?=\S))*/gu;
@@ -65,7 +48,7 @@ const regExpSyntaxExceptStar = /[\\^$.+?()[\]{}|]/g;
 const allCapitals = /^[A-Z ]+$/;
 
 /** The uppercase words that count as terms. All others, such as OFFSET and GROUP, are treated as SQL. */
-const termsInCapitals = ['COMMIT', 'ROLLBACK', 'DLQ', 'ISR', 'LSO'];
+const termsInCapitals = ['COMMIT', 'ROLLBACK', 'DLQ', 'ISR', 'LSO', 'WAL', 'LSN', 'CDC'];
 
 /**
  * Returns a function that finds the terms in a sentence, in order and without overlaps. If two start at the same word,
@@ -94,9 +77,13 @@ export function createTermFinder<Term extends string>(
     return [...prose.matchAll(pattern)].flatMap((match) => {
       const [text, ...captures] = match;
       // Each form has its own capture group, and only the one that matched is set.
-      const term = allForms[captures.indexOf(text)]?.term;
+      const matchedForm = allForms[captures.indexOf(text)]?.form;
+      const end = match.index + text.length;
+      const senses = allForms.flatMap(({ form, term }) => (form === matchedForm && term ? term : []));
+      const context = prose.slice(Math.max(0, end - maxContextLength), end);
+      const term = senses.find((sense) => contexts[sense]?.test(context)) ?? senses.find((sense) => !contexts[sense]);
       const isSql = allCapitals.test(text) && !termsInCapitals.includes(text);
-      return term && !isSql ? [{ term, start: match.index, end: match.index + text.length }] : [];
+      return term && !isSql ? [{ term, start: match.index, end }] : [];
     });
   };
 }

@@ -10,7 +10,7 @@ const drawnTerms: Partial<Record<PictureChange['kind'] | Role, readonly Glossary
   position: ['position'],
   consumer: ['consumer', 'committed offset'],
   producer: ['producer'],
-  relay: ['relay'],
+  relay: ['outbox', 'relay'],
   'kafka-transaction': ['kafka transaction'],
   'transaction-marker': ['transaction marker'],
   'last-stable': ['last stable offset'],

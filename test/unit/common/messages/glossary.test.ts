@@ -19,6 +19,20 @@ test.each<[Language, string, string[]]>([
   ['en', 'COMMIT fails, so SELECT sees no marker.', ['COMMIT: commit', 'marker: marker']],
   ['en', 'INSERT INTO inbox (event) VALUES (1). The inbox has it.', ['inbox: inbox']],
   ['en', 'With read_committed: wait.', ['read_committed: read_committed']],
+  ['en', 'relay runs confirm → position 1.', ['relay: relay', 'position: confirmed position']],
+  [
+    'en',
+    'The slot keeps its position. A crash loses the position in memory.',
+    ['slot: replication slot', 'position: confirmed position', 'position: position'],
+  ],
+  [
+    'en',
+    'CDC reads the write-ahead log up to a WAL position',
+    ['CDC: cdc', 'write-ahead log: wal', 'WAL position: wal'],
+  ],
+  ['ru', 'relay выполняет confirm → позиция 1.', ['relay: relay', 'позиция: confirmed position']],
+  ['ru', 'Он подтверждает позицию после ack', ['позицию: confirmed position', 'ack: ack']],
+  ['ru', 'Из слота репликации, с этой позиции в WAL', ['слота репликации: replication slot', 'позиции в WAL: wal']],
   ['ru', 'О событиях в двух записях партиции', ['событиях: event', 'записях: record', 'партиции: partition']],
   ['ru', 'С закоммиченного offset, а не с позиции', ['закоммиченного offset: committed offset', 'позиции: position']],
   [
@@ -38,7 +52,7 @@ test.each<[Language, string, string[]]>([
 test.each<[Language, string]>([
   ['en', 'event_id, tryInbox, history.inbox, no-inbox, event-ticket-900, auto.offset.reset, commit() and --topic'],
   ['en', 'SELECT event FROM outbox WHERE topic = 1; GROUP BY 1 OFFSET 2'],
-  ['en', 'eventual `inbox` logic at a WAL position, or at the confirmed position'],
+  ['en', 'eventual `inbox` logic with replica lag'],
   ['en', 'The history service records each ticket change'],
   ['ru', 'любая запись или вызов, до записи в базу, при записи'],
   ['ru', 'Сбой между двумя записями. Посмотрите на две записи, которые делает shop.'],
