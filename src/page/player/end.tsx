@@ -11,11 +11,12 @@ const verdictOrder = Object.keys(signs);
 const MAX_LISTED = 2;
 
 export function End({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
-  const { lang, words, runs, nextBranch } = playback;
+  const { lang, words, runs, nextBranch, quiz } = playback;
   const { summary, problems, differences = [], invariants } = run.picture.end;
   const branches = siblingBranches(runs, run);
-  // The lesson summary covers all branches, so it would give away the answers in later branches.
-  const teaches = nextBranch ? null : run.picture.end.teaches;
+  // The lesson summary covers all branches, so it would give away the answers in the others.
+  const hidesConclusion = Boolean(nextBranch) || (branches.length > 1 && quiz.hasOpenQuestion);
+  const teaches = hidesConclusion ? null : run.picture.end.teaches;
   // A violation already has a note saying that it is intentional.
   const repeatsVerdict = run.picture.end.teaches && invariants.some(({ verdict }) => verdict === 'violated');
   return (
@@ -28,9 +29,9 @@ export function End({ playback, run, side }: { playback: Playback; run: Run; sid
           </p>
         )}
         {!repeatsVerdict && <p class={teaches ? 'narration-note' : 'end-lesson'}>{summary[lang]}</p>}
-        {nextBranch && run.picture.end.teaches && (
-          <details class="end-conclusion">
-            <summary>{words.conclusion}</summary>
+        {hidesConclusion && run.picture.end.teaches && (
+          <details class="end-conclusion" onToggle={quiz.revealAll}>
+            <summary>{quiz.hasOpenQuestion ? words.conclusionBeforeQuestions : words.conclusion}</summary>
             <p class="end-lesson">
               <Prose text={run.picture.end.teaches} />
             </p>

@@ -2,10 +2,9 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { LANGUAGES, type Language } from '../../common/model/text.ts';
 import { CourseLink } from '../course/course-link.tsx';
-import { nextLink } from '../course/lesson-page.ts';
 import { GlossaryButton } from '../popup/terms.tsx';
-import { isEmbeddedPage } from '../site/embedding.ts';
 import { labels, languageNames } from './labels.ts';
+import { findExit, pressNext } from './next-action.ts';
 import type { Playback } from './use-playback.ts';
 import './header.css';
 
@@ -51,18 +50,12 @@ export function LanguageChoice({ lang, onChoose }: { lang: Language; onChoose(ch
   );
 }
 
-function nextLesson({ course, run, other }: Playback) {
-  const lessons = other || run.original ? [] : (course?.lessons ?? []);
-  const index = lessons.findIndex(({ id }) => id === run.lesson);
-  return index < 0 ? undefined : lessons[index + 1];
-}
-
 /**
  * The playback buttons. They use `aria-disabled`, because a disabled button loses focus. `focused` had the focus before
  * the player began to render.
  */
 export function Controls({ playback, focused }: { playback: Playback; focused: Element | null }) {
-  const { lang, words, screen, screens, index, go, continuation } = playback;
+  const { words, screen, screens, index, go, continuation } = playback;
   const nextButton = useRef<HTMLButtonElement>(null);
   // The answer buttons disappear with their question, so move the keyboard focus to Next.
   useLayoutEffect(() => {
@@ -70,22 +63,14 @@ export function Controls({ playback, focused }: { playback: Playback; focused: E
   });
   const lastIndex = screens.length - 1;
   const isFinished = index === lastIndex && !continuation;
-  const continuesInCourse = isFinished && !isEmbeddedPage();
-  const lesson = continuesInCourse && nextLesson(playback);
-  const courseLink =
-    continuesInCourse && !playback.other ? nextLink(playback.wonCourse ?? playback.course, lang) : null;
-  const address = courseLink?.href ?? (lesson ? `${lesson.address}#lang=${lang}` : undefined);
+  const exit = findExit(playback);
   const continuesToBranch = index === lastIndex && !isFinished;
-  let nextLabel: string = words.next[screen.kind];
-  if (courseLink) nextLabel = courseLink.label;
-  else if (lesson) nextLabel = words.continueTo.lesson;
-  else if (continuesToBranch) nextLabel = words.continueTo.branch;
+  const nextLabel = exit?.label ?? (continuesToBranch ? words.continueTo.branch : words.next[screen.kind]);
   // A double click or a held key stops at a question and at the summary, which the user has not read yet.
   const isStoppingPoint = screen.kind === 'question' || screen.kind === 'end';
   const onNext = ({ detail: clickCount }: MouseEvent) => {
     if (isStoppingPoint && clickCount > 1) return;
-    if (address) location.assign(address);
-    else playback.next();
+    pressNext(playback);
   };
   const onNextKey = (event: KeyboardEvent) => {
     if (isStoppingPoint && event.repeat && event.key === 'Enter') event.preventDefault();
@@ -115,7 +100,7 @@ export function Controls({ playback, focused }: { playback: Playback; focused: E
         ref={nextButton}
         data-action="next"
         data-minor={Boolean(playback.asked?.question.quiz)}
-        aria-disabled={isFinished && !address}
+        aria-disabled={isFinished && !exit}
         onClick={onNext}
         onKeyDown={onNextKey}
       >

@@ -26,12 +26,12 @@ const en = {
   right: 'Correct:',
   wrong: 'Your answer:',
   answer: 'Correct answer:',
-  lateAnswer: 'You had already seen the answer, so this attempt does not count.',
+  lateAnswer: 'You had already seen what happens next, so this attempt does not count.',
   firstCounts: (answer: string, isRight: boolean) =>
     `Only your first answer counts, and it was ${isRight ? 'correct' : 'wrong'}: ${answer}`,
   noAttempt: {
     answered: 'You have answered this before. Only your first answer counts.',
-    revealed: 'You have seen the answer, so this question is not scored.',
+    revealed: 'You have seen what happens next, so this question is not scored.',
   },
   notStored: 'This browser cannot save your progress: its storage is blocked or full.',
   changedQuestion:
@@ -70,6 +70,7 @@ const en = {
   tryNext: 'What to try next',
   nextBranch: 'Another ending (optional):',
   conclusion: 'Lesson conclusion (reveals how the other branches end)',
+  conclusionBeforeQuestions: 'Lesson conclusion (if you open it, questions in other branches are not scored)',
   compareWith: 'Compare with',
   again: 'Play again',
 };
@@ -102,12 +103,12 @@ const ru: typeof en = {
   right: 'Верно:',
   wrong: 'Ваш ответ:',
   answer: 'Правильный ответ:',
-  lateAnswer: 'Ответ вы уже видели, поэтому эта попытка не засчитывается.',
+  lateAnswer: 'Вы уже видели, что будет дальше, поэтому эта попытка не засчитывается.',
   firstCounts: (answer, isRight) =>
     `Засчитывается только первый ответ, и он был ${isRight ? 'верным' : 'неверным'}: ${answer}`,
   noAttempt: {
     answered: 'Вы уже отвечали на этот вопрос. Засчитывается только первый ответ.',
-    revealed: 'Ответ вы уже видели, поэтому вопрос не засчитывается.',
+    revealed: 'Вы уже видели, что будет дальше, поэтому вопрос не засчитывается.',
   },
   notStored: 'Браузер не может сохранить ваш прогресс: хранилище заблокировано или заполнено.',
   changedQuestion:
@@ -146,6 +147,7 @@ const ru: typeof en = {
   tryNext: 'Что попробовать дальше',
   nextBranch: 'Другая концовка, по желанию:',
   conclusion: 'Вывод урока (подскажет, чем кончатся другие ветки)',
+  conclusionBeforeQuestions: 'Вывод урока (если открыть, вопросы в других ветках не засчитаются)',
   compareWith: 'Сравнить с',
   again: 'Пройти ещё раз',
 };

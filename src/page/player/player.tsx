@@ -20,6 +20,7 @@ import { useAddress } from './use-address.ts';
 import { useFollow } from './use-follow.ts';
 import { useKeys } from './use-keys.ts';
 import { type Playback, usePlayback } from './use-playback.ts';
+import { useReadingProgress } from './use-reading-progress.ts';
 
 /** The plain player, which shows only the traces stored in the page. */
 export function Player(data: PageData) {
@@ -58,6 +59,7 @@ interface ViewProps {
 export function PlayerView({ playback, home, tools, children }: ViewProps) {
   const { lang, words, run, runs, sides, screen } = playback;
   useKeys(playback);
+  useReadingProgress(playback);
   const [hasTimeline, setTimeline] = useState(false);
   const isPinned = useFollow(playback, hasTimeline);
   const terms = useMemo(() => collectTerms(sides), [sides]);

@@ -76,7 +76,7 @@ export function findScreen(screens: readonly Screen[], id = ''): number {
 
 /**
  * Returns the screen to show for `index`. The screen after an open question has its answer, so the question replaces
- * it: no link, slider or Back button can forfeit a question.
+ * it: a link or a jump to that screen does not forfeit the question.
  */
 export function stopAtOpenQuestion(
   screens: readonly Screen[],

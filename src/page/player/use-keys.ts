@@ -1,11 +1,13 @@
 import { useLayoutEffect } from 'preact/hooks';
+import { pressNext } from './next-action.ts';
 import type { Playback } from './use-playback.ts';
 
 /**
  * Handles keyboard shortcuts. Listens in the capture phase, so that arrow keys stop at questions and reach the end
  * screen even when the timeline has the focus.
  */
-export function useKeys({ index, screen, screens, asked, go, next, answer }: Playback): void {
+export function useKeys(playback: Playback): void {
+  const { index, screen, screens, asked, go, answer } = playback;
   useLayoutEffect(() => {
     const targets: Record<string, number> = {
       ArrowLeft: index - 1,
@@ -19,7 +21,7 @@ export function useKeys({ index, screen, screens, asked, go, next, answer }: Pla
       else if (event.key === 'ArrowRight' && !event.shiftKey) {
         // A key that is held down stops at a question and at the end of a branch.
         const isStoppingPoint = Boolean(asked) || screen.kind === 'end';
-        if (!event.repeat || !isStoppingPoint) next();
+        if (!event.repeat || !isStoppingPoint) pressNext(playback);
       } else if (asked && /^[1-9]$/.test(event.key)) answer(Number(event.key) - 1);
       else return;
       event.preventDefault();

@@ -2,9 +2,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { LANGUAGES, type Language } from '../../common/model/text.ts';
 import type { PageCourse, PageData } from '../../simulator/json-trace/page-data.ts';
 import { rememberLanguage } from '../course/language.ts';
-import { isChallengePage } from '../course/lesson-page.ts';
 import { isEmbeddedPage } from '../site/embedding.ts';
-import { openStore } from '../work/open-store.ts';
 import { sharedLength } from './align.ts';
 import { labels } from './labels.ts';
 import { findOpening } from './opening.ts';
@@ -73,11 +71,7 @@ export function usePlayback(page: PageData, source: RunSource) {
     [run, other],
   );
   const reached = useFurthestMoments(sides, screen);
-  const go = (target: number) => {
-    // The end of any branch marks the lesson as read, because the others are optional.
-    if (screens[target]?.kind === 'end') markLessonRead(page.course);
-    update({ at: (screens[target] ?? screen).id });
-  };
+  const go = (target: number) => update({ at: (screens[target] ?? screen).id });
   const asked = questionOf(sides, screen);
   /** Switches runs and rewinds to the last moment that they share, so that the user misses nothing in the new run. */
   const show = (first: Run, second?: Run) => {
@@ -110,6 +104,8 @@ export function usePlayback(page: PageData, source: RunSource) {
     sides,
     screens,
     screen,
+    /** The screen in the URL. An open question may replace it. */
+    requestedScreen: address.at,
     index,
     reached,
     quiz,
@@ -167,10 +163,6 @@ function useFurthestMoments(sides: readonly Run[], screen: Screen): number[] {
     reached.set(run, count);
     return count;
   });
-}
-
-function markLessonRead(course: PageCourse | undefined): void {
-  if (course && !isChallengePage(course)) openStore(course.id).markRead(course.lesson);
 }
 
 /** The question on a screen, the side that asks it, and the moment that answers it. */

@@ -32,6 +32,7 @@ export function useQuiz(course: PageCourse | undefined) {
   return {
     stateOf,
     isSaved: store.isSaved,
+    hasOpenQuestion: course?.questions.some(({ key }) => isOpenQuestion(progress, key)) ?? false,
     hasChangedQuestion:
       course !== undefined && store.hasChangedQuestion({ id: course.lesson, questions: course.questions }, progress),
     answer(question: PictureQuestion, at: number, choice: number) {
@@ -47,6 +48,9 @@ export function useQuiz(course: PageCourse | undefined) {
     reveal(question: PictureQuestion) {
       const key = findQuestionKey(course, question);
       if (key !== undefined) store.revealAnswer(key);
+    },
+    revealAll() {
+      for (const { key } of course?.questions ?? []) store.revealAnswer(key);
     },
   };
 }

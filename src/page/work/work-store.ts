@@ -13,7 +13,7 @@ import { copyPrefix, type ValueCheck } from './unreadable-values.ts';
 import { listWholeRecordKeys, readWholeRecords } from './whole-records.ts';
 
 export interface PageProgress extends CourseProgress {
-  /** The keys of the questions whose answer the student asked to see, instead of answering. */
+  /** The keys of the questions that the student went past without answering. */
   readonly revealed: readonly string[];
   /** The challenges whose solution the student opened. */
   readonly solutions: readonly string[];

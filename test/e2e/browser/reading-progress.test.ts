@@ -4,6 +4,8 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { courseLessons } from '../../../src/simulator/catalog/course.ts';
+import { bundledCourse } from '../../../src/simulator/catalog/current-course.ts';
 import { laptop, useBrowser } from '../../support/browser/browser.ts';
 import { serve, tempFolder } from '../../support/browser/files.ts';
 import { Player } from '../../support/browser/player.ts';
@@ -12,6 +14,13 @@ import { cli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/write-files.ts';
 
 const open = useBrowser();
+
+const noProgress = { done: [], revealed: [], solutions: [], name: '' };
+
+function questionKeys(id: string): string[] {
+  const lesson = courseLessons(bundledCourse()).find((candidate) => candidate.id === id);
+  return lesson?.questions.map(({ key }) => key) ?? [];
+}
 
 async function openLesson(id: string, address = '') {
   const cwd = tempFolder();
@@ -36,11 +45,54 @@ it('does not count an answer that the page has shown, and marks the lesson as re
   await player.part('end').waitFor();
   expect(await progress()).toEqual({
     done: ['kafka-from-zero'],
-    revealed: [expect.stringMatching(/^kafka-from-zero\//)],
+    revealed: questionKeys('kafka-from-zero'),
     solutions: [],
     name: '',
   });
 });
+
+it('does not count an answer after a jump past its question, and keeps the later questions open', async () => {
+  const { page, player, progress } = await openLesson('kafka-from-zero', '#at=8');
+  const [first, second] = questionKeys('kafka-from-zero');
+  expect(await progress()).toEqual({ ...noProgress, revealed: [first] });
+  await page.keyboard.press('End');
+  await page.keyboard.press('Home');
+  await player.walkTo('answers');
+  await page.getByText('this question is not scored').waitFor();
+  await player.walkTo('end');
+  expect(await progress()).toEqual({ ...noProgress, done: ['kafka-from-zero'], revealed: [first, second] });
+});
+
+it('does not count an answer that another variant has shown, unless it diverged before the question', async () => {
+  const { page, player, progress } = await openLesson('duplicate-900');
+  const revealedAfter = async (variant: string) => {
+    await player.choose('variant', variant);
+    await page.waitForURL(new RegExp(`run=${variant}`), { timeout: 120_000 });
+    await player.walkTo('end');
+    return (await progress()).revealed;
+  };
+  expect(await revealedAfter('no-inbox')).toEqual([]);
+  expect(await revealedAfter('unknown-advances')).toEqual(questionKeys('duplicate-900'));
+});
+
+it('marks a lesson as read at a link to its end, and leaves the summary with the Right arrow key', async () => {
+  const { page, progress } = await openLesson('cdc-relay', '#at=end');
+  const revealed = questionKeys('cdc-relay').slice(0, 1);
+  expect(await progress()).toEqual({ ...noProgress, done: ['cdc-relay'], revealed });
+  await page.keyboard.press('ArrowRight');
+  await page.waitForURL(/poison-record/);
+});
+
+it.each(['cdc.commit-order', 'cdc.slot-recreated'])(
+  'hides the conclusion after %s while other branches have open questions, which it then closes',
+  async (run) => {
+    const { page, progress } = await openLesson('cdc-relay', `#run=${run}&at=end`);
+    expect((await progress()).revealed).toHaveLength(1);
+    await page.getByText('Lesson conclusion').click();
+    await expect.poll(async () => (await progress()).revealed.toSorted()).toEqual(questionKeys('cdc-relay').toSorted());
+    await page.getByText('A recreated').waitFor();
+  },
+);
 
 it('marks a lesson as read after its first branch, and offers the other branches', async () => {
   const { page, player, progress } = await openLesson('dual-write-four-outcomes');
