@@ -6,7 +6,7 @@ import { type CourseProgress, computeScore, type Score } from '../progress.ts';
 
 interface ScoredLesson {
   readonly id: string;
-  readonly questions: readonly Pick<CourseQuestion, 'key' | 'right'>[];
+  readonly questions: readonly Pick<CourseQuestion, 'key' | 'right' | 'isInLaterBranch'>[];
 }
 
 export type AnswerKey = CourseOutline<ScoredLesson>;
@@ -31,7 +31,11 @@ export interface LessonScores extends Score {
 export function toAnswerKey({ path, chapters }: AnswerKey): AnswerKey {
   const reduce = ({ id, questions }: ScoredLesson) => ({
     id,
-    questions: questions.map(({ key, right }) => ({ key, right })),
+    questions: questions.map(({ key, right, isInLaterBranch }) => ({
+      key,
+      right,
+      ...(isInLaterBranch && { isInLaterBranch }),
+    })),
   });
   return {
     ...(path && { path: path.map(({ lesson }) => ({ lesson: reduce(lesson) })) }),

@@ -6,12 +6,15 @@ import type { Score } from '../../course/progress.ts';
 import { cleanName, renderResultsFile, resultsFileName } from '../../course/results-file.ts';
 import { courseLessons } from '../../simulator/catalog/course.ts';
 import { openStore } from '../work/open-store.ts';
+import { isOpenQuestion, type PageProgress } from '../work/work-store.ts';
 import { showChanges, trackStarters } from './change-notices.ts';
 import { showPath, showWins } from './path-progress.ts';
 
 const en = {
   read: '✓ read',
   answers: (answered: number, total: number, right: number) => `${answered} of ${total} answered, ${right} correct`,
+  inOtherBranches: (count: number) =>
+    count === 1 ? '1 question is in another branch' : `${count} questions are in other branches`,
   lessons: (read: number, total: number) => `${read} of ${total} lessons read`,
   next: 'Continue:',
   needsName: 'Type your name.',
@@ -22,6 +25,7 @@ const en = {
 const ru: typeof en = {
   read: '✓ прочитан',
   answers: (answered, total, right) => `ответов:\u00a0${answered}\u00a0из\u00a0${total}, верных:\u00a0${right}`,
+  inOtherBranches: (count) => `вопросов в других ветках:\u00a0${count}`,
   lessons: (read, total) => `Прочитано уроков: ${read} из ${total}`,
   next: 'Продолжить:',
   needsName: 'Введите имя.',
@@ -50,7 +54,11 @@ export function showProgress(): void {
   const isRead = (lesson: (typeof lessons)[number]) => lesson.isRead;
   for (const lesson of lessons) {
     lesson.card.toggleAttribute('data-read', lesson.isRead);
-    const state = [lesson.isRead && words().read, answersText(lesson)];
+    const state = [
+      lesson.isRead && words().read,
+      answersText(lesson),
+      lesson.isRead && branchesText(lesson.id, progress),
+    ];
     lesson.card.querySelector('.state')?.replaceChildren(state.filter(Boolean).join(' · '));
   }
   for (const counter of document.querySelectorAll<HTMLElement>('nav [data-chapter]')) {
@@ -85,6 +93,13 @@ export function showProgress(): void {
 
 function answersText({ answered, questions, right }: Score): string {
   return answered > 0 ? words().answers(answered, questions, right) : '';
+}
+
+/** A lesson is read after its first branch, so the student may not know of the questions in the others. */
+function branchesText(id: string, progress: PageProgress): string {
+  const questions = courseLessons(answerKey).find((lesson) => lesson.id === id)?.questions ?? [];
+  const count = questions.filter(({ key, isInLaterBranch }) => isInLaterBranch && isOpenQuestion(progress, key)).length;
+  return count > 0 ? words().inOtherBranches(count) : '';
 }
 
 function showStart(next: HTMLAnchorElement | null | undefined): void {

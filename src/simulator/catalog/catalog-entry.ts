@@ -5,7 +5,7 @@ import { withFormerNames } from '../scenario/former-names.ts';
 import { isScalable } from '../scenario/generate/instances.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { CatalogEntry, TestedProgram } from './course.ts';
-import { type AuthoredQuestion, courseQuestions } from './questions.ts';
+import { type AuthoredQuestion, type CourseQuestion, courseQuestions, questionSignature } from './questions.ts';
 import { computeStarterVersion } from './starter-version.ts';
 import { listShownConditions } from './taught-conditions.ts';
 
@@ -20,13 +20,20 @@ export function toCatalogEntry({ id, title, teaches, processes, actors, branches
     title,
     teaches: teaches ?? title,
     variants: [...new Set([...defaults, ...programVariants.map(({ name }) => name)])],
-    questions: courseQuestions(id, collectAuthoredQuestions(branches), (text) => withFormerNames(text, { actors })),
+    questions: listQuestions({ id, actors, branches }),
     // The catalog and the pages store a fix challenge as `mend`.
     ...(challenge && { challenge: challenge.kind === 'fix' ? 'mend' : 'break' }),
     ...(challenge && { starterVersion: computeStarterVersion(challenge.parts) }),
     ...(challenge?.kind === 'fix' && { testedPrograms: listTestedPrograms({ processes, challenge }) }),
     ...(shownConditions.length > 0 && { shownConditions }),
   };
+}
+
+function listQuestions({ id, actors, branches }: Pick<Scenario, 'id' | 'actors' | 'branches'>): CourseQuestion[] {
+  const inFirstBranch = collectAuthoredQuestions(branches.slice(0, 1)).map(questionSignature);
+  return courseQuestions(id, collectAuthoredQuestions(branches), (text) => withFormerNames(text, { actors })).map(
+    (question) => (inFirstBranch.includes(question.signature) ? question : { ...question, isInLaterBranch: true }),
+  );
 }
 
 export function listTestedPrograms(scenario: TestedScenario): TestedProgram[] {

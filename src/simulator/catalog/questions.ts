@@ -20,6 +20,8 @@ export interface CourseQuestion {
   /** Matches a question asked during a run to this entry; see {@link questionSignature}. */
   readonly signature: string;
   readonly right: number;
+  /** Present if the lesson's first branch does not ask the question. */
+  readonly isInLaterBranch?: true;
 }
 
 export function questionSignature({ text, answers, right, because }: AuthoredQuestion): string {

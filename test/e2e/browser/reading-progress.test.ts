@@ -103,6 +103,21 @@ it('marks a lesson as read after its first branch, and offers the other branches
   await page.getByText('Branch 2 of 4').waitFor();
 });
 
+it('says in the table of contents how many open questions the other branches have', async () => {
+  const { page, player } = await openLesson('cdc-relay');
+  const contents = await page.context().newPage();
+  await contents.goto(new URL('index.html', page.url()).href);
+  const readState = () => contents.locator('[data-id=cdc-relay] .state').textContent();
+  expect(await readState()).toBe('');
+  await player.walkTo('end');
+  await expect.poll(readState).toBe('✓ read · 1 of 3 answered, 0 correct · 2 questions are in other branches');
+  await player.chooseBranch(1);
+  await player.walkTo('end');
+  await expect.poll(readState).toBe('✓ read · 2 of 3 answered, 0 correct · 1 question is in another branch');
+  await page.getByText('Lesson conclusion').click();
+  await expect.poll(readState).toBe('✓ read · 2 of 3 answered, 0 correct');
+});
+
 it('opens a lesson with its intro', async () => {
   const { page } = await openLesson('sequence-gap');
   expect(await page.locator('.narration h2').textContent()).toMatch(/^Two support agents update ticket-42/);
