@@ -40,6 +40,10 @@ it('saves code, and replaces it only with a valid file and with consent', async 
   expect(await readEditors()).toEqual(['SELECT 2', 'SELECT 1']);
   page.once('dialog', (dialog) => dialog.accept());
   expect(await load(student, Buffer.from(`\ufeff${saved}`, 'utf16le'))).toBe('Loaded anna.yaml.');
+  expect(await readEditors()).toEqual(savedTexts);
+  await student.write('code:billing', 'SELECT 3');
+  expect(await page.locator('[data-file]').allTextContents()).toEqual([]);
+  await student.write('code:billing', 'SELECT 1');
   await page.reload();
   expect(await readEditors()).toEqual(savedTexts);
 });
@@ -54,6 +58,7 @@ it('loads moves, undoes one, and saves a file that wins in the terminal', async 
   await load(student, `moves: [${winning}, ${early}]`);
   expect(await student.end()).toBe('missed');
   await student.press(student.action('undo'));
+  expect(await student.page.locator('[data-file]').allTextContents()).toEqual([]);
   // The old result stays until the remaining move has run.
   await student.page.locator('[data-result=missed]').waitFor({ state: 'detached', timeout: 120_000 });
   expect([await student.end(), await student.storedWins()]).toEqual(['won', [id]]);

@@ -26,6 +26,7 @@ export function FileButtons(props: Props) {
   const { id, words } = props.game;
   const picker = useRef<HTMLInputElement>(null);
   const [notice, setNotice] = useState<Notice | null>(null);
+  useDismissal(props.game, notice, () => setNotice(null));
   // While the simulator starts, the student may keep working or choose another file.
   const latestProps = useRef(props);
   latestProps.current = props;
@@ -85,6 +86,23 @@ export function FileButtons(props: Props) {
       )}
     </>
   );
+}
+
+/** A notice describes the last save or load, so it goes when the student presses a button or changes the code. */
+function useDismissal({ store, id }: Game, notice: Notice | null, dismiss: () => void): void {
+  useLayoutEffect(() => {
+    if (!notice || notice.kind === 'loading') return undefined;
+    const readCode = () => JSON.stringify(store.readChallenge(id).texts);
+    const code = readCode();
+    const unsubscribe = store.subscribe(() => readCode() !== code && dismiss());
+    const onClick = ({ target }: Event) => target instanceof Element && target.closest('button') && dismiss();
+    // In the capture phase, so that the button can still show a notice of its own.
+    addEventListener('click', onClick, { capture: true });
+    return () => {
+      unsubscribe();
+      removeEventListener('click', onClick, { capture: true });
+    };
+  }, [notice]);
 }
 
 /** Makes the browser ask before it leaves or reloads the page. It calls the `losesWork` of the first render. */
