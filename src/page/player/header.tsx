@@ -17,12 +17,12 @@ export function Header({
   home: ComponentChildren;
   children: ComponentChildren;
 }) {
-  const { lang, words, course, run, setLanguage } = playback;
+  const { lang, words, course, pageCourse, run, setLanguage } = playback;
   return (
     <header class="header">
       <div class="header-title">
         {home}
-        {!home && course && <CourseLink course={course} lang={lang} />}
+        {!home && pageCourse && <CourseLink course={pageCourse} lang={lang} hidesPosition={!course} />}
         <h1>{run.picture.title[lang]}</h1>
       </div>
       {children}

@@ -96,7 +96,7 @@ export function PlayerView({ playback, home, tools, children }: ViewProps) {
                 {tools}
               </div>
             )}
-            {playback.quiz.hasChangedQuestion && (
+            {playback.course && playback.quiz.hasChangedQuestion && (
               <p class="quiz-changed" data-part="changed" role="note">
                 {words.changedQuestion}
               </p>

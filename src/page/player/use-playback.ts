@@ -27,6 +27,8 @@ interface RunSource {
   readonly runs: readonly Run[];
   readonly address: UrlState;
   update(change: UrlState): void;
+  /** Whether the runs come from a text other than the page's lesson. They have no place in the course. */
+  readonly isOtherText?: boolean;
   /** Replaces the heading before the first step. */
   readonly startPrompt?: string | undefined;
   /** Actions offered at the end of a run instead of terminal commands. */
@@ -50,6 +52,8 @@ export function resolveLanguage(address: UrlState, page: PageData): Language {
 /** The player's state and the actions that change it. */
 export function usePlayback(page: PageData, source: RunSource) {
   const { runs, address, update, variants, offers, startPrompt, wonCourse } = source;
+  const course = source.isOtherText ? undefined : page.course;
+  // An edited copy of the lesson may still ask its questions.
   const quiz = useQuiz(page.course);
   const lang = resolveLanguage(address, page);
   const run = (runs.find(({ id }) => id === address.run) ?? runs[0]) as Run;
@@ -80,7 +84,7 @@ export function usePlayback(page: PageData, source: RunSource) {
   };
   const previousBranch = other ? undefined : branchAfter(runs, run, -1);
   const nextBranch = other ? undefined : branchAfter(runs, run, 1);
-  const continuation = !page.course || nextBranch?.picture.alwaysShown ? nextBranch : undefined;
+  const continuation = !course || nextBranch?.picture.alwaysShown ? nextBranch : undefined;
   const forkScreenId = useMemo(
     () => previousBranch && String(sharedMoments(previousBranch, run)),
     [previousBranch, run],
@@ -92,7 +96,9 @@ export function usePlayback(page: PageData, source: RunSource) {
   return {
     lang,
     words: labels[lang],
-    course: page.course,
+    /** The course, while the page shows its lesson. */
+    course,
+    pageCourse: page.course,
     isFirstReading,
     story: opening.story,
     wonCourse,

@@ -29,6 +29,7 @@ export function usePlayground(data: PlaygroundData) {
       open: () => openPanel(name),
     })),
     address,
+    isOtherText: origin !== 'page',
     runs: set.runs,
     update: (change) => store.update(change),
     variants: {

@@ -118,6 +118,26 @@ it('says in the table of contents how many open questions the other branches hav
   await expect.poll(readState).toBe('✓ read · 2 of 3 answered, 0 correct');
 });
 
+it("does not treat a file that is opened in the editor as the page's lesson", async () => {
+  const { page, player, progress } = await openLesson('duplicate-900', '#panel=write');
+  const readHeader = () => page.locator('.header-title :is(a, [data-position], h1)').allTextContents();
+  const lessonHeader = await readHeader();
+  const file = 'id: mine\ntitle: Mine\ndatabases: { shop: { schema: tickets } }\nactors: { anna: { database: shop } }';
+  const buffer = Buffer.from(`${file}\nsteps: [anna: SELECT 1]`);
+  const picker = page.locator('.write-tools input');
+  await picker.setInputFiles({ name: 'mine.yaml', mimeType: 'text/plain', buffer }, { timeout: 120_000 });
+  await page.locator('[data-origin=own]').waitFor({ timeout: 120_000 });
+  await player.walkTo('end');
+  expect({
+    header: await readHeader(),
+    links: await page.locator('.end-next a').allTextContents(),
+    isNextDisabled: await player.part('next').getAttribute('aria-disabled'),
+    progress: await progress(),
+  }).toEqual({ header: ['All lessons', 'Mine'], links: [], isNextDisabled: 'true', progress: noProgress });
+  await page.locator('[data-action=lesson]').click();
+  await expect.poll(readHeader).toEqual(lessonHeader);
+});
+
 it('opens a lesson with its intro', async () => {
   const { page } = await openLesson('sequence-gap');
   expect(await page.locator('.narration h2').textContent()).toMatch(/^Two support agents update ticket-42/);
