@@ -2,6 +2,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import { equalizeScrollRanges, linkScrolling, scrollAllTo } from './linked-scroll.ts';
 import { findQuestionSubject } from './question-subject.ts';
 import type { Playback } from './use-playback.ts';
+import { hideCutLines, showCutLines } from './whole-lines.ts';
 
 const NEW_ROWS = 'tbody:not([data-session]) [data-sign], tbody[data-new="true"]';
 /** What a moment can change, from the least to the most important. */
@@ -14,12 +15,14 @@ const CHANGES = [
   '.code [aria-current]',
   '.code [aria-current] .code-line',
   '[data-read="true"], [data-conflict="true"]',
+  '.place-log:has([data-new="true"])',
   '[data-new="true"]',
   `.place-table:has(${NEW_ROWS})`,
   NEW_ROWS,
   '.place-exchange',
   '[data-alarm="true"]',
 ];
+const PHONE_PANES = '.side-place, .place-servers, .code-lines';
 const MARGIN = 6;
 
 /**
@@ -39,6 +42,7 @@ export function useFollow({ run, other, screen, index, lang, asked }: Playback, 
     const stages = [...sides.querySelectorAll<HTMLElement>('.side-place')];
     const isStep = screen.kind !== 'start' && screen.kind !== 'end';
     const subject = asked && isPhone && isPinned ? findQuestionSubject(run.picture, asked.at) : [];
+    const panes = isPhone && isPinned ? [...sides.querySelectorAll<HTMLElement>(PHONE_PANES)] : [];
     const reveal = () => {
       if (other) equalizeScrollRanges(stages);
       if (!isStep) return;
@@ -49,7 +53,10 @@ export function useFollow({ run, other, screen, index, lang, asked }: Playback, 
         revealChanges(stage, [...CHANGES, ...subject]);
         scrollAllTo(stages, stage);
       }
+      for (const pane of panes) hideCutLines(pane);
     };
+    const onScroll = ({ currentTarget }: Event) => hideCutLines(currentTarget as HTMLElement);
+    for (const pane of panes) pane.addEventListener('scroll', onScroll);
     reveal();
     // A new stage gets its final size only when its tables and logs know their widths.
     const observer = new ResizeObserver(reveal);
@@ -59,21 +66,32 @@ export function useFollow({ run, other, screen, index, lang, asked }: Playback, 
     return () => {
       observer.disconnect();
       unlink?.();
+      for (const pane of panes) {
+        pane.removeEventListener('scroll', onScroll);
+        showCutLines(pane);
+      }
     };
   }, [screen.id, run, other, lang, hasTimeline]);
   return isPinned;
 }
 
+/** What each pane last scrolled to. The servers keep it in view on a screen that only resizes their pane. */
+const lastRevealed = new WeakMap<Element, readonly Element[]>();
+
 /** If the changes do not all fit, the more important kind takes priority, and within a kind the last change. */
 function revealChanges(scroller: Element, changes: readonly string[]): void {
   if (scroller.scrollHeight <= scroller.clientHeight) return;
+  const isShown = (element: Element) =>
+    element.getBoundingClientRect().height > 0 && !scroller.contains(element.closest('.program[data-active="false"]'));
+  const kinds = changes
+    .map((selector) => [...scroller.querySelectorAll(selector)].filter(isShown))
+    .filter((elements) => elements.length > 0);
+  const previous = scroller.matches('.place-servers') ? lastRevealed.get(scroller)?.filter(isShown) : undefined;
+  if (kinds.length === 0 && previous?.length) kinds.push(previous);
+  lastRevealed.set(scroller, kinds.at(-1) ?? []);
   const visible = scroller.getBoundingClientRect();
-  for (const selector of changes) {
-    const boxes = [...scroller.querySelectorAll(selector)]
-      .filter((element) => !scroller.contains(element.closest('.program[data-active="false"]')))
-      .map((element) => element.getBoundingClientRect())
-      .filter(({ height }) => height > 0);
-    if (boxes.length === 0) continue;
+  for (const elements of kinds) {
+    const boxes = elements.map((element) => element.getBoundingClientRect());
     const hiddenAbove = visible.top + MARGIN - Math.min(...boxes.map(({ top }) => top));
     const hiddenBelow = Math.max(...boxes.map(({ bottom }) => bottom)) + MARGIN - visible.bottom;
     // Scroll up only as far as the bottom of the changes stays visible.

@@ -53,3 +53,22 @@ it.each(['the-order-sent-twice', 'wake-the-relay'])(
     expect(hiddenAt).toEqual([]);
   },
 );
+
+it.each([
+  ['en', 'committed offset: 1'],
+  ['ru', 'закоммичен offset 1'],
+])('cuts no line of the first lesson at 360x640 in %s, and shows the bookmark at the restart', async (lang, pin) => {
+  const viewport = { width: 360, height: 640 };
+  const page = await open(`${await servePlayground('kafka-from-zero')}#lang=${lang}`, { viewport });
+  const player = new Player(page);
+  const cutLines: string[] = [];
+  for (await player.part('next').click(); !(await player.part('end').count());) {
+    const { whole, cut } = await readLines(page);
+    const at = await player.at();
+    cutLines.push(...cut.map((text) => `${at}: ${text}`));
+    if (at === 10) expect.soft(whole.filter((text) => text === 'Boris')).toHaveLength(1);
+    if (at === 11) expect.soft(whole).toContain(pin);
+    await page.locator('[data-answer], [data-action=next]').first().click();
+  }
+  expect(cutLines).toEqual([]);
+});
