@@ -5,8 +5,11 @@ import type { ExternalHandler } from '../../../../src/common/model/external-hand
 import { LANGUAGES } from '../../../../src/common/model/text.ts';
 import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.ts';
 import { traceSchema } from '../../../../src/simulator/json-trace/document-schema.ts';
+import { loadFile } from '../../../../src/simulator/load/load.ts';
+import { readScenario } from '../../../../src/simulator/load/scenario-files.ts';
 import { traceDocument } from '../../../../src/simulator/report/json-trace.ts';
 import { renderText } from '../../../../src/simulator/report/run-report/render.ts';
+import { runVariants } from '../../../../src/simulator/run/run-variants.ts';
 import { withExternalHandlers } from '../../../../src/simulator/scenario/external-handlers.ts';
 import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.ts';
 import { bundledText } from '../../../support/bundled.ts';
@@ -118,7 +121,9 @@ test('the schema covers everything in the traces, and the traces cover the whole
     ...own.map(({ text }) => text),
   ];
   for (const text of texts) reports.push(await reported(text, 'en', { withPicture: true }));
-  for (const document of reports.map(traceDocument)) {
+  const engine = { server, description: null, warning: null, close: async () => {} };
+  const experiments = await runVariants(loadFile(readScenario('commit-lost-in-network'), 'en'), engine, ['no-inbox']);
+  for (const document of [...reports, ...experiments].map(traceDocument)) {
     validate(document);
     expect(validate.errors).toBeNull();
     for (const name of shownIn(document)) shown.add(name);
