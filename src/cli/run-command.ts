@@ -3,6 +3,7 @@ import { setLanguage } from '../common/messages/language.ts';
 import { ModuleStopped, SetupAborted, UsageError } from '../common/model/errors.ts';
 import { LANGUAGES } from '../common/model/text.ts';
 import { setCustomCourse } from '../simulator/catalog/current-course.ts';
+import { endCommand } from './command-end.ts';
 import { exitCodes } from './exit-codes.ts';
 import { helpLanguage } from './help.ts';
 import { resetInterrupts } from './interrupt.ts';
@@ -33,6 +34,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
     }
     return reportError(error);
   } finally {
+    await endCommand();
     setCustomCourse(null);
   }
 }

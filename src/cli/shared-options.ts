@@ -1,4 +1,7 @@
-import { type Command, Option } from 'commander';
+import { existsSync } from 'node:fs';
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { isolationMessages } from '../common/messages/isolation-messages.ts';
+import { currentLanguage } from '../common/messages/language.ts';
 import { LANGUAGES } from '../common/model/text.ts';
 import { courseMessages } from '../course/messages/course-messages.ts';
 import { parseMaxRows, parseMemoryLimit, parseTimeout } from './flag-parsers.ts';
@@ -22,3 +25,11 @@ export const languageOption = () => new Option('--lang <language>', cliMessages(
 
 export const separatorOption = () =>
   new Option('--separator <name>', courseMessages().help.separator).choices(['comma', 'semicolon']);
+
+export function keepWritesOption(): Option {
+  const { keepWritesHelp, missingKeptPath } = isolationMessages[currentLanguage()];
+  return new Option('--keep-writes <path>', keepWritesHelp).argParser((path, previous: readonly string[] = []) => {
+    if (!existsSync(path)) throw new InvalidArgumentError(missingKeptPath);
+    return [...previous, path];
+  });
+}

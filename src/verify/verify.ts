@@ -1,12 +1,12 @@
+import { mergeOutsideCalls, type OutsideCalls } from '../common/model/outside-calls.ts';
 import type { Baseline } from './baseline/baseline.ts';
 import { recordBaseline } from './baseline/record-baseline.ts';
 import { summarizeStatements } from './baseline/statement-summary.ts';
 import { DatabaseGroup } from './database/database-group.ts';
 import type { Databases } from './database/databases.ts';
 import type { SharedResources } from './harness/servers.ts';
-import { openLauncher } from './launch/launcher.ts';
+import { openServiceLauncher } from './launch/service-launcher.ts';
 import { realClock } from './model/clock.ts';
-import { mergeOutsideCalls, type OutsideCalls } from './model/outside-calls.ts';
 import type {
   BaselineSummary,
   PipelineOptions,
@@ -61,7 +61,7 @@ export async function verify(
   const endController = new AbortController();
   const signal = AbortSignal.any([options.signal, endController.signal]);
   const budgetTimer = setTimeout(() => endController.abort(outOfTimeReason), Math.min(options.budget, maxTimerDelay));
-  const launcher = await openLauncher();
+  const launcher = await openServiceLauncher();
   const run: VerificationState = {
     baselineSummary: null,
     schedules: [],

@@ -3,6 +3,7 @@
 // start a program.
 
 import type { Outcome } from './names.ts';
+import type { OutsideCalls } from './outside-calls.ts';
 import type { Headers } from './record.ts';
 import type { Row, SqlFailure, SqlValue } from './sql.ts';
 import type { Language } from './text.ts';
@@ -17,6 +18,8 @@ export interface ExternalHandler {
   readonly tracesAllSql?: boolean;
   /** The language of the hints in the simulator's SQL errors. The default is English. */
   readonly language?: Language;
+  /** Present if the handler gets secrets. The mask hides them in plain data, except those that `publicText` contains. */
+  readonly createMask?: (publicText: string) => <Data>(data: Data) => Data;
   /**
    * Starts a fresh process, whose database connections go to `host`. A failure to start surfaces in `handle`. The program
    * may answer `rejected` only if its group has a `deadLetter` topic.
@@ -27,11 +30,12 @@ export interface ExternalHandler {
 export interface RunningProgram {
   /**
    * Delivers one record and waits for the outcome. Time spent waiting for the host does not count toward the timeout.
+   * @throws UsageError if the cause of a failure is not in the program, but in how it was launched.
    */
   handle(record: DeliveredRecord): Promise<ProgramAnswer | ProgramFailure>;
   /** The last lines of the program's log and standard error. */
   log(): readonly string[];
-  /** Kills the process group and closes the port. The host gets no further call, not even `close`. */
+  /** Kills the program with its child processes, and closes the port. The host gets no further call, not even `close`. */
   kill(): Promise<void>;
 }
 
@@ -52,7 +56,10 @@ export interface ProgramAnswer {
   readonly reason: string | null;
 }
 
-export type ProgramFailure =
+/** `blocked` is what isolation kept the program from reaching, if it failed before it had started. */
+export type ProgramFailure = FailureSymptom & { readonly blocked?: OutsideCalls };
+
+type FailureSymptom =
   | { readonly kind: 'exited'; readonly code: number | null; readonly signal: string | null }
   /** The program printed nothing on standard output before the timeout. */
   | { readonly kind: 'silent'; readonly milliseconds: number }

@@ -1,7 +1,8 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { existsSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import type { Socket } from 'node:net';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
@@ -26,7 +27,7 @@ export interface ReaperJob {
   stop(): Promise<void>;
 }
 
-export type ReaperCommand = { readonly keep: TreeRoot; readonly folder: string | null } | { readonly forget: string };
+export type ReaperCommand = { readonly keep: TreeRoot } | { readonly forget: string };
 
 /** The single line that a reaper with a job prints. */
 export type JobReport<Result> = { readonly result: Result } | { readonly failure: string };
@@ -52,8 +53,7 @@ function runExitCleanups(): void {
  */
 export class ProcessReaper {
   readonly #config: ReaperConfig;
-  /** The registered process trees, each with its directory, if any. */
-  readonly #trees = new Map<ProcessTree, string | null>();
+  readonly #trees = new Set<ProcessTree>();
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
   readonly #ended: Promise<unknown>;
   readonly #id = randomBytes(4).toString('hex');
@@ -98,9 +98,9 @@ export class ProcessReaper {
    * Registers a process tree for cleanup. Calls `onRegistered` once the registration is written to the reaper's input.
    * The user's command must not start before then.
    */
-  register(tree: ProcessTree, onRegistered: () => void, folder: string | null = null): void {
-    this.#trees.set(tree, folder);
-    this.#send({ keep: tree.root, folder }, onRegistered);
+  register(tree: ProcessTree, onRegistered: () => void): void {
+    this.#trees.add(tree);
+    this.#send({ keep: tree.root }, onRegistered);
   }
 
   /** Stops tracking a process tree. Call this as soon as the tree exits, because the OS reuses process ids. */
@@ -136,10 +136,7 @@ export class ProcessReaper {
 
   /** Cleans up synchronously on exit. The reaper would do the same, but only after the shell prompt returns. */
   readonly #onExit = (): void => {
-    for (const [tree, folder] of this.#trees) {
-      tree.signal('SIGKILL');
-      removeFolder(folder);
-    }
+    for (const tree of this.#trees) tree.signal('SIGKILL');
     const { job, folder = '' } = this.#config;
     if (job) this.#waitForJob(folder);
     else removeFolder(folder);
@@ -155,10 +152,24 @@ export class ProcessReaper {
   }
 }
 
-export function removeFolder(folder: string | null | undefined): void {
+export function removeFolder(folder: string | undefined): void {
+  if (!folder) return;
+  const remove = () => rmSync(folder, { recursive: true, force: true, maxRetries: removalRetries });
   try {
-    if (folder) rmSync(folder, { recursive: true, force: true, maxRetries: removalRetries });
+    try {
+      remove();
+    } catch {
+      allowRemoval(folder);
+      remove();
+    }
   } catch {
     // A leftover folder must not fail the run.
   }
+}
+
+/** An overlay's work folder has no permissions, and Go makes the folders of a module read-only. */
+function allowRemoval(folder: string): void {
+  chmodSync(folder, 0o700);
+  for (const entry of readdirSync(folder, { withFileTypes: true }))
+    if (entry.isDirectory()) allowRemoval(join(folder, entry.name));
 }

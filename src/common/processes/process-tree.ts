@@ -10,7 +10,7 @@ export interface TreeRoot {
   /** The leader of the tree's session and process group. */
   readonly pid: number;
   readonly mark: string;
-  /** The leader's start time in `/proc` clock ticks; null without `/proc`, or if only the process group is tracked. */
+  /** The leader's start time in `/proc` clock ticks; null without `/proc`. */
   readonly started: number | null;
 }
 
@@ -31,7 +31,7 @@ interface ProcessEntry {
 const tickMilliseconds = 10;
 const pollMilliseconds = 5;
 /** How long to wait after SIGKILL. Only a process stuck in the kernel takes longer. */
-export const killMilliseconds = 5000;
+const killMilliseconds = 5000;
 const killRetryMilliseconds = 100;
 /** The timeout for a system tool, such as `taskkill`. */
 const toolMilliseconds = 5000;
@@ -41,14 +41,6 @@ const searchRounds = 10;
 /** Identifies the whole tree under `pid`. Call this before the leader can be reaped. */
 export function identifyTree(pid: number, mark: string): TreeRoot {
   return { pid, mark, started: readProcessEntry(pid)?.started ?? null };
-}
-
-/**
- * Identifies only the process group. This excludes processes that leave it, such as a build daemon that the next start
- * reuses.
- */
-export function identifyGroup(pid: number, mark: string): TreeRoot {
-  return { pid, mark, started: null };
 }
 
 /**

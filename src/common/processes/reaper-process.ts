@@ -1,5 +1,5 @@
 // The child process behind `ProcessReaper`. It waits for its standard input to close, then kills the registered
-// processes, stops its job and removes the directories. The OS closes that input however inbox-sim exits, even on
+// processes, stops its job and removes its directory. The OS closes that input however inbox-sim exits, even on
 // SIGKILL. This process is outside the registered process groups, so it is never frozen with them. Each input line is a
 // `ReaperCommand`.
 
@@ -15,7 +15,7 @@ import {
 import { ProcessTree } from './process-tree.ts';
 
 const config: ReaperConfig = JSON.parse(process.argv[2] ?? '');
-const registered = new Map<string, { readonly tree: ProcessTree; readonly folder: string | null }>();
+const registered = new Map<string, ProcessTree>();
 const shutdown = new AbortController();
 
 // A signal sent to every process in a CI job or container must not stop the reaper before inbox-sim exits.
@@ -37,16 +37,15 @@ try {
   for await (const line of createInterface(process.stdin)) {
     // The last line may be truncated.
     const command = parseJson(line) as ReaperCommand | null | undefined;
-    if (command && 'keep' in command)
-      registered.set(command.keep.mark, { tree: new ProcessTree(command.keep), folder: command.folder });
+    if (command && 'keep' in command) registered.set(command.keep.mark, new ProcessTree(command.keep));
     else if (command) registered.delete(command.forget);
   }
 } finally {
   shutdown.abort();
   // Windows has already terminated inbox-sim's children, and may have reused their process ids.
-  if (process.platform !== 'win32') await Promise.all([...registered.values()].map(({ tree }) => tree.kill()));
+  if (process.platform !== 'win32') await Promise.all([...registered.values()].map((tree) => tree.kill()));
   await (await job)?.stop();
-  for (const { folder } of [...registered.values(), config]) removeFolder(folder);
+  removeFolder(config.folder);
 }
 // A job that timed out may still have open connections.
 process.exit();

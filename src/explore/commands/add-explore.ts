@@ -2,10 +2,15 @@ import { type Command, Option } from 'commander';
 import { parseInteger, parseMemoryLimit, parseTimeout } from '../../cli/flag-parsers.ts';
 import { exitCodesHelp } from '../../cli/help.ts';
 import { cliMessages } from '../../cli/messages/cli-messages.ts';
-import { forceOption, languageOption, postgresOption } from '../../cli/shared-options.ts';
+import { forceOption, keepWritesOption, languageOption, postgresOption } from '../../cli/shared-options.ts';
 import { defaultSearchFaults } from '../../common/model/fault.ts';
 import { entryOption, moduleOption, withModuleFlag } from '../../javascript/commands/module-option.ts';
-import { programOption, programTimeoutOption } from '../../simulator/commands/external-handler/program-options.ts';
+import {
+  envOption,
+  noIsolateOption,
+  programOption,
+  programTimeoutOption,
+} from '../../simulator/commands/external-handler/program-options.ts';
 import { exploreBounds } from '../explore-defaults.ts';
 import { exploreMessages } from '../messages/explore-messages.ts';
 import { type ExploreFlags, parseBudget, parseFaults, parseProcesses } from './explore-flags.ts';
@@ -31,6 +36,9 @@ export function addExplore(program: Command, setExitCode: (code: number) => void
     .addOption(entryOption())
     .addOption(programOption())
     .addOption(programTimeoutOption())
+    .addOption(envOption())
+    .addOption(keepWritesOption())
+    .addOption(noIsolateOption())
     .option('--branch <branch>', help.explore.branch)
     .option('--faults <kinds>', help.explore.faults(defaultSearchFaults.join(', ')), parseFaults)
     .option('--max-faults <n>', help.explore.maxFaults, integerUpTo(exploreBounds.faults))

@@ -14,6 +14,9 @@ interface RepeatedFlags extends LimitOptions {
   readonly module?: readonly string[] | undefined;
   readonly entry?: readonly (readonly [process: string, path: string])[] | undefined;
   readonly programTimeout?: number | undefined;
+  readonly env?: readonly string[] | undefined;
+  readonly keepWrites?: readonly string[] | undefined;
+  readonly isolate?: boolean | undefined;
   readonly postgres?: string | undefined;
   readonly lang?: string | undefined;
   readonly course?: string | undefined;
@@ -32,6 +35,9 @@ export function suggestCommand(args: string, flags: RepeatedFlags, env = process
     args,
     ...flagArguments({ course: flags.course }),
     ...(flags.program ?? []).flatMap((program) => ['--program', quoteHandlerCommand(program)]),
+    ...(flags.env ?? []).flatMap((name) => ['--env', quoteArgument(name)]),
+    ...(flags.keepWrites ?? []).flatMap((path) => ['--keep-writes', pathArgument(path)]),
+    ...(flags.isolate === false ? ['--no-isolate'] : []),
     ...(flags.module ?? []).flatMap((path) => ['--module', pathArgument(path)]),
     ...(flags.entry ?? []).flatMap((entry) => ['--entry', quoteArgument(entry.join('='))]),
     ...(postgres === undefined ? [] : ['--postgres', serverArgument(postgres, env)]),

@@ -18,6 +18,7 @@ import type { WorldState } from '../trace/world-state.ts';
 import { ExpectationChecker } from './expectations/expectation-checker.ts';
 import { checkExternalHandlers } from './external-handler/built-in-reference.ts';
 import { ProgramStopped } from './external-handler/program-stopped.ts';
+import { RunMask } from './external-handler/run-mask.ts';
 import { findListings } from './listings/find-listings.ts';
 import { type CodeTrace, traceCode } from './listings/trace-code.ts';
 import { type ErrorNote, type Hint, Recorder, type Statement } from './recorder.ts';
@@ -133,7 +134,9 @@ export async function runBranch(
   const sessions = withPicture
     ? new SessionLog(databases.map((spec) => resolveSchema(spec, scenario.processes, variant).sql))
     : null;
-  const recorder = new Recorder(branch, onEvent, onStatement, sessions);
+  const mask = RunMask.forScenario(scenario);
+  const observers = mask?.maskObservers({ onEvent, onStatement }) ?? { onEvent, onStatement };
+  const recorder = new Recorder(branch, observers.onEvent, observers.onStatement, sessions);
   const world = await World.create({ scenario, branch, variant, server, recorder });
   onStart?.(world);
   const defaultVariant = findBaselineVariant(scenario, variant);
@@ -183,7 +186,7 @@ export async function runBranch(
     forReport &&
     violatedCustomInvariants.length > 0 &&
     !scenario.processes.some(({ externalHandler }) => externalHandler);
-  return {
+  const run: Run = {
     branch,
     variant: variant ?? defaultVariant ?? null,
     trace: recorder.events,
@@ -208,6 +211,7 @@ export async function runBranch(
       stepAnswers: await queryAfterEachStep({ scenario, branch, variant, server }, violatedCustomInvariants),
     }),
   };
+  return mask?.maskResult(run) ?? run;
 }
 
 /**

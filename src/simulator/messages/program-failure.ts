@@ -18,6 +18,7 @@ export function programFailureText(
   const hasFailedToAnswer = problem.kind === 'exited' || problem.kind === 'silent' || problem.kind === 'garbage';
   if (!hasFailedToAnswer) return text;
   if (log.some((line) => noBrokerPattern.test(line))) return `${text} ${texts.triesToReachBroker}`;
+  if (problem.blocked) return `${text} ${texts.buildFirst(problem.blocked)}`;
   return missingTable ? `${text} ${texts.missingTable(missingTable)}` : text;
 }
 

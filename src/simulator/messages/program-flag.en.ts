@@ -3,6 +3,16 @@ export const programFlag = {
   help: 'run your handler as the consumer; use NAME=COMMAND to replace only the process NAME (repeatable)',
   timeoutHelp: (start: string, answer: string) =>
     `how long to wait for your handler (default: ${start} to start, ${answer} for each answer)`,
+  envHelp: 'pass this environment variable to your handler; reports mask its value (repeatable)',
+  noIsolateHelp: 'let your handler change your files, and reach the network and local servers',
+  envTakesName:
+    "Expected only a name, so that no report repeats the value. Set the variable in your shell, or write a value that is no secret into the command: 'LEVEL=debug ./history'.",
+  envNotSet: 'This variable is not set.',
+  notIsolated: 'Isolation is unavailable: your handler can change files and use the network.',
+  blocked: (targets: string) =>
+    `Isolation blocked your handler's attempts to reach something outside the test: ${targets}. To allow them, add --no-isolate.`,
+  discarded: (files: string) => `Your handler's changes to these files were discarded: ${files}`,
+  cannotLaunch: (reason: string) => `cannot start your handler: ${reason}`,
   noCommand: "Expected a command in quotes, such as 'go run ./history'.",
   noConsumer: '--program has nothing to replace: no process here reads Kafka; try the lesson duplicate-900',
   noProcess: (name: string, consumers: string) =>

@@ -1,3 +1,6 @@
+import { isolation } from '../../common/messages/isolation.en.ts';
+import { describeTargets } from '../../common/messages/isolation-messages.ts';
+import type { OutsideCalls } from '../../common/model/outside-calls.ts';
 import type { Verdict } from '../../common/model/verdict.ts';
 import { bugPatterns } from './bug-patterns.en.ts';
 
@@ -45,6 +48,8 @@ export const programReport = {
   missingTable: (message: string) =>
     `At its start it asked for a table that the scenario does not have (${message}). ${noMigrations}`,
   refusedAtStart: `The program sent this before it handled a record, as migration tools do. ${noMigrations}`,
+  buildFirst: (calls: OutsideCalls) =>
+    `It tried to reach something outside the test, and isolation blocked that: ${describeTargets(calls, isolation)}. If the command downloads dependencies, build the program first. To allow the network, add --no-isolate.`,
   triesToReachBroker:
     'Its log mentions a Kafka broker, and there is none to connect to: records arrive on standard input. Write an entry point that passes each line to your handler and starts no Kafka client.',
   misplacedAnswer: (line: string) =>

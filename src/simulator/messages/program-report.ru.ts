@@ -1,3 +1,5 @@
+import { isolation } from '../../common/messages/isolation.ru.ts';
+import { describeTargets } from '../../common/messages/isolation-messages.ts';
 import { bugPatterns } from './bug-patterns.ru.ts';
 import type { programReport as en } from './program-report.en.ts';
 
@@ -43,6 +45,8 @@ export const programReport = {
   missingTable: (message) =>
     `При старте она обратилась к таблице, которой нет в сценарии (${message}). ${noMigrations}`,
   refusedAtStart: `Программа отправила это ещё до первой записи; обычно так делают миграции. ${noMigrations}`,
+  buildFirst: (calls) =>
+    `Она пыталась выйти за пределы теста, и изоляция этого не дала: ${describeTargets(calls, isolation)}. Если команда скачивает зависимости, сначала соберите программу. Чтобы открыть ей сеть, добавьте --no-isolate.`,
   triesToReachBroker:
     'В её логе упоминается брокер Kafka, а подключаться тут не к чему: записи приходят через stdin. Напишите точку входа, которая передаёт каждую строку обработчику и не запускает клиент Kafka.',
   misplacedAnswer: (line) =>

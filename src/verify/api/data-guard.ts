@@ -1,10 +1,14 @@
 import { relative } from 'node:path';
+import { CannotIsolate, type IsolationProblem } from '../../common/launch/isolation/programs.ts';
+import { Launcher } from '../../common/launch/launcher.ts';
+import { formatPaths } from '../../common/launch/shown-paths.ts';
+import { isolationMessages } from '../../common/messages/isolation-messages.ts';
 import { UsageError } from '../../common/model/errors.ts';
 import type { Language } from '../../common/model/text.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
 import { type DataRisk, findDataRisks } from '../launch/data-risks.ts';
-import { tryIsolation } from '../launch/isolation/namespace.ts';
-import { CannotIsolate, type IsolationProblem } from '../launch/isolation/programs.ts';
+import { listFilesToProtect } from '../launch/isolation.ts';
+import { createRunFolder } from '../launch/service-launcher.ts';
 import { safetyWordings } from '../messages/safety-wordings.ts';
 import type { ReportView } from '../report/view.ts';
 import { schedulesSharePort } from '../service-file/fixed-ports.ts';
@@ -26,13 +30,28 @@ export interface IsolationDecision {
 export async function decideIsolation(service: Service, lang: Language): Promise<IsolationDecision> {
   if (service.isolate === false) return { service };
   try {
-    await tryIsolation();
-    return { service: { ...service, isolate: true } };
+    return { service: { ...service, isolate: true, unprotectedFolders: await tryIsolation(service) } };
   } catch (error) {
     if (!(error instanceof CannotIsolate)) throw error;
     const whyNotIsolated = explainProblem(error.problem, lang);
     if (service.isolate) throw new UsageError(safetyWordings[lang].isolation.required(whyNotIsolated));
     return { service: { ...service, isolate: false }, whyNotIsolated };
+  }
+}
+
+/**
+ * Returns the folders that cannot be protected.
+ * @throws CannotIsolate
+ */
+async function tryIsolation(service: Service): Promise<readonly string[]> {
+  const run = createRunFolder();
+  try {
+    const options = { run, name: 'probe', userEnv: process.env, isolation: listFilesToProtect(service) };
+    const launcher = await Launcher.openTested(options, service.folder);
+    await launcher.close();
+    return launcher.files?.unprotected ?? [];
+  } finally {
+    await run.reaper.close();
   }
 }
 
@@ -54,6 +73,9 @@ export async function guardRealData(
   confirm: (risks: readonly DataRisk[], view: ReportView) => Promise<void>,
 ): Promise<string> {
   const { service, subject } = view;
+  const { unprotectedFolders = [] } = service;
+  if (unprotectedFolders.length > 0)
+    return `${isolationMessages[view.lang].unprotected(formatPaths(unprotectedFolders))}\n`;
   if (service.isolate) return '';
   const isUnavailable = subject.whyNotIsolated !== undefined;
   const risks = isTrusted ? [] : await findDataRisks(service);
@@ -78,7 +100,7 @@ export function describeDataRisks(risks: readonly DataRisk[], view: ReportView):
   return [
     ...(whyNotIsolated === undefined ? [] : [...view.prose(words.unavailable(whyNotIsolated), 0), '']),
     ...view.prose(words.heading, 0),
-    ...(whyNotIsolated === undefined ? [] : view.item(words.anyServer)),
+    ...(whyNotIsolated === undefined ? [] : [words.anyServer, words.anyFile].flatMap((text) => view.item(text))),
     ...view.truncateList(texts, maxShownRisks).flatMap((text) => view.item(text)),
     ...view.prose(words.explanation, 0),
   ];

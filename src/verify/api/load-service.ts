@@ -36,6 +36,8 @@ export interface ServiceArguments {
   /** The recovery timeout, as typed or in milliseconds. It overrides the service file. */
   readonly recoveryTimeout?: string | number | undefined;
   readonly isolate?: boolean | undefined;
+  /** Paths that are kept besides those of the service file. */
+  readonly keepWrites?: readonly string[] | undefined;
 }
 
 export interface ServiceMessages {
@@ -94,11 +96,13 @@ export function loadServiceOrFail(args: ServiceArguments, { layout, onWarnings }
   }
   if (loaded.warnings.length > 0) onWarnings?.(`${render(loaded.warnings)}\n`);
   const { service } = loaded;
+  const addedPaths = args.keepWrites?.map((path) => files.resolve('.', path));
   return {
     ...service,
     recoveryTimeout: recoveryTimeout ?? service.recoveryTimeout,
     // A file may require isolation because the service has the addresses of real servers.
     isolate: service.isolate || (args.isolate ?? service.isolate),
+    ...(addedPaths && { keptPaths: [...(service.keptPaths ?? []), ...addedPaths] }),
   };
 }
 

@@ -27,6 +27,7 @@ export interface VerifySettings {
   readonly fresh?: boolean | undefined;
   readonly strict?: boolean | undefined;
   readonly isolate?: boolean | undefined;
+  readonly keepWrites?: readonly string[] | undefined;
 }
 
 /** In milliseconds. The `stress` time is added to it. */

@@ -23,14 +23,15 @@ export function verifyCommand(
     ...setup.flatMap((path) => flagArguments({ setup: path })),
     ...send.flatMap((input) => flagArguments({ send: input })),
     ...schema.flatMap((pair) => flagArguments({ schema: pair })),
-    ...(settings.isolate === undefined ? [] : [settings.isolate ? '--isolate' : '--no-isolate']),
+    ...(settings.isolate ? ['--isolate'] : []),
     ...flagArguments({
       kafka: settings.kafka && addressText(settings.kafka),
       'recovery-timeout': settings.recoveryTimeout,
       replay,
     }),
   ];
-  return suggestCommand(args.join(' '), { postgres: settings.postgres, lang: settings.lang });
+  const { keepWrites, isolate, postgres, lang } = settings;
+  return suggestCommand(args.join(' '), { keepWrites, isolate, postgres, lang });
 }
 
 export function createReportSubject(

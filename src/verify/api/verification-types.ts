@@ -23,7 +23,8 @@ export interface VerifyOptions {
   /** Treats warnings as failures. */
   readonly strict?: boolean | undefined;
   /**
-   * Whether each instance runs in its own network namespace, as it does by default on Linux. `true` requires that.
+   * Whether each instance gets its own network and a protected view of the files, as by default on Linux.
+   * `true` requires that.
    * `false` does not override `isolate: true` in the service file.
    */
   readonly isolate?: boolean | undefined;

@@ -57,6 +57,7 @@ export function runBaseline(resources: SharedResources, options: BaselineRunOpti
       throw error;
     });
     await requireTopics(harness, checkpoints, { hasFailed: false });
+    harness.first.instance.files?.savePythonCaches();
     return run;
   };
   const runResources = { ...resources, firstOffset, isBaseline: true } as const;
@@ -189,6 +190,7 @@ async function runInputs(
     recordCounts: new Map(finalSubscriptions.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
     inspectedTopics: [...journal.kafka.inspectedTopics].sort(),
     topicsWithoutAcks: [...journal.kafka.topicsWithoutAcks].sort(),
+    changedFiles: harness.first.instance.files?.listChangedPaths(),
     sessions: harness.servers.proxy?.sessions() ?? 0,
     residentBytes: harness.first.instance.residentBytes(),
     streamsSlot: (harness.servers.proxy?.streams().length ?? 0) > 0,

@@ -2,7 +2,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { parseInteger } from '../../cli/flag-parsers.ts';
 import { exitCodesHelp } from '../../cli/help.ts';
 import { cliMessages } from '../../cli/messages/cli-messages.ts';
-import { forceOption, languageOption } from '../../cli/shared-options.ts';
+import { forceOption, keepWritesOption, languageOption } from '../../cli/shared-options.ts';
 import { launchCommand } from '../../common/api/launcher.ts';
 import { formatDuration, parseDuration } from '../../common/base/time.ts';
 import { parseAddress } from '../../serve/commands/serve-flags.ts';
@@ -55,6 +55,7 @@ export function defineVerify(program: Command): Command {
     .option('--strict', verifyHelp.strict)
     .option('--isolate', verifyHelp.isolate)
     .option('--no-isolate', verifyHelp.noIsolate)
+    .addOption(keepWritesOption())
     .option('--yes', verifyHelp.yes)
     .addOption(new Option('--format <format>', verifyHelp.format).choices(['text', 'html']).default('text'))
     .option('--out <file>', cliMessages().help.shared.out)

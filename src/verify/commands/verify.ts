@@ -52,8 +52,9 @@ export async function verify(operands: readonly string[], givenFlags: VerifyFlag
   }
   const invocation = toInvocation(assertDefined(args[0], 'service'), flags);
   const messages = { layout: detectDiagnosticLayout(process.stderr, process.env), onWarnings: writeStderr };
+  const { recoveryTimeout, isolate, keepWrites } = flags;
   const loaded = await withoutSignalHandlers(() =>
-    loadServiceOrFail({ ...invocation, recoveryTimeout: flags.recoveryTimeout, isolate: flags.isolate }, messages),
+    loadServiceOrFail({ ...invocation, recoveryTimeout, isolate, keepWrites }, messages),
   );
   if (flags.isolate === false && loaded.isolate) throw new UsageError(safetyWordings[lang].isolation.requiredByFile);
   const { service, whyNotIsolated } = await decideIsolation(loaded, lang);

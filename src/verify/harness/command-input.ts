@@ -20,7 +20,7 @@ export async function runCommand(
   const kill = () => void command?.running.kill();
   const deadline = setTimeout(kill, Math.max(timing.request, service.startTimeout));
   signal.addEventListener('abort', kill);
-  const exitStatus = (await command?.running.ended) ?? 'timeout';
+  const exitStatus = (await command?.running.ended)?.status ?? 'timeout';
   clearTimeout(deadline);
   signal.removeEventListener('abort', kill);
   const { output = '' } = command ?? {};

@@ -4,7 +4,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import type { Addresses } from '../launch/addresses.ts';
-import { bridge } from '../launch/isolation/bridge.ts';
+import { bridge } from '../launch/bridge.ts';
 import { readOutput } from '../launch/output-file.ts';
 import type { ServiceInstance } from '../launch/service-instance.ts';
 import { CannotVerify } from '../model/setup-error.ts';
@@ -32,7 +32,7 @@ export async function startHelpers(
       const lastLines = lines.filter((line) => line.trim() !== '').slice(-logLimits.lines);
       return new CannotVerify({ kind: 'helper-failed', process: name, status, port }, lastLines);
     };
-    void command?.running.ended.then((status) => status !== null && servers.fail(toError(status)));
+    void command?.running.ended.then((exit) => exit && servers.fail(toError(exit.status)));
     const deadline = clock.now() + service.startTimeout;
     while (helper.listens && !(await acceptsConnections(instance, name))) {
       if (clock.now() > deadline) throw toError(null);

@@ -1,4 +1,6 @@
 import { assertDefined } from '../../common/base/assert.ts';
+import type { InstanceListener } from '../launch/service-instance.ts';
+import { CannotVerify } from '../model/setup-error.ts';
 import { timing } from '../model/timing.ts';
 import { shareHelpers } from './helpers.ts';
 import { acceptsConnections } from './http-input.ts';
@@ -132,22 +134,24 @@ export class Instances {
   async add(): Promise<Supervisor> {
     const { launcher, service } = this.host.resources;
     const helpers = this.all[0] ? await shareHelpers(this.first.instance, this.host.servers) : {};
-    const supervisor = await Supervisor.prepare(
-      launcher,
-      service,
-      { ...this.host.servers.addresses, helpers },
-      (exit) => {
-        this.host.journal.exits.push({ ...exit, at: this.host.now });
-        this.host.journal.add({ kind: 'exited', process: exit.process, status: exit.status });
-        this.host.journal.kafka.topicRequests.onExit();
-        this.#listeningProcesses.delete(exit.process);
-        // We cannot tell which group members belonged to this process, so expire them all. Live members will rejoin.
-        this.host.servers.expireMembers().catch((error: unknown) => this.host.fail(error));
-      },
-    );
+    const listener: InstanceListener = {
+      onExit: (process, status) => this.#onExit(process, status),
+      onOverlayError: (line) => this.host.fail(new CannotVerify({ kind: 'overlay-error' }, [line])),
+    };
+    const addresses = { ...this.host.servers.addresses, helpers };
+    const supervisor = await Supervisor.prepare(launcher, service, addresses, listener, this.all[0]);
     if (this.#isClosed) await supervisor.close();
     else this.all.push(supervisor);
     await this.host.pause(0);
     return supervisor;
+  }
+
+  #onExit(process: string, status: string): void {
+    this.host.journal.exits.push({ process, status, at: this.host.now });
+    this.host.journal.add({ kind: 'exited', process, status });
+    this.host.journal.kafka.topicRequests.onExit();
+    this.#listeningProcesses.delete(process);
+    // We cannot tell which group members belonged to this process, so expire them all. Live members will rejoin.
+    this.host.servers.expireMembers().catch((error: unknown) => this.host.fail(error));
   }
 }

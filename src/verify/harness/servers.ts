@@ -1,4 +1,5 @@
 import { assertDefined } from '../../common/base/assert.ts';
+import type { OutsideCalls } from '../../common/model/outside-calls.ts';
 import { Broker } from '../../servers/kafka/broker/broker.ts';
 import { ArmedFaults } from '../../servers/wire/armed-faults.ts';
 import type { Address, Cluster } from '../../servers/wire/kafka/cluster.ts';
@@ -15,10 +16,9 @@ import type { DatabaseGroup } from '../database/database-group.ts';
 import type { Databases } from '../database/databases.ts';
 import type { Addresses } from '../launch/addresses.ts';
 import { addressValues } from '../launch/addresses.ts';
-import { planRoutes } from '../launch/isolation/routes.ts';
-import type { Launcher } from '../launch/launcher.ts';
+import { planRoutes } from '../launch/routes.ts';
+import type { ServiceLauncher } from '../launch/service-launcher.ts';
 import type { Clock } from '../model/clock.ts';
-import type { OutsideCalls } from '../model/outside-calls.ts';
 import type { PeriodicRule } from '../model/periodic-rows.ts';
 import type { UndecodedRecords } from '../model/result.ts';
 import { CannotVerify, type RejectedRequest } from '../model/setup-error.ts';
@@ -35,7 +35,7 @@ import { watchedCluster } from './watched-cluster.ts';
 /** The resources shared by all schedules of a verification. */
 export interface SharedResources {
   readonly service: Service;
-  readonly launcher: Launcher;
+  readonly launcher: ServiceLauncher;
   /**
    * The SQL files at the start of the setup are already applied to `template`. Null for a service without a database.
    */

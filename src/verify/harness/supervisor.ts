@@ -1,6 +1,6 @@
 import type { Addresses } from '../launch/addresses.ts';
-import type { Launcher } from '../launch/launcher.ts';
-import type { ServiceInstance } from '../launch/service-instance.ts';
+import type { InstanceListener, ServiceInstance } from '../launch/service-instance.ts';
+import type { ServiceLauncher } from '../launch/service-launcher.ts';
 import { crashLoopExits, timing } from '../model/timing.ts';
 import type { Service } from '../service-file/service.ts';
 
@@ -29,18 +29,19 @@ export class Supervisor {
     this.service = service;
   }
 
+  /** A second instance shares the view of the files with the `first`. */
   static async prepare(
-    launcher: Launcher,
+    launcher: ServiceLauncher,
     service: Service,
     addresses: Addresses,
-    onExit: (exit: Omit<Exit, 'at'>) => void,
+    listener: InstanceListener,
+    first?: Supervisor,
   ) {
-    const instance = await launcher.prepare(service, addresses, {
-      onExit(process, status) {
-        onExit({ process, status });
-        supervisor.#restartLater(process);
-      },
-    });
+    const onExit = (process: string, status: string) => {
+      listener.onExit(process, status);
+      supervisor.#restartLater(process);
+    };
+    const instance = await launcher.prepare(service, addresses, { ...listener, onExit }, first?.instance);
     const supervisor: Supervisor = new Supervisor(instance, service);
     return supervisor;
   }

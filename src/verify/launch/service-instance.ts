@@ -2,40 +2,40 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
 import { assertDefined, Bug } from '../../common/base/assert.ts';
-import { type ProcessReaper, removeFolder } from '../../common/processes/process-reaper.ts';
+import type { FileView } from '../../common/launch/isolation/file-view.ts';
+import { Launcher, type LauncherOptions } from '../../common/launch/launcher.ts';
+import type { RunningCommand } from '../../common/launch/running-command.ts';
+import type { OutsideCalls } from '../../common/model/outside-calls.ts';
 import { loadCertificates } from '../../servers/wire/tls/authority.ts';
-import type { OutsideCalls } from '../model/outside-calls.ts';
 import { CannotVerify } from '../model/setup-error.ts';
 import type { Command, Service } from '../service-file/service.ts';
 import { canFill, escapeTemplate, fillCommand, fillTemplate, type Lookup, TLS_CA } from '../service-file/template.ts';
 import { type Addresses, addressValues, valueFor } from './addresses.ts';
-import { buildEnvironment } from './environment.ts';
-import { Namespace } from './isolation/namespace.ts';
-import { CannotIsolate } from './isolation/programs.ts';
-import { planRoutes } from './isolation/routes.ts';
-import { connectToLoopback } from './loopback.ts';
+import { buildVariables } from './environment.ts';
+import { listFilesToProtect, requireProtection, ServerBridges, throwAsSetupError } from './isolation.ts';
+import { readOutput } from './output-file.ts';
 import { type PortPool, type ReservedPort, requireFreePort } from './ports.ts';
-import { RunningCommand } from './running-command.ts';
+import { planRoutes } from './routes.ts';
 import { ServiceLog } from './service-log.ts';
 
 export interface InstanceListener {
   /** Called when a process exited on its own and its children are gone. `status` is like `exit 1` or `SIGSEGV`. */
   onExit(process: string, status: string): void;
+  /** Called when a command prints an error that file protection may have caused. */
+  onOverlayError?(line: string): void;
 }
 
-/** The resources that the launcher provides to each instance. */
-export interface InstanceResources {
-  /** The instance's folder, which the instance must create. */
-  readonly folder: string;
-  readonly reaper: ProcessReaper;
+/** The resources that the service launcher provides to each instance. */
+export interface InstanceResources extends Omit<LauncherOptions, 'isolation'> {
   readonly pool: PortPool;
-  readonly userEnv: NodeJS.ProcessEnv;
   onClosed(): void;
 }
 
 /** The process name used for setup commands. Real process names are never empty. */
 const setupName = '';
 const setupLogLines = 20;
+/** How much of a helper's or an input command's output is searched for the reason of its failure. */
+const failureOutputBytes = 16 * 1024;
 
 /** One instance of a service: its ports, files, processes and log. */
 export class ServiceInstance {
@@ -47,10 +47,11 @@ export class ServiceInstance {
   readonly #runningCommands = new Map<string, RunningCommand>();
   /** The running helpers and input commands. */
   readonly #auxiliaryCommands = new Set<RunningCommand>();
-  readonly #log = new ServiceLog();
+  readonly #log = new ServiceLog((line) => this.#checkLine(line));
+  readonly #bridges = new ServerBridges();
   #templateValues = new Map<string, string>();
   #auxiliaryCount = 0;
-  #namespace: Namespace | null = null;
+  #openLauncher: Launcher | null = null;
   /** The refused connections that may have been between the service's own processes. Null until that is known. */
   #ignoredRejections: number | null;
   #prepared: Promise<unknown> = Promise.resolve();
@@ -63,28 +64,31 @@ export class ServiceInstance {
     this.#ignoredRejections = service.processes.length + service.helpers.length === 1 ? 0 : null;
   }
 
-  /** The launcher calls this once. */
-  prepare(addresses: Addresses): Promise<void> {
-    const prepared = this.#prepare(addresses);
+  /** The service launcher calls this once. */
+  prepare(addresses: Addresses, first?: ServiceInstance): Promise<void> {
+    const prepared = this.#prepare(addresses, first).catch(throwAsSetupError);
     this.#prepared = prepared.catch(() => {});
     return prepared;
   }
 
-  async #prepare(servers: Addresses): Promise<void> {
+  async #prepare(servers: Addresses, first: ServiceInstance | undefined): Promise<void> {
     const { processes, helpers, files, folder, isolate, needsCaFile } = this.#service;
-    const addresses = isolate ? await this.#isolate(servers) : servers;
+    const chooseFiles = () => (first ? first.#launcher : listFilesToProtect(this.#service));
+    this.#openLauncher = await Launcher.open({ ...this.#resources, isolation: isolate ? chooseFiles() : null });
+    requireProtection(this.#launcher, this.#service);
+    const addresses = isolate ? await this.#openBridges(servers) : servers;
     for (const { name, port } of [...processes, ...helpers]) {
       const sharedPort = servers.helpers?.[name]?.port;
       if (sharedPort === undefined && port !== null && !isolate) await requireFreePort(port);
       this.#ports.set(name, sharedPort ?? port ?? (await this.#reservePort()));
     }
-    const filesFolder = join(this.#resources.folder, 'files');
+    const filesFolder = join(this.#launcher.folder, 'files');
     this.#templateValues = addressValues(addresses, this.#ports, this.#service)
       .set('files', filesFolder)
       .set('folder', folder);
-    for (const path of [filesFolder, this.#temporaryFolder]) mkdirSync(path, { recursive: true });
+    mkdirSync(filesFolder);
     if (needsCaFile) {
-      const caFile = join(this.#resources.folder, 'ca.pem');
+      const caFile = join(this.#launcher.folder, 'ca.pem');
       writeFileSync(caFile, (await loadCertificates()).ca);
       this.#templateValues.set(TLS_CA, caFile);
     }
@@ -104,12 +108,20 @@ export class ServiceInstance {
     );
   }
 
-  /** Creates the namespace, and returns the server addresses as seen from inside it. */
-  async #isolate(servers: Addresses): Promise<Addresses> {
+  /** Returns the server addresses as an isolated instance sees them. */
+  async #openBridges(servers: Addresses): Promise<Addresses> {
     const { routes, inside } = planRoutes(this.#service, servers);
-    mkdirSync(this.#resources.folder, { recursive: true });
-    this.#namespace = await Namespace.open(this.#resources.folder, routes).catch(throwAsSetupError);
+    await this.#bridges.open(this.#launcher, routes);
     return inside;
+  }
+
+  get #launcher(): Launcher {
+    return assertDefined(this.#openLauncher, 'launcher');
+  }
+
+  /** Null without isolation. */
+  get files(): FileView | null {
+    return this.#openLauncher?.files ?? null;
   }
 
   /**
@@ -122,7 +134,7 @@ export class ServiceInstance {
     const running = this.#run(setupName, step, port);
     const kill = () => void running?.kill();
     signal.addEventListener('abort', kill);
-    const status = await running?.ended;
+    const status = (await running?.ended)?.status;
     signal.removeEventListener('abort', kill);
     signal.throwIfAborted();
     if (status === 'exit 0') return;
@@ -138,8 +150,8 @@ export class ServiceInstance {
       this.#service.processes.find((candidate) => candidate.name === name),
       `process ${name}`,
     );
-    void this.#run(name, process, this.portOf(name))?.ended.then((status) => {
-      if (status !== null) this.#listener.onExit(name, status);
+    void this.#run(name, process, this.portOf(name))?.ended.then((exit) => {
+      if (exit) this.#listener.onExit(name, exit.status);
     });
   }
 
@@ -150,7 +162,7 @@ export class ServiceInstance {
    */
   runAuxiliary(step: Command, port: number, values: Lookup, { separatesStdout = false } = {}) {
     if (this.#closed) return null;
-    const output = join(this.#resources.folder, `beside-${++this.#auxiliaryCount}`);
+    const output = join(this.#launcher.folder, `beside-${++this.#auxiliaryCount}`);
     const instanceLookup = this.#lookup(port, step.database);
     const lookup: Lookup = (name) =>
       values(name) ?? instanceLookup(name.startsWith('kafka.') ? `client.${name}` : name);
@@ -158,7 +170,12 @@ export class ServiceInstance {
     const env = { ...step.env, ...(separatesStdout && { INBOX_SIM_OUTPUT: escapeTemplate(`${output}.out`) }) };
     const running = this.#spawn({ ...step, run, env }, lookup, output);
     this.#auxiliaryCommands.add(running);
-    void running.ended.then(() => this.#auxiliaryCommands.delete(running));
+    void running.ended.then((exit) => {
+      this.#auxiliaryCommands.delete(running);
+      if (!exit || exit.code === 0) return;
+      const text = [output, `${output}.out`].map((path) => readOutput(path, 'end', failureOutputBytes)).join('\n');
+      for (const line of text.split('\n')) this.#checkLine(line);
+    });
     return { running, output };
   }
 
@@ -177,25 +194,24 @@ export class ServiceInstance {
    */
   async connect(name: string): Promise<Socket | null> {
     if (this.#closed) return null;
-    const port = this.portOf(name);
-    return this.#namespace ? this.#namespace.connect(port).catch(throwAsSetupError) : connectToLoopback(port);
+    return this.#launcher.connect(this.portOf(name)).catch(throwAsSetupError);
   }
 
   /** Returns the process that has a connection from this port, as a test server sees it. Unknown without `/proc`. */
   processAt(clientPort: number): string | undefined {
-    const port = this.#namespace ? this.#namespace.findInnerPort(clientPort) : clientPort;
+    const port = this.#service.isolate ? this.#bridges.findInnerPort(clientPort) : clientPort;
     if (port === undefined) return undefined;
     return [...this.#runningCommands].find(([, running]) => running.ownsPort(port))?.[0];
   }
 
   /** Call this once all processes are ready. Until then, they may refuse each other's connections. */
   async markReady(): Promise<void> {
-    this.#ignoredRejections ??= (await this.#namespace?.readAttempts())?.refused ?? null;
+    this.#ignoredRejections ??= (await this.#launcher.readAttempts())?.refused ?? null;
   }
 
   /** Returns null without isolation. */
   async readOutsideCalls(): Promise<OutsideCalls | null> {
-    const attempts = await this.#namespace?.readAttempts();
+    const attempts = await this.#launcher.readAttempts();
     if (!attempts) return null;
     const { hosts, unrouted, refused } = attempts;
     const hasLocalPort = this.#ignoredRejections !== null && refused > Math.max(0, this.#ignoredRejections);
@@ -258,10 +274,10 @@ export class ServiceInstance {
       ...[...this.#auxiliaryCommands].map((command) => command.kill()),
       this.#prepared,
     ]).then(async () => {
-      await this.#namespace?.close();
+      this.#bridges.close();
       this.#log.close();
+      await this.#openLauncher?.close();
       for (const reserved of this.#reservedPorts.splice(0)) reserved.release();
-      removeFolder(this.#resources.folder);
       this.#resources.onClosed();
     });
     return this.#closed;
@@ -280,25 +296,21 @@ export class ServiceInstance {
   }
 
   #spawn({ run, cwd, env, database }: Command, lookup: Lookup, output: string): RunningCommand {
-    if (this.#service.isolate && !this.#namespace) throw new Bug('the instance has no namespace');
     const { command, variables } = fillCommand(run, lookup);
     // A command without a database does not receive the shared variables that refer to a database.
     const declaredEnv = Object.entries({ ...this.#service.env, ...env })
       .filter(([, value]) => database !== null || canFill(value, lookup))
       .map(([key, value]) => [key, fillTemplate(value, lookup)]);
-    return new RunningCommand(
-      {
-        command,
-        cwd: resolve(this.#service.folder, fillTemplate(cwd, lookup)),
-        env: {
-          ...buildEnvironment(this.#resources.userEnv, Object.fromEntries(declaredEnv), lookup, this.#temporaryFolder),
-          ...variables,
-        },
-        output,
-        commandPrefix: this.#namespace?.commandPrefix ?? [],
-      },
-      this.#resources.reaper,
-    );
+    return this.#launcher.start({
+      command,
+      cwd: resolve(this.#service.folder, fillTemplate(cwd, lookup)),
+      env: { ...buildVariables(Object.fromEntries(declaredEnv), lookup), ...variables },
+      output,
+    });
+  }
+
+  #checkLine(line: string): void {
+    if (this.files?.showsOverlayError(line)) this.#listener.onOverlayError?.(line);
   }
 
   #lookup(port: number, database?: Command['database']): Lookup {
@@ -317,22 +329,9 @@ export class ServiceInstance {
     return reserved.port;
   }
 
-  get #temporaryFolder(): string {
-    return join(this.#resources.folder, 'tmp');
-  }
-
   #pipePath(name: string): string {
     // Setup commands are not among the processes, so they get number 0.
     const processNumber = this.#service.processes.findIndex((process) => process.name === name) + 1;
-    return join(this.#resources.folder, `output-${processNumber}`);
+    return join(this.#launcher.folder, `output-${processNumber}`);
   }
-}
-
-/**
- * The CLI already checked that isolation works, so a failure here means that the OS ran out of resources or killed the
- * holder process.
- */
-function throwAsSetupError(error: unknown): never {
-  if (!(error instanceof CannotIsolate)) throw error;
-  throw new CannotVerify({ kind: 'setup-failed', step: 'isolate', detail: error.message });
 }

@@ -3,14 +3,12 @@ import { constants, openSync, readSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { StringDecoder } from 'node:string_decoder';
 import { promisify, stripVTControlCharacters } from 'node:util';
+import { isJavaNotice } from '../../common/launch/environment.ts';
 import { CannotVerify } from '../model/setup-error.ts';
 
 const maxLines = 500;
 const maxLineChars = 1000;
 const pipeCapacityBytes = 64 * 1024;
-
-/** The notice that the JVM prints because we set this variable. */
-const javaNotice = 'Picked up JAVA_TOOL_OPTIONS:';
 
 interface LogPipe {
   readonly prefix: string;
@@ -29,6 +27,12 @@ export class ServiceLog {
   readonly #sources = new Map<string, LogPipe>();
   #lines: string[] = [];
   #followedLines: string[] | null = null;
+  readonly #onLine: (line: string) => void;
+
+  /** `onLine` gets every complete line, as it was printed. */
+  constructor(onLine: (line: string) => void) {
+    this.#onLine = onLine;
+  }
 
   /**
    * Creates a named pipe at each path. Lines read from a pipe get its `prefix`.
@@ -110,6 +114,7 @@ export class ServiceLog {
   #add(source: LogPipe, bytes: Buffer): void {
     const lines = (source.partialLine + source.decoder.write(bytes)).split('\n');
     source.partialLine = (lines.pop() ?? '').slice(0, maxLineChars + 1);
+    for (const line of lines) this.#onLine(line);
     const freeLines = this.#followedLines ? maxLines - this.#followedLines.length : 0;
     this.#followedLines?.push(...lines.slice(0, freeLines).flatMap((line) => formatLine(source.prefix, line)));
     for (const line of lines.slice(-maxLines)) this.#lines.push(...formatLine(source.prefix, line));
@@ -121,5 +126,5 @@ function formatLine(prefix: string, line: string): string[] {
   const text = stripVTControlCharacters(
     line.length > maxLineChars ? `${line.slice(0, maxLineChars)}…` : line,
   ).trimEnd();
-  return text === '' || text.startsWith(javaNotice) ? [] : [prefix + text];
+  return text === '' || isJavaNotice(text) ? [] : [prefix + text];
 }

@@ -27,7 +27,7 @@ export const en = {
       fresh: 'start a new service instance for every schedule',
       strict: 'also fail on warnings and on differences that need your review',
       isolate: 'refuse to run if the service cannot be isolated; by default, verify then asks',
-      noIsolate: 'let the service reach the network and local servers, and not only the test servers',
+      noIsolate: 'let the service change your files, and reach the network and local servers',
       yes: 'skip the prompt about the real servers that a service without isolation could reach',
       format: 'output format; html writes a single-page report',
       examples: 'Examples:',

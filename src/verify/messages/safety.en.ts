@@ -6,6 +6,7 @@ export const safety = {
     heading: 'The service could reach your real data:',
     unavailable: (reason: string) => `verify cannot isolate the service: ${reason}`,
     anyServer: 'every server that this machine can reach, such as a mail or payment API',
+    anyFile: 'every file that you can change',
     envFile: (path: string) => `${path} may contain the addresses of real servers`,
     tooLarge: (path: string) => `${path} has too many folders to search them all for .env files`,
     listener: (port: number, server: string) => `a program is listening on port ${port}, the default ${server} port`,
@@ -39,13 +40,12 @@ export const safety = {
     required: (reason: string) =>
       `nothing was started, because the service cannot be isolated: ${reason} To run it without isolation, remove --isolate and "isolate: true".`,
     requiredByFile: 'the service file has "isolate: true", which --no-isolate does not override; remove one of them',
-    notIsolated: 'The service was not isolated, so it could reach real servers.',
+    notIsolated: 'The service was not isolated, so it could reach real servers and change real files.',
+    discarded: (files: string) =>
+      `The baseline changed these files: ${files}. Isolation discards such changes, so your files are as they were.`,
   },
   outsideCalls: {
-    tried: (targets: readonly string[]) =>
-      `The service tried to reach something outside the test: ${targets.join('; ')}.`,
-    remoteAddress: 'the IP address of another machine',
-    localPort: 'a localhost port that belongs to no test server',
+    tried: (targets: string) => `The service tried to reach something outside the test: ${targets}.`,
     blocked: 'Isolation blocked that.',
     notTested: 'Isolation blocked those calls, so they were not tested.',
     waysOut: [

@@ -73,6 +73,8 @@ export interface BaselineRun {
   readonly recordCounts: ReadonlyMap<string, readonly number[]>;
   /** The topics that the service produces to with acks=0. */
   readonly topicsWithoutAcks: readonly string[];
+  /** The protected files that the setup or the service changed. Absent without isolation. */
+  readonly changedFiles?: readonly string[] | undefined;
   /** The number of PostgreSQL sessions that the service had at the end. */
   readonly sessions: number;
   /** The memory that the processes and helpers used at the end, or 0 if the OS does not report it. */

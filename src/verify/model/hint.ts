@@ -1,5 +1,7 @@
 /** A limitation of what the verdict covers. */
 export type Hint =
+  /** The baseline changed these protected files, which are not compared. The paths are ready to print. */
+  | { readonly kind: 'files-changed'; readonly files: string }
   /** Neither the input nor the service writes to a topic that the service reads. */
   | { readonly kind: 'topic-without-input'; readonly topic: string }
   | { readonly kind: 'input-changed-nothing'; readonly input: number; readonly status: number | null }

@@ -1,3 +1,4 @@
+import type { OutsideCalls } from '../../common/model/outside-calls.ts';
 import type { LocalText } from '../../common/model/text.ts';
 import type { Diagnosis, Difference, IgnoredItem, Question, Sink } from '../compare/difference.ts';
 import type { Clock } from './clock.ts';
@@ -5,7 +6,6 @@ import type { Bound, UntestedOutcome } from './evidence.ts';
 import type { DeadLetteredInput, Failure } from './failure.ts';
 import type { Hint } from './hint.ts';
 import type { InputEffects } from './input-effects.ts';
-import type { OutsideCalls } from './outside-calls.ts';
 import type { PolicyWarning } from './policy.ts';
 import type { OffsetJump } from './resumption.ts';
 import type { FaultPoint, Schedule } from './schedule.ts';

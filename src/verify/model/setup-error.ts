@@ -26,6 +26,8 @@ export type StubProblem = { readonly stub: string; readonly request: string } & 
  */
 export type SetupError =
   | { readonly kind: 'setup-failed'; readonly step: string; readonly detail: string }
+  /** A command printed an error that file protection may have caused. The log has that line. */
+  | { readonly kind: 'overlay-error' }
   | { readonly kind: 'port-taken'; readonly port: number }
   | { readonly kind: 'exits'; readonly process: string; readonly status: string }
   /** The service did not log in to PostgreSQL. With several databases, `database` names the one without a login. */

@@ -1,5 +1,6 @@
 // The hints that tell the user what a verdict does not cover.
 
+import { formatPaths } from '../../common/launch/shown-paths.ts';
 import type { LogRecord } from '../../common/model/record.ts';
 import type { Baseline } from '../baseline/baseline.ts';
 import { changedTables } from '../baseline/baseline-run.ts';
@@ -70,4 +71,8 @@ export function opaqueTopicHints({ runs, checker }: Baseline): Hint[] {
       sink.name === topic && field === 'value' && why === 'varies';
     return { kind: 'opaque-records', topic, varies: checker.ignoredItems().some(isIgnored) };
   });
+}
+
+export function changedFileHints({ runs: [{ changedFiles = [] }] }: Baseline): Hint[] {
+  return changedFiles.length > 0 ? [{ kind: 'files-changed', files: formatPaths(changedFiles) }] : [];
 }

@@ -10,7 +10,7 @@ import { instancesSharePort } from '../service-file/fixed-ports.ts';
 import type { Service } from '../service-file/service.ts';
 import { findDeferredWork } from './deferred-work.ts';
 import { findFaultPoints } from './fault-points.ts';
-import { inputHints, opaqueTopicHints, unfaultedCommitHints } from './hints.ts';
+import { changedFileHints, inputHints, opaqueTopicHints, unfaultedCommitHints } from './hints.ts';
 import type { PlanningContext } from './planning.ts';
 import { unracedOutboxes } from './races.ts';
 
@@ -74,6 +74,7 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
     ...(service.helpers.length > 0 && { hasHelpers: true }),
     deadLetteredInputs: findDeadLetteredInputs(baseline.runs[0].checkpoints, roles),
     hints: [
+      ...changedFileHints(baseline),
       ...baseline.runs[0].topicsWithoutAcks.map((topic) => ({ kind: 'no-acks', topic }) as const),
       ...opaqueTopicHints(baseline),
       ...inputHints(service, baseline),

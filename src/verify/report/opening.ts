@@ -1,6 +1,7 @@
 // The start of the report: the baseline results and the plan.
 
 import { yamlText } from '../../common/yaml/yaml-text.ts';
+import { safetyWordings } from '../messages/safety-wordings.ts';
 import type { Hint } from '../model/hint.ts';
 import type { BaselineSummary } from '../model/result.ts';
 import { type Schedule, scheduleKinds } from '../model/schedule.ts';
@@ -118,6 +119,8 @@ function sideEffectLines(baselineSummary: BaselineSummary, view: ReportView): st
 export function hintText(hint: Hint, view: ReportView): string {
   const { advice } = view.words;
   switch (hint.kind) {
+    case 'files-changed':
+      return safetyWordings[view.lang].isolation.discarded(hint.files);
     case 'topic-without-input':
       return advice.topicWithoutInput(hint.topic);
     case 'input-changed-nothing':

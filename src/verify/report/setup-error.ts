@@ -1,48 +1,27 @@
 // Explains why the baseline failed, and suggests changes to the service file.
 
+import type { OutsideCalls } from '../../common/model/outside-calls.ts';
 import { durationText } from '../../common/text/duration.ts';
-import { yamlText } from '../../common/yaml/yaml-text.ts';
 import type { Difference } from '../compare/difference.ts';
 import { ignoreEntriesFor } from '../compare/roles/comparison-rules.ts';
 import { inputValues } from '../model/inputs.ts';
-import type { OutsideCalls } from '../model/outside-calls.ts';
-import { selectProcessLines } from '../model/process-log.ts';
 import type { CannotVerify, SetupError } from '../model/setup-error.ts';
 import { isServiceFailure } from '../verdict/verdict.ts';
-import { type Advice, adviseAfterConnection, adviseOnSocketError, guessVariables } from './address-advice.ts';
-import {
-  type ConfigSuggestion,
-  splitSend,
-  suggestIgnore,
-  suggestionLines,
-  suggestTopics,
-  suggestVariable,
-} from './config-suggestion.ts';
+import type { Advice } from './address-advice.ts';
+import { type ConfigSuggestion, suggestIgnore, suggestionLines, suggestTopics } from './config-suggestion.ts';
 import { differenceLines } from './differences.ts';
 import { explainUnmetExpectations } from './expectations.ts';
 import { explainInputOrHelperError, type InputOrHelperError, isInputOrHelperError } from './input-or-helper-error.ts';
-import { blockedCallLines } from './outside-calls.ts';
+import { blockedCallLines, explainOverlayError } from './outside-calls.ts';
 import { inputText, rejectedRequestText } from './phrases.ts';
 import { explainRepublishing } from './republishing.ts';
+import { type Explanation, explainStartupError, isStartupError, type StartupError } from './startup-error.ts';
 import { explainUnworkableBaseline, failureText } from './unworkable-baseline.ts';
 import { ellipsize, type ReportView } from './view.ts';
 
-interface Explanation {
-  readonly summary: string;
-  /** Lines that are ready to print. */
-  readonly evidence?: readonly string[];
-  /** Suggestions, most likely cause first. */
-  readonly advice: readonly Advice[];
-  /** Set if the service did not run, or its output is irrelevant. */
-  readonly hasNoLog?: boolean;
-}
-
 const missingTablePattern = /(?:relation|table) \S+ does not exist|42P01|UndefinedTable|Schema-validation: missing/i;
-const missingCodePattern =
-  /MODULE_NOT_FOUND|No module named|Unable to access jarfile|find or load main class|can't open file/;
-const kafkaMention = /kafka|broker|:9092/i;
 const sentenceBoundary = /\. (?=\p{Lu})/u;
-const displayLimits = { text: 300, ignores: 6, lines: 6, topics: 6 };
+const displayLimits = { text: 300, ignores: 6 };
 
 export function setupErrorSentence(error: CannotVerify, view: ReportView): string {
   const { summary } = explain(error, view);
@@ -77,155 +56,6 @@ function explain(error: CannotVerify, view: ReportView): Explanation {
   return isStartupError(setupError)
     ? explainStartupError(setupError, error, migrationAdvice, view)
     : explainRunError(setupError, log, migrationAdvice, view);
-}
-
-const startupErrorKinds = [
-  'setup-failed',
-  'port-taken',
-  'exits',
-  'no-postgres',
-  'no-kafka',
-  'still-starting',
-  'not-listening',
-  'topic-not-read',
-  'never-fetches',
-] as const;
-type StartupError = Extract<SetupError, { kind: (typeof startupErrorKinds)[number] }>;
-
-function isStartupError(setupError: SetupError): setupError is StartupError {
-  return startupErrorKinds.some((kind) => kind === setupError.kind);
-}
-
-/**
- * Explains a startup failure. `migrationAdvice` suggests adding migrations if the log mentions a missing table, and is
- * empty otherwise.
- */
-function explainStartupError(
-  setupError: StartupError,
-  error: CannotVerify,
-  migrationAdvice: Advice[],
-  view: ReportView,
-): Explanation {
-  const { service, lang } = view;
-  const words = view.words.advice;
-  const { postgresVariable, kafkaVariable } = guessVariables(error.log);
-  const tripledSeconds = Math.ceil((3 * service.startTimeout) / 1000);
-  const longerTimeout = { lines: [`start-timeout: ${tripledSeconds}s`] };
-  const slowStartAdvice = {
-    text: words.slowStart(durationText(service.startTimeout, lang)),
-    suggestion: longerTimeout,
-  };
-  switch (setupError.kind) {
-    case 'setup-failed': {
-      const { step, detail } = setupError;
-      const isCommand = service.setup.some((setupStep) => setupStep.kind === 'run' && setupStep.run === step);
-      const stepName = isCommand ? step : step.replace(`${service.folder}/`, '');
-      return {
-        summary: words.setupFailed(ellipsize(stepName, displayLimits.text)),
-        evidence: detail
-          .split('\n', displayLimits.lines)
-          .flatMap((line) => view.data(ellipsize(line, displayLimits.text))),
-        advice: [isCommand ? adviseOnSetupCommand(detail, error, view) : { text: words.setupSql }],
-        hasNoLog: !isCommand,
-      };
-    }
-    case 'port-taken':
-      return { summary: words.portTaken(setupError.port), advice: [{ text: words.freePort }], hasNoLog: true };
-    case 'exits':
-      return {
-        summary: words.keepsExiting(setupError.process, setupError.status),
-        advice: adviseOnExit(setupError, error, migrationAdvice, view),
-      };
-    case 'no-postgres': {
-      const hasDatabase = setupError.database !== undefined || service.setup.some(({ kind }) => kind === 'sql');
-      return {
-        summary: setupError.database === undefined ? words.noPostgres : words.noDatabase(setupError.database),
-        advice: [
-          { text: words.providedVariables, suggestion: postgresVariable },
-          { text: words.connectsLater, suggestion: { lines: ['postgres: { connects: later }'] } },
-          ...(hasDatabase ? [] : [{ text: words.hasNoDatabase, suggestion: { lines: ['postgres: none'] } }]),
-        ],
-      };
-    }
-    case 'no-kafka':
-      return {
-        summary: words.noKafka,
-        advice: [...migrationAdvice, { text: words.providedVariables, suggestion: kafkaVariable }, slowStartAdvice],
-      };
-    case 'still-starting': {
-      const lines = [`start-timeout: ${Math.ceil(setupError.milliseconds / 1000)}s`];
-      return {
-        summary: words.stillStarting(durationText(setupError.milliseconds, lang)),
-        advice: [{ text: words.startsSlowly, suggestion: { lines } }],
-      };
-    }
-    case 'not-listening': {
-      const address = `127.0.0.1:\${processes.${setupError.process}.port}`;
-      return {
-        summary: words.notListening(setupError.process, setupError.port),
-        advice: [
-          { text: words.providedPort, suggestion: suggestVariable('HTTP_ADDR', 'PORT', address) },
-          slowStartAdvice,
-        ],
-      };
-    }
-    case 'never-fetches':
-      return {
-        summary: words.neverFetches(setupError.group, setupError.topic),
-        advice: [{ text: setupError.hasListedOffsets ? words.mayBePaused : words.noListOffsets }],
-      };
-    case 'topic-not-read': {
-      const { topic, reads: consumedTopics } = setupError;
-      const [consumedTopic] = consumedTopics;
-      if (!service.input.some((input) => input.kind === 'send' && input.topic === topic))
-        return { summary: words.otherTopicNotRead(topic), advice: [{ text: words.readTopicAtStart }, slowStartAdvice] };
-      const summary = words.topicNotRead(topic);
-      if (consumedTopic === undefined)
-        return { summary, advice: [...migrationAdvice, { text: words.consumesNothing }, slowStartAdvice] };
-      const retargetSend = (send: string) =>
-        splitSend(send).topic === topic ? `${consumedTopic}=${splitSend(send).path}` : send;
-      const suggestion: ConfigSuggestion = {
-        lines: ['input:', `  - send: { topic: ${yamlText(consumedTopic)}, value: { id: e1 } }`],
-        applyToCommand: (invocation) => ({ ...invocation, send: invocation.send.map(retargetSend) }),
-      };
-      return {
-        summary,
-        advice: [
-          {
-            text: words.consumesOtherTopics(view.truncateList(consumedTopics, displayLimits.topics).join(', ')),
-            suggestion,
-          },
-        ],
-      };
-    }
-  }
-}
-
-function adviseOnSetupCommand(status: string, { log, connectedTo }: CannotVerify, view: ReportView): Advice {
-  const words = view.words.advice;
-  if (isNotFound(status)) return { text: words.notFound };
-  if (connectedTo.length > 0) return adviseAfterConnection(log, connectedTo, view);
-  return { text: words.setupCommand, suggestion: guessVariables(log).postgresVariable };
-}
-
-function adviseOnExit(
-  { process, status }: Extract<SetupError, { kind: 'exits' }>,
-  { log: serviceLog, connectedTo }: CannotVerify,
-  migrationAdvice: Advice[],
-  view: ReportView,
-): Advice[] {
-  const words = view.words.advice;
-  const log = view.service.processes.length > 1 ? selectProcessLines(serviceLog, process) : serviceLog;
-  if (isNotFound(status)) return [{ text: words.notFound }];
-  if (log.some((line) => missingCodePattern.test(line))) return [{ text: words.missingCode }];
-  if (migrationAdvice.length > 0) return migrationAdvice;
-  const socketAdvice = adviseOnSocketError(process, log, connectedTo, view);
-  if (socketAdvice) return socketAdvice;
-  if (status === 'exit 0') return [{ text: words.mustStayInForeground }];
-  if (connectedTo.length > 0) return [adviseAfterConnection(log, connectedTo, view)];
-  const { postgresVariable, kafkaVariable } = guessVariables(log);
-  const suggestion = log.some((line) => kafkaMention.test(line)) ? kafkaVariable : postgresVariable;
-  return [{ text: words.providedVariables, suggestion }];
 }
 
 function explainRunError(
@@ -310,6 +140,8 @@ function explainRunError(
     case 'inputs-dead-lettered':
     case 'keeps-failing':
       return explainUnworkableBaseline(setupError, migrationAdvice, view);
+    case 'overlay-error':
+      return explainOverlayError(view);
     case 'sees-triggers':
       return { summary: words.failsOnTriggers, advice: [{ text: words.allowTriggers }] };
     case 'unknown-topic':
@@ -369,11 +201,6 @@ function explainDisagreement(
     ],
     hasNoLog: log.length === 0,
   };
-}
-
-/** Whether the shell could not find or execute the command. */
-function isNotFound(status: string): boolean {
-  return status === 'exit 126' || status === 'exit 127';
 }
 
 function suggestSetup(path: string, { service }: ReportView): ConfigSuggestion {

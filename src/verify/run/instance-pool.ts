@@ -18,6 +18,8 @@ interface PooledInstance {
   /** The table contents before the instance's first input. */
   readonly rows: readonly RowSnapshot[];
   readonly hadCommitted: (group: string, topic: string) => boolean;
+  /** Whether a protected file differs from what it was before the first input. Files cannot be reset. */
+  hasChangedFiles(): boolean;
 }
 
 /** A task to run on an instance that is in the baseline's initial state. */
@@ -109,7 +111,8 @@ export class InstancePool {
   }
 
   async #returnToPool(pooled: PooledInstance): Promise<void> {
-    if (this.isReuseEnabled && !pooled.harness.resources.signal.aborted) this.#idleInstances.push(pooled);
+    if (this.isReuseEnabled && !pooled.harness.resources.signal.aborted && !pooled.hasChangedFiles())
+      this.#idleInstances.push(pooled);
     else await pooled.harness.close();
   }
 
@@ -155,12 +158,13 @@ export class InstancePool {
    * still reveals where it starts reading.
    * @throws NeedsFreshStart
    */
-  async #reset({ harness, rows, hadCommitted }: PooledInstance): Promise<State> {
+  async #reset({ harness, rows, hadCommitted, hasChangedFiles }: PooledInstance): Promise<State> {
     const { journal, servers } = harness;
     const start = new ExpectedState(harness, this.baseline, beforeFirstInput);
     harness.isReused = true;
     if (harness.second) await harness.instances.stopSecond();
     await harness.waitWhile(async () => (await harness.readinessProblem()) !== null, start.stallTimeout);
+    if (hasChangedFiles()) throw new NeedsFreshStart();
     const isPending = journal.kafka.hasOpenTransaction || journal.kafka.lags().some(({ isFetched }) => !isFetched);
     if (isPending || (await servers.database?.restoreRows(rows)) === false) throw new NeedsFreshStart();
     servers.reset(hadCommitted);
@@ -178,5 +182,8 @@ async function captureStartState(harness: Harness): Promise<PooledInstance | nul
   const committedSubscriptions = kafka.readers().filter(({ group, topic }) => kafka.hasCommitted(group, topic));
   const hadCommitted = (group: string, topic: string) =>
     committedSubscriptions.some((subscription) => subscription.group === group && subscription.topic === topic);
-  return rows && { harness, rows, hadCommitted };
+  const { files } = harness.first.instance;
+  const fingerprint = files?.fingerprint();
+  const hasChangedFiles = () => files?.fingerprint() !== fingerprint;
+  return rows && { harness, rows, hadCommitted, hasChangedFiles };
 }

@@ -185,8 +185,12 @@ const serviceKeys = {
     list(knownBug),
   ),
   isolate: key(
-    'Whether each service instance runs in a network namespace that can reach only the test servers. By default it does, where the system allows that. "true" requires it.',
+    'Whether the service can reach only the test servers, and its changes to files are discarded. That is the default, where the system allows it. "true" requires it.',
     trueOrFalse,
+  ),
+  'keep-writes': key(
+    'Existing files and folders whose changes are kept despite isolation, such as a folder for logs. All schedules share them.',
+    oneOrMore(text),
   ),
   'recovery-timeout': key(
     'How long to wait for the service to recover before a difference is reported. The default is 70s. It must exceed your timers and retry backoffs.',

@@ -87,6 +87,7 @@ export class ServiceLinker {
     const expect = parsed.expect?.flatMap(
       (expectation) => linkExpectation(expectation, { reader, databases: this.#databases, hasPostgres, stubs }) ?? [],
     );
+    const keptPaths = parsed['keep-writes']?.flatMap((path) => this.#files.existingPath(path) ?? []);
     return {
       file,
       folder: this.#folder,
@@ -111,6 +112,7 @@ export class ServiceLinker {
         after: bug.after.map(({ value }) => value),
       })),
       isolate: parsed.isolate?.value ?? null,
+      ...(keptPaths && { keptPaths }),
       postgres: {
         port: this.#linkPort(postgres?.port),
         connects: hasPostgres ? (postgres?.connects?.value ?? 'at-start') : 'never',

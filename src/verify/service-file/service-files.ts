@@ -51,6 +51,14 @@ export class ServiceFiles {
     return this.#read(path, () => this.#host.readFile(name))?.text;
   }
 
+  /** Returns the absolute path of a file or a folder, which may start with `~/`. */
+  existingPath(path: Located<string>): string | undefined {
+    const name = path.value.replace(/^~(?=\/)/, () => this.#host.getVariable?.('HOME') ?? '~');
+    const file = this.#host.readBytes(name);
+    const isMissing = 'problem' in file && file.problem === 'missing';
+    return isMissing ? this.reject(path, otherFileProblems.notCreated) : this.#host.absolutePath(name);
+  }
+
   bytes(path: Located<string>): Uint8Array | undefined {
     return this.#read(path, (name) => this.#host.readBytes(name))?.bytes;
   }

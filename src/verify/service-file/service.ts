@@ -60,8 +60,12 @@ export interface Service {
   readonly intended?: readonly PolicyName[];
   /** Known bugs, which do not fail the verification. */
   readonly known: readonly KnownBug[];
-  /** Whether each instance runs in a separate network namespace. Null if nothing has decided that yet. */
+  /** Whether each instance gets its own network, and the files are protected. Null if nothing has decided that yet. */
   readonly isolate: boolean | null;
+  /** The absolute paths whose writes are kept despite isolation. */
+  readonly keptPaths?: readonly string[];
+  /** The folders that this system cannot protect, once isolation has been tried. */
+  readonly unprotectedFolders?: readonly string[];
   /** `port` is set if the service hard-codes it. */
   readonly postgres: {
     readonly port: number | null;

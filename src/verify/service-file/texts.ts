@@ -200,6 +200,10 @@ const commandAdvice = {
 };
 
 export const otherFileProblems = {
+  notCreated: {
+    en: 'it does not exist; create the file or folder first',
+    ru: 'такого пути нет; сначала создайте файл или папку',
+  },
   notSql: {
     en: `there is no such SQL file or folder; check the path; ${commandAdvice.en}`,
     ru: `такого файла SQL или папки нет; проверьте путь; ${commandAdvice.ru}`,

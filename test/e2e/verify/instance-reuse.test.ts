@@ -5,7 +5,9 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../../src/verify/database/databases.ts';
 import type { Service } from '../../../src/verify/service-file/service.ts';
+import { inFolder } from '../../support/cli.ts';
 import { startServer } from '../../support/embedded-server.ts';
+import { skipWithoutNamespaces } from '../../support/namespaces.ts';
 import { runTestVerification, shop, verdictsOf } from '../../support/verify/shop.ts';
 import { timeout } from './own-server.ts';
 
@@ -42,6 +44,21 @@ describe('on a reused instance', { tags: 'slow' }, () => {
 
     test('that keeps its inputs in memory gets fresh instances, and is caught', async () =>
       expect(await result(shop('remembers'), '1b 2b 1c')).toEqual({ duplicated: '1c', same: '1b 2b', reuses: 0 }));
+
+    test.for([
+      ['at startup', 'echo $$ > pid', 1],
+      ['all the time', '(while sleep 0.1; do echo >> log; done) & :', 0],
+    ] as const)(
+      'that writes a protected file %s is reused only if the file stays the same',
+      ([, write, reuses], context) => {
+        skipWithoutNamespaces(context);
+        return inFolder(async (folder) => {
+          const service = shop('right', { isolate: true, folder });
+          const processes = service.processes.map((process) => ({ ...process, run: `${write}; ${process.run}` }));
+          expect(await result({ ...service, processes }, '1c 2d')).toEqual({ same: '1c 2d', reuses });
+        });
+      },
+    );
 
     test('that cannot run in parallel never reuses an instance', async () =>
       expect(await result(shop('right', { parallel: false }), '1c 2d')).toEqual({ same: '1c 2d', reuses: 0 }));

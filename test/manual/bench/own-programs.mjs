@@ -8,6 +8,7 @@ import { setupWithPrograms } from '../../../src/explore/stateless/program-setup.
 import { StatelessSearch } from '../../../src/explore/stateless/stateless-search.ts';
 import { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.ts';
 import { childProgram } from '../../../src/simulator/commands/external-handler/child-program.ts';
+import { closeHandlerLauncher } from '../../../src/simulator/commands/external-handler/handler-launcher.ts';
 import { builtInSchemas } from '../../../src/simulator/programs/schemas.ts';
 import { loadValidScenario } from './load.mjs';
 import { median, pathOf, timed } from './process.mjs';
@@ -54,6 +55,7 @@ async function search(command, most) {
     do schedules.push({ starts: 0, connections: [] });
     while ((await running.runNext()) && schedules.length < most);
   });
+  await closeHandlerLauncher();
   if (running.violations.size > 0) throw new Error(`${command} breaks: ${[...running.violations.keys()]}`);
   return { milliseconds, schedules };
 }

@@ -72,6 +72,7 @@ function needsNode(path: string): boolean {
     'serve',
     'verify',
     'common/api',
+    'common/launch',
     'common/processes',
     'servers/wire',
     'servers/local-postgres',

@@ -6,7 +6,7 @@ import type { KafkaView } from '../../../src/verify/harness/kafka-view.ts';
 import { ServiceClock } from '../../../src/verify/harness/service-clock.ts';
 import { mayLackRelay } from '../../../src/verify/harness/start-service.ts';
 import { fetchKind } from '../../../src/verify/kinds/fetch.ts';
-import { openLauncher } from '../../../src/verify/launch/launcher.ts';
+import { openServiceLauncher } from '../../../src/verify/launch/service-launcher.ts';
 import { realClock } from '../../../src/verify/model/clock.ts';
 import type { InjectionContext } from '../../../src/verify/run/faults/injection.ts';
 import { startPendingFetch } from '../../support/kafka/scripted-cluster.ts';
@@ -18,7 +18,7 @@ async function withStarted(run: string, use: (harness: Harness) => Promise<void>
   const plain = shop('');
   const postgres = { ...plain.postgres, connects: 'later' } as const;
   const service = { ...plain, postgres, processes: plain.processes.map((process) => ({ ...process, run })) };
-  const launcher = await openLauncher();
+  const launcher = await openServiceLauncher();
   const { signal } = new AbortController();
   const resources = { service, launcher, postgres: null, realKafka: null, signal, onRejected() {}, clock: realClock };
   await Harness.with(resources, {} as StateChecker, { readers: [], topics: [], slots: [] }, (harness) => {

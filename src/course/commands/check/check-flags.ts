@@ -1,10 +1,15 @@
 import type { Command } from 'commander';
 import { parseInteger } from '../../../cli/flag-parsers.ts';
 import { exitCodesHelp } from '../../../cli/help.ts';
-import { addEngineOptions, forceOption, languageOption } from '../../../cli/shared-options.ts';
+import { addEngineOptions, forceOption, keepWritesOption, languageOption } from '../../../cli/shared-options.ts';
 import { limits } from '../../../common/base/limits.ts';
 import type { LimitOptions } from '../../../servers/postgres/limit-options.ts';
-import { programTimeoutOption } from '../../../simulator/commands/external-handler/program-options.ts';
+import {
+  envOption,
+  type HandlerFlags,
+  noIsolateOption,
+  programTimeoutOption,
+} from '../../../simulator/commands/external-handler/program-options.ts';
 import { parseReporter, parseWorkers, type TestFlags } from '../../../simulator/commands/test/test-flags.ts';
 import { simulatorMessages } from '../../../simulator/messages/simulator-messages.ts';
 import { SUITE_REPORTERS } from '../../../simulator/report/reporters/reporter.ts';
@@ -13,7 +18,8 @@ import { courseMessages } from '../../messages/course-messages.ts';
 
 export interface CheckFlags
   extends LimitOptions,
-    Pick<TestFlags, 'bail' | 'workers' | 'reporter' | 'force' | 'lang' | 'postgres' | 'programTimeout'> {
+    HandlerFlags,
+    Pick<TestFlags, 'bail' | 'workers' | 'reporter' | 'force' | 'lang' | 'postgres'> {
   readonly everyFault?: boolean;
   readonly budget?: number;
   readonly course?: string;
@@ -45,7 +51,10 @@ export function defineCheck(program: Command): Command {
       )
       .option('--no-progress', courseMessages().help.noCheckProgress)
       .addOption(forceOption())
-      .addOption(programTimeoutOption()),
+      .addOption(programTimeoutOption())
+      .addOption(envOption())
+      .addOption(keepWritesOption())
+      .addOption(noIsolateOption()),
   )
     .addOption(languageOption())
     .addHelpText('after', exitCodesHelp(help.exitCodes.check));

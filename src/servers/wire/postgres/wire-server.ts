@@ -1,6 +1,6 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { once } from 'node:events';
-import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import type { SqlHost } from '../../../common/model/external-handler.ts';
 import type { Language } from '../../../common/model/text.ts';
 import { sqlState } from '../postgres-framing/sql-state.ts';
@@ -27,14 +27,17 @@ export interface WireServer {
   close(): Promise<void>;
 }
 
-/** Serves `host` over the PostgreSQL protocol on a free loopback port. `language` is used for error hints. */
-export async function serveWire(host: SqlHost, language: Language = 'en'): Promise<WireServer> {
+/**
+ * Serves `host` over the PostgreSQL protocol. It takes over `listener`, or else opens a free loopback port. `language`
+ * is used for error hints.
+ */
+export async function serveWire(host: SqlHost, language: Language = 'en', listener?: Server): Promise<WireServer> {
   const user = 'inbox_sim';
   const password = randomBytes(16).toString('hex');
   const connections = new Connections(host, { user, password, database: host.database }, wireHints[language]);
   const server = createServer({ noDelay: true, allowHalfOpen: true }, (socket) => void connections.serve(socket));
   server.maxConnections = wireLimits.sockets;
-  await once(server.listen(0, '127.0.0.1'), 'listening');
+  await once(server.listen(listener ?? { port: 0, host: '127.0.0.1' }), 'listening');
   server.on('error', (error) => connections.unexpectedErrors.push(error));
   const close = async () => {
     connections.closeAll();

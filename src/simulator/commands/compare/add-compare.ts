@@ -1,9 +1,14 @@
 import { type Command, Option } from 'commander';
 import { exitCodesHelp } from '../../../cli/help.ts';
 import { cliMessages } from '../../../cli/messages/cli-messages.ts';
-import { addEngineOptions, forceOption, languageOption } from '../../../cli/shared-options.ts';
+import { addEngineOptions, forceOption, keepWritesOption, languageOption } from '../../../cli/shared-options.ts';
 import { simulatorMessages } from '../../messages/simulator-messages.ts';
-import { programOption, programTimeoutOption } from '../external-handler/program-options.ts';
+import {
+  envOption,
+  noIsolateOption,
+  programOption,
+  programTimeoutOption,
+} from '../external-handler/program-options.ts';
 import type { CompareFlags } from './compare-flags.ts';
 
 export function addCompare(program: Command, setExitCode: (code: number) => void): void {
@@ -17,6 +22,9 @@ export function addCompare(program: Command, setExitCode: (code: number) => void
       .argument('[other]', help.compare.other)
       .addOption(programOption())
       .addOption(programTimeoutOption())
+      .addOption(envOption())
+      .addOption(keepWritesOption())
+      .addOption(noIsolateOption())
       .addOption(
         new Option('--format <format>', cliMessages().help.shared.format).choices(['text', 'json']).default('text'),
       )

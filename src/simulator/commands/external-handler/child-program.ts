@@ -3,7 +3,11 @@ import { stripVTControlCharacters } from 'node:util';
 import { StatusLine } from '../../../cli/terminal/status-line.ts';
 import { limits } from '../../../common/base/limits.ts';
 import { formatDuration } from '../../../common/base/time.ts';
+import { isJavaNotice } from '../../../common/launch/environment.ts';
+import type { RunningCommand } from '../../../common/launch/running-command.ts';
+import { isolationMessages } from '../../../common/messages/isolation-messages.ts';
 import { currentLanguage } from '../../../common/messages/language.ts';
+import { UsageError } from '../../../common/model/errors.ts';
 import type {
   DeliveredRecord,
   ExternalHandler,
@@ -15,24 +19,30 @@ import type {
 import { intendedAnswer } from '../../../common/model/intended-answer.ts';
 import { serveWire } from '../../../servers/wire/postgres/wire-server.ts';
 import { simulatorMessages } from '../../messages/simulator-messages.ts';
-import { maskConnection, parseAnswer, programEnvironment, serializeRecord } from './contract.ts';
+import { contractVariables, maskConnection, parseAnswer, serializeRecord } from './contract.ts';
+import { getHandlerLauncher, type HandlerLauncher } from './handler-launcher.ts';
 import { LineReader } from './line-reader.ts';
-import { ProcessGroup } from './process-group.ts';
+import { PassedVariables } from './passed-variables.ts';
+import type { HandlerFlags } from './program-options.ts';
 import { WatchedHost } from './watched-host.ts';
 
-export interface ChildOptions {
-  /** Overrides both the startup timeout and the answer timeout, in milliseconds. */
-  readonly programTimeout?: number | undefined;
-  readonly cwd?: string | undefined;
-}
-
 /** Creates an external handler that runs as a shell command. */
-export function childProgram(command: string, options: ChildOptions = {}): ExternalHandler {
+export function childProgram(command: string, flags: HandlerFlags & { readonly cwd?: string } = {}): ExternalHandler {
+  const { cwd = process.cwd(), env = [] } = flags;
+  const variables = new PassedVariables(env);
   return {
     command,
     language: currentLanguage(),
-    start: (host, deadLetter) => new RunningChild(command, host, { ...options, deadLetter }),
+    ...(env.length > 0 && { createMask: (publicText) => variables.createRunMask(publicText) }),
+    start: (host, deadLetter) => new RunningChild(host, { ...flags, command, cwd, variables, deadLetter }),
   };
+}
+
+interface ChildOptions extends HandlerFlags {
+  readonly command: string;
+  readonly cwd: string;
+  readonly variables: PassedVariables;
+  readonly deadLetter: string | undefined;
 }
 
 type Reply = ProgramAnswer | ProgramFailure;
@@ -45,11 +55,14 @@ const tickMilliseconds = 50;
 const longestTickMilliseconds = 250;
 
 class RunningChild implements RunningProgram {
-  private readonly options: ChildOptions & { readonly deadLetter: string | undefined };
+  private readonly options: ChildOptions;
   readonly #host: WatchedHost;
   readonly #launched: Promise<void>;
   #server: { close(): Promise<void> } | null = null;
-  #group: ProcessGroup | null = null;
+  #launcher: HandlerLauncher | null = null;
+  #running: RunningCommand | null = null;
+  /** Why the program's failure must not count against it. */
+  #launchError: UsageError | null = null;
   #killFinished: Promise<void> | null = null;
   /** The streams are kept apart, because the order between two pipes differs from run to run. */
   readonly #logs: Record<StreamName, string[]> = { stdout: [], stderr: [] };
@@ -66,18 +79,25 @@ class RunningChild implements RunningProgram {
   #failure: ProgramFailure | null = null;
   #onReply: ((reply: Reply) => void) | null = null;
 
-  constructor(command: string, host: SqlHost, options: ChildOptions & { readonly deadLetter: string | undefined }) {
+  constructor(host: SqlHost, options: ChildOptions) {
     this.options = options;
     this.#host = new WatchedHost(host, { onConnect: () => this.#markStarted(), onError: () => this.#allowRetry() });
-    this.#launched = this.#launch(command).catch((error: Error) => {
-      this.#logs.stderr.push(error.message);
+    this.#launched = this.#launch().catch((error: Error) => {
+      this.#launchError = new UsageError(simulatorMessages().programFlag.cannotLaunch(error.message));
       this.#fail({ kind: 'exited', code: null, signal: null });
     });
   }
 
   async handle(record: DeliveredRecord): Promise<Reply> {
     await this.#launched;
-    if (this.#failure) return this.#failure;
+    const reply = this.#failure ?? (await this.#deliver(record));
+    if (this.#launchError) throw this.#launchError;
+    const mayBeBuilding = reply.kind !== 'answer' && !this.#hasStarted && !this.#killFinished;
+    const blocked = mayBeBuilding ? await this.#launcher?.takeOutsideCalls() : null;
+    return this.#mask(blocked && reply.kind !== 'answer' ? { ...reply, blocked } : reply);
+  }
+
+  async #deliver(record: DeliveredRecord): Promise<Reply> {
     this.#suspectLine = null;
     this.#waitedMilliseconds = 0;
     this.#errorCount = 0;
@@ -89,7 +109,7 @@ class RunningChild implements RunningProgram {
         this.#onReply = null;
         resolve(firstReply);
       };
-      this.#group?.child.stdin.write(serializeRecord(record));
+      this.#running?.pipes?.stdin.write(serializeRecord(record));
     });
     clearInterval(timer);
     status.clear();
@@ -103,41 +123,65 @@ class RunningChild implements RunningProgram {
       [...this.#logs[name], this.#readers[name]?.partialLine ?? '']
         .filter((line) => line !== '')
         .slice(-logLines[name])
-        .map((line) => stripVTControlCharacters(line)),
+        .map((line) => this.options.variables.maskOutput(stripVTControlCharacters(line))),
     );
+  }
+
+  /** An answer is parsed before it is masked, because a variable may hold any word. */
+  #mask(reply: Reply): Reply {
+    const { variables } = this.options;
+    if (reply.kind === 'garbage') return { ...reply, line: variables.maskOutput(reply.line) };
+    return reply.kind === 'answer' && reply.reason ? { ...reply, reason: variables.maskOutput(reply.reason) } : reply;
   }
 
   kill(): Promise<void> {
     this.#host.disconnect();
-    this.#group?.kill();
+    void this.#running?.kill();
     this.#fail({ kind: 'exited', code: null, signal: 'SIGKILL' });
     this.#killFinished ??= this.#launched.then(async () => {
-      await this.#group?.ended;
+      await this.#running?.ended;
       await this.#server?.close();
     });
     return this.#killFinished;
   }
 
-  async #launch(command: string): Promise<void> {
-    const server = await serveWire(this.#host, currentLanguage());
+  async #launch(): Promise<void> {
+    const { command, cwd, variables, deadLetter } = this.options;
+    this.#launcher = await getHandlerLauncher(this.options);
+    const { launcher } = this.#launcher;
+    const server = await serveWire(this.#host, currentLanguage(), await launcher.listen(0));
     this.#server = server;
     if (this.#killFinished) return;
     const { port, user, password } = server;
     const connection = { port, user, password, database: this.#host.database };
-    const group = new ProcessGroup(
+    const running = launcher.start({
       command,
-      programEnvironment(process.env, connection, this.options.deadLetter),
-      this.options.cwd,
-    );
-    this.#group = group;
-    group.child.on('error', ({ message }) => this.#logs.stderr.push(message));
-    const mask = (line: string) => maskConnection(line, connection);
+      cwd,
+      env: { ...variables.values, ...contractVariables(connection, deadLetter) },
+    });
+    this.#running = running;
+    const { pipes } = running;
+    const mask = (line: string) => maskConnection(line.replaceAll(launcher.temporaryFolder, '$TMPDIR'), connection);
     for (const name of streamNames)
-      this.#readers[name] = new LineReader(group.child[name], mask, (line) => this.#onLine(name, line));
-    void group.ended.then((exit) => this.#fail({ kind: 'exited', ...exit }));
+      if (pipes) this.#readers[name] = new LineReader(pipes[name], mask, (line) => this.#onLine(name, line));
+    void running.ended.then((exit) => {
+      if (!exit) return;
+      if (!pipes) this.#logs.stderr.push(exit.status);
+      for (const reader of Object.values(this.#readers)) this.#checkForOverlayError(reader.partialLine);
+      this.#fail({ kind: 'exited', code: exit.code, signal: exit.signal });
+    });
+  }
+
+  #checkForOverlayError(line: string): void {
+    if (!this.#launcher?.launcher.files?.showsOverlayError(line)) return;
+    const { overlayError, overlayLimits, overlayWayOut } = isolationMessages[currentLanguage()];
+    const shownLine = this.options.variables.maskOutput(stripVTControlCharacters(line).trim());
+    this.#launchError ??= new UsageError(`${overlayError}:\n  ${shownLine}\n${overlayLimits}\n${overlayWayOut}`);
   }
 
   #onLine(stream: StreamName, line: string): void {
+    if (isJavaNotice(line)) return;
+    this.#checkForOverlayError(line);
     const answer = stream === 'stdout' ? parseAnswer(line, this.options.deadLetter !== undefined) : null;
     if (!answer) {
       this.#addToLog(stream, line);

@@ -11,21 +11,12 @@ export interface Connection {
 
 const loopback = '127.0.0.1';
 const nonAsciiPattern = /[\u007f-\uffff]/g;
-const reservedVariablePattern = /^(PG[A-Z]|(DATABASE_URL|DEAD_LETTER_TOPIC)$)/i;
 
-/**
- * Builds the handler's environment. Inherited `PG*` variables are dropped, because PGHOSTADDR or PGSERVICE could point
- * the driver at a real database.
- */
-export function programEnvironment(
-  inherited: NodeJS.ProcessEnv,
-  connection: Connection,
-  deadLetter?: string,
-): NodeJS.ProcessEnv {
+/** Returns the variables that the contract promises. */
+export function contractVariables(connection: Connection, deadLetter?: string): Record<string, string> {
   const { port, user, password, database } = connection;
   const credentials = `${encodeURIComponent(user)}:${encodeURIComponent(password)}`;
   return {
-    ...Object.fromEntries(Object.entries(inherited).filter(([name]) => !reservedVariablePattern.test(name))),
     DATABASE_URL: `postgresql://${credentials}@${loopback}:${port}/${encodeURIComponent(database)}?sslmode=disable`,
     PGHOST: loopback,
     PGPORT: String(port),
@@ -33,7 +24,6 @@ export function programEnvironment(
     PGPASSWORD: password,
     PGDATABASE: database,
     PGSSLMODE: 'disable',
-    PYTHONUNBUFFERED: '1',
     ...(deadLetter !== undefined && { DEAD_LETTER_TOPIC: deadLetter }),
   };
 }

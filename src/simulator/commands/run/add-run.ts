@@ -2,11 +2,22 @@ import { type Command, Option } from 'commander';
 import { parseTimeout } from '../../../cli/flag-parsers.ts';
 import { exitCodesHelp } from '../../../cli/help.ts';
 import { cliMessages } from '../../../cli/messages/cli-messages.ts';
-import { addEngineOptions, forceOption, languageOption, separatorOption } from '../../../cli/shared-options.ts';
+import {
+  addEngineOptions,
+  forceOption,
+  keepWritesOption,
+  languageOption,
+  separatorOption,
+} from '../../../cli/shared-options.ts';
 import { courseMessages } from '../../../course/messages/course-messages.ts';
 import { entryOption, moduleOption, withModuleFlag } from '../../../javascript/commands/module-option.ts';
 import { simulatorMessages } from '../../messages/simulator-messages.ts';
-import { programOption, programTimeoutOption } from '../external-handler/program-options.ts';
+import {
+  envOption,
+  noIsolateOption,
+  programOption,
+  programTimeoutOption,
+} from '../external-handler/program-options.ts';
 import { RUN_FORMATS, type RunFlags, solutionConflicts, splitOperands } from './run-flags.ts';
 
 export function addRun(program: Command, setExitCode: (code: number) => void): void {
@@ -23,6 +34,9 @@ export function addRun(program: Command, setExitCode: (code: number) => void): v
       .addOption(entryOption().conflicts(['predict', 'answers', 'step']))
       .addOption(programOption().conflicts(['predict', 'answers']))
       .addOption(programTimeoutOption())
+      .addOption(envOption())
+      .addOption(keepWritesOption())
+      .addOption(noIsolateOption())
       .addOption(new Option('--format <format>', cliMessages().help.shared.format).choices(RUN_FORMATS).default('text'))
       .addOption(new Option('--tables <which>', help.run.tables).choices(['all', 'changed', 'none']).default('changed'))
       .option('--branch <branch>', help.run.branch)

@@ -1,10 +1,15 @@
 import { type Command, Option } from 'commander';
 import { exitCodesHelp } from '../../../cli/help.ts';
-import { addEngineOptions, forceOption, languageOption } from '../../../cli/shared-options.ts';
+import { addEngineOptions, forceOption, keepWritesOption, languageOption } from '../../../cli/shared-options.ts';
 import { entryOption, moduleOption, withModuleFlag } from '../../../javascript/commands/module-option.ts';
 import { simulatorMessages } from '../../messages/simulator-messages.ts';
 import { SUITE_REPORTERS } from '../../report/reporters/reporter.ts';
-import { programOption, programTimeoutOption } from '../external-handler/program-options.ts';
+import {
+  envOption,
+  noIsolateOption,
+  programOption,
+  programTimeoutOption,
+} from '../external-handler/program-options.ts';
 import {
   defaultMutantCount,
   parseFilter,
@@ -31,6 +36,9 @@ export function addTest(program: Command, setExitCode: (code: number) => void): 
       .addOption(entryOption().conflicts(['update', 'prune', 'watch']))
       .addOption(programOption().conflicts(['update', 'prune', 'variant']))
       .addOption(programTimeoutOption())
+      .addOption(envOption())
+      .addOption(keepWritesOption())
+      .addOption(noIsolateOption())
       .addOption(new Option('--mutants', help.test.mutants).conflicts(['module', 'entry', 'program']))
       .addOption(
         new Option('--budget <n|duration>', help.test.budget(defaultMutantCount))

@@ -14,6 +14,7 @@ import { catalog } from '../../catalog/catalog.ts';
 import { customCourse, resolveLesson } from '../../catalog/current-course.ts';
 import { simulatorMessages } from '../../messages/simulator-messages.ts';
 import { worstStatus } from '../../report/reporters/reporter.ts';
+import { closeHandlerLauncher } from '../external-handler/handler-launcher.ts';
 import { expandTargets, globBase } from '../scenario-paths.ts';
 import { loadSuite, type Suite } from './suite-files.ts';
 import type { TestFlags } from './test-flags.ts';
@@ -61,6 +62,8 @@ export async function watchSuite(
         const runFlags = trigger === 'update' ? { ...flags, update: true } : flags;
         const { results } = await runEntries(entries, runFlags, lang, servers, outputs, stopSignal);
         await outputs.finish();
+        // The user may rebuild the handler before the next run.
+        await closeHandlerLauncher();
         const rerunNames = new Set(results.map(({ name }) => name));
         notPassed = new Set([
           ...[...notPassed].filter((name) => !rerunNames.has(name)),

@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { openLauncher } from '../../../../src/verify/launch/launcher.ts';
+import { openServiceLauncher } from '../../../../src/verify/launch/service-launcher.ts';
 import { inFolder, plain, program } from '../../../support/cli.ts';
 import { skipWithoutNamespaces } from '../../../support/namespaces.ts';
 import { addresses, eventually, ports, processOf, serviceWith } from '../../../support/verify/launch.ts';
@@ -98,7 +98,7 @@ describe('with namespaces', { tags: 'linux', timeout }, () => {
     const kafka = { host: '127.0.0.1', port: (server.address() as AddressInfo).port };
     const connect = `const { connect } = require('net');
       setTimeout(() => connect(${kafka.port}, '::1').on('error', () => connect(${kafka.port}, '127.0.0.1')), 300);`;
-    const launcher = await openLauncher({ ports });
+    const launcher = await openServiceLauncher({ ports });
     onTestFinished(() => launcher.close());
     const processes = [processOf('idle', 'sleep 600'), processOf('client', `${node} -e "${connect}"`)];
     const instance = await launcher.prepare(

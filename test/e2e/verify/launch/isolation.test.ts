@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { Namespace } from '../../../../src/common/launch/isolation/namespace.ts';
+import { findPrograms } from '../../../../src/common/launch/isolation/programs.ts';
 import { sendRequest } from '../../../../src/verify/harness/http-input.ts';
-import { bridge } from '../../../../src/verify/launch/isolation/bridge.ts';
-import { Namespace } from '../../../../src/verify/launch/isolation/namespace.ts';
-import { findPrograms } from '../../../../src/verify/launch/isolation/programs.ts';
-import { planRoutes } from '../../../../src/verify/launch/isolation/routes.ts';
-import { openLauncher } from '../../../../src/verify/launch/launcher.ts';
+import { bridge } from '../../../../src/verify/launch/bridge.ts';
+import { planRoutes } from '../../../../src/verify/launch/routes.ts';
+import { openServiceLauncher } from '../../../../src/verify/launch/service-launcher.ts';
 import { instancesSharePort, schedulesSharePort } from '../../../../src/verify/service-file/fixed-ports.ts';
 import type { Service } from '../../../../src/verify/service-file/service.ts';
 import { bin } from '../../../support/built.ts';
@@ -99,12 +99,14 @@ process.exit();`;
 
 /** Prints the holder's process id, and dies when a listener arrives, before Node acknowledges it to the holder. */
 const dyingParent = `import { subscribe } from 'node:diagnostics_channel';
-import { Namespace } from ${JSON.stringify(new URL('../../../../src/verify/launch/isolation/namespace.ts', import.meta.url))};
+import { Namespace } from ${JSON.stringify(new URL('../../../../src/common/launch/isolation/namespace.ts', import.meta.url))};
 subscribe('child_process', ({ process: holder }) => holder.on('internalMessage', () => {
   console.log(holder.pid);
   process.kill(process.pid, 'SIGKILL');
 }));
-await Namespace.open(process.cwd(), new Map([[21001, { host: '127.0.0.1', port: 1 }]]));`;
+await (await Namespace.open(process.cwd(), { folders: [], keptPaths: [] })).listen(21001);`;
+
+const noFiles = { folders: [], keptPaths: [] };
 
 const node = `"${process.execPath}"`;
 
@@ -120,14 +122,14 @@ function processesIn(namespace: string): string[] {
 }
 
 async function prepared(parts: Partial<Service>, servers = addresses) {
-  const launcher = await openLauncher({ ports });
+  const launcher = await openServiceLauncher({ ports });
   closers.push(() => launcher.close());
   return launcher.prepare(serviceWith({ isolate: true, ...parts }), servers, { onExit() {} });
 }
 
 /** Returns a function that runs Node in a new namespace, and resolves to its output. */
 async function openNamespace(folder: string) {
-  const namespace = await Namespace.open(folder, new Map());
+  const namespace = await Namespace.open(folder, noFiles);
   closers.push(() => namespace.close());
   const [command, ...prefix] = namespace.commandPrefix;
   return async (...args: string[]) => {
@@ -205,9 +207,9 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
 
   test('the loopback interface comes up without the ip command', () =>
     inFolder(async (folder) => {
-      const routes = new Map([[21_001, addressOf(await listening((socket) => socket.pipe(socket)))]]);
-      const namespace = await Namespace.open(folder, routes, { ...findPrograms(), ip: null });
+      const namespace = await Namespace.open(folder, noFiles, { ...findPrograms(), ip: null });
       closers.push(() => namespace.close());
+      closers.push(bridge(await namespace.listen(21_001), addressOf(await listening((socket) => socket.pipe(socket)))));
       const socket = (await namespace.connect(21_001)) as Socket;
       socket.write('hello');
       closers.push(() => socket.destroy());
@@ -218,7 +220,7 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
     inFolder(async (folder) => {
       const greeter = `net.createServer((socket) => socket.end('hello', () => fs.writeFileSync(process.argv[1], '')))
         .listen(21001, '127.0.0.1', () => console.log('listening'))`;
-      const namespace = await Namespace.open(folder, new Map());
+      const namespace = await Namespace.open(folder, noFiles);
       closers.push(() => namespace.close());
       const [command, ...prefix] = namespace.commandPrefix;
       const server = spawn(command, [...prefix, process.execPath, '-e', greeter, join(folder, 'sent')]);
@@ -274,7 +276,7 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
       // The two baseline runs start in parallel, so neither may truncate the file.
       const run = 'readlink /proc/self/ns/net >> net; setsid sleep 600 & sleep 600';
       writeFiles(cwd, {
-        'service.yaml': `isolate: true\npostgres: none\nprocesses: {one: "${run}"}\ninput: [{http: {get: /}}]\n`,
+        'service.yaml': `isolate: true\nkeep-writes: net\npostgres: none\nprocesses: {one: "${run}"}\ninput: [{http: {get: /}}]\n`,
         net: '',
         'tmp/kept': '',
       });

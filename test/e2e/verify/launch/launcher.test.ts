@@ -7,9 +7,9 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { openLauncher } from '../../../../src/verify/launch/launcher.ts';
 import { nonEphemeralRange, PortPool } from '../../../../src/verify/launch/ports.ts';
 import type { ServiceInstance } from '../../../../src/verify/launch/service-instance.ts';
+import { openServiceLauncher } from '../../../../src/verify/launch/service-launcher.ts';
 import { CannotVerify } from '../../../../src/verify/model/setup-error.ts';
 import type { Service } from '../../../../src/verify/service-file/service.ts';
 import { stateOf } from '../../../support/processes.ts';
@@ -33,7 +33,7 @@ const userEnv = {
   NODE_OPTIONS: '--env-file=production',
   WANTED: 'yes',
 };
-const launcher = await openLauncher({ ports, env: userEnv });
+const launcher = await openServiceLauncher({ ports, env: userEnv });
 afterAll(async () => {
   await launcher.close();
   rmSync(scratch, { recursive: true });
@@ -130,10 +130,10 @@ test.each([
   ['exit', "process.stdin.on('data', () => process.exit());"],
   ['close', "process.stdin.once('data', () => launcher.close().then(() => process.stdin.destroy()));"],
 ])('no process or file is left after %s', async (end, then) => {
-  const module = new URL('../../../../src/verify/launch/launcher.ts', import.meta.url);
+  const module = new URL('../../../../src/verify/launch/service-launcher.ts', import.meta.url);
   const service = serviceWith({ processes: [processOf('one', `echo $TMPDIR; touch "$TMPDIR/file"\n${script}`)] });
-  const text = `import { openLauncher } from '${module}';
-    const launcher = await openLauncher(${JSON.stringify({ ports })});
+  const text = `import { openServiceLauncher } from '${module}';
+    const launcher = await openServiceLauncher(${JSON.stringify({ ports })});
     const copy = await launcher.prepare(${JSON.stringify(service)}, ${JSON.stringify(addresses)}, {});
     copy.start('one');
     while (copy.log(99).length <= ${family.length}) await new Promise((done) => setTimeout(done, 5));

@@ -48,6 +48,8 @@ test('the commands of the workflow test a new course and write the folder that i
       run.startsWith('npx inbox-sim ') ? { args: run.split(' ').slice(2), env: { CI: 'true', ...env } } : [],
     );
     expect(commands.map(({ args }) => args[0])).toEqual(['test', 'site']);
+    expect((await cli(['test'], { cwd, env: { CI: 'true' } })).code, 'without snapshots').toBe(1);
+    expect((await cli(['test'], { cwd })).code, 'the author writes the snapshots').toBe(0);
     for (const { args, env } of commands) expect((await cli(args, { cwd, env })).code).toBe(0);
     expect(existsSync(join(cwd, steps.at(-1)?.with?.path ?? '', 'lost-reply.html'))).toBe(true);
 

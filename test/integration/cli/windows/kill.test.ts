@@ -1,36 +1,35 @@
 import { once } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { RunningCommand } from '../../../../src/common/launch/running-command.ts';
+import { ProcessReaper } from '../../../../src/common/processes/process-reaper.ts';
 import { ProcessTree } from '../../../../src/common/processes/process-tree.ts';
-import { ProcessGroup } from '../../../../src/simulator/commands/external-handler/process-group.ts';
+import { stateOf } from '../../../support/processes.ts';
 import { usePlatform } from './use-platform.ts';
 
-async function startProgram(): Promise<ProcessGroup> {
-  const command = `"${process.execPath}" -e "console.log(1); process.stdin.resume()"`;
-  const group = new ProcessGroup(command, process.env, undefined);
+async function startProgram() {
+  const command = `exec "${process.execPath}" -e "console.log(String(process.pid)); process.stdin.resume()"`;
+  const reaper = new ProcessReaper();
+  const running = new RunningCommand({ command, cwd: '/', env: {}, commandPrefix: [] }, reaper);
   onTestFinished(() => {
-    vi.useRealTimers();
     vi.restoreAllMocks();
     vi.unstubAllEnvs();
-    group.child.stdin.destroy();
+    return reaper.close();
   });
-  await once(group.child.stdout, 'data');
-  return group;
+  return { running, pid: String(await once(running.pipes!.stdout, 'data')).trim() };
 }
 
-test('the shell of a handler is killed directly if taskkill fails', { timeout: 20_000 }, async () => {
-  const group = await startProgram();
+test('the shell of a handler is killed directly if taskkill fails', { timeout: 20_000, tags: 'posix' }, async () => {
+  const { running, pid } = await startProgram();
   usePlatform('win32');
   vi.stubEnv('PATH', '');
-  group.kill();
-  await group.ended;
-  expect({ hasExited: (group.child.exitCode ?? group.child.signalCode) !== null }).toEqual({ hasExited: true });
+  await running.kill();
+  vi.unstubAllEnvs();
+  expect(stateOf(pid)).toBe('gone');
 });
 
-test('the wait for a handler that cannot be killed times out', { timeout: 20_000 }, async () => {
-  const group = await startProgram();
+test('the wait for a handler that cannot be killed times out', { timeout: 20_000, tags: 'posix' }, async () => {
+  const { running } = await startProgram();
   vi.spyOn(ProcessTree.prototype, 'signal').mockImplementation(() => {});
-  vi.useFakeTimers({ toFake: ['setTimeout'] });
-  group.kill();
-  vi.runAllTimers();
-  expect(await group.ended).toEqual({ code: null, signal: 'SIGKILL' });
+  await running.kill();
+  expect(await running.ended).toBe(null);
 });

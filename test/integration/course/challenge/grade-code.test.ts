@@ -155,7 +155,7 @@ test('LOCK needs no semicolon, NULL checks work, and an open transaction produce
     await grade('save-boris', billing([...start, 'end', 'COMMIT', 'commit offset'])),
     await grade('save-boris', billing([...start, 'COMMIT', 'end', 'commit offset'])),
   ];
-  const won = { kind: 'won', schedules: expect.any(String), tried: expect.any(Object) };
+  const won = { kind: 'won', schedules: expect.any(String), tried: expect.any(Object), triedList: expect.any(Object) };
   const remark = { en: expect.stringContaining('without a COMMIT or ROLLBACK'), ru: expect.any(String) };
   expect(ends).toEqual([won, { ...won, remark }]);
 });

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { identifyGroup, identifyTree, ProcessTree } from '../../../../src/common/processes/process-tree.ts';
+import { identifyTree, ProcessTree } from '../../../../src/common/processes/process-tree.ts';
 
 function startTree(command: string): ProcessTree {
   const child = spawn('/bin/sh', ['-c', command], { detached: true, stdio: 'ignore' });
@@ -23,6 +23,6 @@ test('a connection belongs to the tree whose descendant opened it', { tags: 'lin
     client: client.ownsPort(remotePort!),
     bystander: bystander.ownsPort(remotePort!),
     remoteEnd: client.ownsPort(port),
-    withoutProc: new ProcessTree(identifyGroup(client.root.pid, 'mark')).ownsPort(remotePort!),
+    withoutProc: new ProcessTree({ ...client.root, started: null }).ownsPort(remotePort!),
   }).toEqual({ client: true, bystander: false, remoteEnd: false, withoutProc: false });
 });

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { identifyGroup, ProcessTree, sumCpuTime } from '../../../../src/common/processes/process-tree.ts';
+import { ProcessTree, sumCpuTime } from '../../../../src/common/processes/process-tree.ts';
 import { inFolder } from '../../../support/cli.ts';
 
 test('the ps time formats of macOS and Linux are summed for one process group', () => {
@@ -27,7 +27,7 @@ test('measures the CPU time of a busy process without /proc', { tags: 'posix' },
     vi.stubEnv('PATH', `${process.env.PATH}:${folder}`);
     onTestFinished(() => void vi.unstubAllEnvs());
     // This root has no start time, like every root on a system without /proc.
-    const tree = new ProcessTree(identifyGroup(child.pid!, 'mark'));
+    const tree = new ProcessTree({ pid: child.pid!, mark: 'mark', started: null });
     await expect.poll(() => tree.cpuTime(), { timeout: 20_000, interval: 250 }).toBeGreaterThan(0);
   }),
 );

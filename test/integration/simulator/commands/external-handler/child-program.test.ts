@@ -1,23 +1,26 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { connect } from 'node:net';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { HostSession, SqlHost } from '../../../../../src/common/model/external-handler.ts';
 import { childProgram } from '../../../../../src/simulator/commands/external-handler/child-program.ts';
-import {
-  programEnvironment,
-  serializeRecord,
-} from '../../../../../src/simulator/commands/external-handler/contract.ts';
+import { serializeRecord } from '../../../../../src/simulator/commands/external-handler/contract.ts';
+import { closeHandlerLauncher } from '../../../../../src/simulator/commands/external-handler/handler-launcher.ts';
 import { WatchedHost } from '../../../../../src/simulator/commands/external-handler/watched-host.ts';
 import { programFailureText } from '../../../../../src/simulator/messages/program-failure.ts';
 import { wordings } from '../../../../../src/simulator/messages/wordings.ts';
+import { bin } from '../../../../support/built.ts';
+import { inFolder } from '../../../../support/cli.ts';
 import { stateOf } from '../../../../support/processes.ts';
 
 const record = { topic: 't', partition: 1, offset: 0, key: 'k', value: '{}' };
 const host: SqlHost = { database: 'history', connect: () => expect.unreachable() };
 const applied = { kind: 'answer', outcome: 'applied', reason: null };
+
+afterAll(closeHandlerLauncher);
 
 function start(command: string, programTimeout?: number) {
   const running = childProgram(command, { programTimeout }).start(host);
@@ -42,19 +45,20 @@ describe('the contract', () => {
     );
   });
 
-  test('prevents inherited environment variables from redirecting the driver', () => {
-    const inherited = { HOME: '/h', PGHOSTADDR: 'x', PGSERVICE: 'x', PGOPTIONS: 'x', DATABASE_URL: 'x' };
-    expect(programEnvironment(inherited, { port: 5, user: 'u', password: 'p', database: 'd' })).toEqual({
-      HOME: '/h',
-      DATABASE_URL: 'postgresql://u:p@127.0.0.1:5/d?sslmode=disable',
-      PGHOST: '127.0.0.1',
-      PGPORT: '5',
-      PGUSER: 'u',
-      PGPASSWORD: 'p',
-      PGDATABASE: 'd',
-      PGSSLMODE: 'disable',
-      PYTHONUNBUFFERED: '1',
-    });
+  test('prevents inherited environment variables from redirecting the driver', { tags: 'posix' }, async () => {
+    for (const name of ['PGHOSTADDR', 'PGSERVICE', 'PGOPTIONS', 'DATABASE_URL']) vi.stubEnv(name, 'x');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const running = start("env | grep -E '^(PG|DATABASE)' | sort; read r; echo applied");
+    await running.handle(record);
+    expect(running.log()).toEqual([
+      'DATABASE_URL=postgresql://inbox_sim:PASSWORD@127.0.0.1:PORT/history?sslmode=disable',
+      'PGDATABASE=history',
+      'PGHOST=127.0.0.1',
+      'PGPASSWORD=PASSWORD',
+      'PGPORT=PORT',
+      'PGSSLMODE=disable',
+      'PGUSER=inbox_sim',
+    ]);
   });
 
   test('reads answers with a BOM and CRLF, and hides the port and the password', { tags: 'posix' }, async () => {
@@ -131,24 +135,22 @@ test('a program counts as waiting until its statement returns or it disconnects'
 describe('nothing outlives the run', { tags: 'posix' }, () => {
   const withGrandchild = 'trap "" TERM INT HUP; sleep 600 & echo $!';
 
-  test('kill ends a grandchild and closes the port', async () => {
-    const running = start(`${withGrandchild}; printf '0x%x\\n' $PGPORT; read r; echo applied; wait`);
+  test.each(['', 'setsid'])('kill ends a grandchild that is started with "%s"', async (prefix) => {
+    const running = start(`trap "" TERM INT HUP; ${prefix} sleep 600 & echo $!; read r; echo applied; wait`);
     await running.handle(record);
-    const [pid, port] = running.log();
     await running.kill();
-    await expectToEnd(pid);
-    await expect(once(connect(Number(port), '127.0.0.1'), 'connect')).rejects.toThrow('ECONNREFUSED');
+    await expectToEnd(running.log()[0]);
   });
 
-  test('kill removes the build folder of go run', async () => {
-    const running = start(
-      'go() { set -u; cd "$GOTMPDIR" && mkdir go-build && pwd; read r; echo applied; read r; }; go run .',
+  test('kill closes the port', async () => {
+    await closeHandlerLauncher();
+    onTestFinished(closeHandlerLauncher);
+    const running = childProgram("printf '0x%x\\n' $PGPORT; read r; echo applied; read r", { isolate: false }).start(
+      host,
     );
-    expect(await running.handle(record)).toEqual(applied);
-    const [folder = ''] = running.log();
-    expect(existsSync(folder)).toBe(true);
+    await running.handle(record);
     await running.kill();
-    expect(existsSync(folder)).toBe(false);
+    await expect(once(connect(Number(running.log()[0]), '127.0.0.1'), 'connect')).rejects.toThrow('ECONNREFUSED');
   });
 
   test('the children of a program end when it exits', async () => {
@@ -157,29 +159,21 @@ describe('nothing outlives the run', { tags: 'posix' }, () => {
     await expectToEnd(running.log()[0]);
   });
 
-  test.each(['SIGINT', 'SIGKILL'] as const)('%s to the simulator ends a grandchild', async (signal) => {
-    const module = new URL('../../../../../src/simulator/commands/external-handler/process-group.ts', import.meta.url);
-    const script = `import { ProcessGroup } from '${module}';
-      process.on('SIGINT', () => process.exit(130));
-      new ProcessGroup('${withGrandchild}; wait', process.env).child.stdout.pipe(process.stdout);`;
-    const parent = spawn(process.execPath, ['--input-type=module', '--eval', script]);
-    const [pid] = await once(parent.stdout, 'data');
-    parent.kill(signal);
-    await expectToEnd(String(pid).trim());
-  });
-
-  test('SIGKILL to the simulator ends a frozen program, and removes the build folder of go run', {
-    tags: 'slow',
-  }, async () => {
-    const module = new URL('../../../../../src/simulator/commands/external-handler/process-group.ts', import.meta.url);
-    const script = `import { ProcessGroup } from '${module}';
-      new ProcessGroup('echo $$ $GOTMPDIR; sleep 600 # go run', process.env).child.stdout.pipe(process.stdout);`;
-    const parent = spawn(process.execPath, ['--input-type=module', '--eval', script]);
-    const [, pid, folder = ''] = /^(\d+) (.*)/.exec(String(await once(parent.stdout, 'data'))) ?? [];
-    process.kill(-Number(pid), 'SIGSTOP');
-    expect(existsSync(folder)).toBe(true);
-    parent.kill('SIGKILL');
-    await expectToEnd(pid);
-    await expect.poll(() => existsSync(folder), { timeout: 30_000 }).toBe(false);
-  });
+  test.each(['SIGINT', 'SIGKILL'] as const)(
+    '%s to the simulator ends a frozen program, and removes its temporary files',
+    (signal) =>
+      inFolder(async (cwd) => {
+        const command = `${withGrandchild} $$ $TMPDIR > started; mv started ids; wait`;
+        const args = [bin, 'run', 'duplicate-900', '--program', command, '--keep-writes', '.'];
+        const parent = spawn(process.execPath, args, { cwd });
+        onTestFinished(() => void parent.kill('SIGKILL'));
+        await expect.poll(() => existsSync(join(cwd, 'ids')), { timeout: 60_000 }).toBe(true);
+        const [grandchild, pid, folder = ''] = readFileSync(join(cwd, 'ids'), 'utf8').trim().split(' ');
+        process.kill(-Number(pid), 'SIGSTOP');
+        expect(existsSync(folder)).toBe(true);
+        parent.kill(signal);
+        await Promise.all([grandchild, pid].map(expectToEnd));
+        await expect.poll(() => existsSync(folder), { timeout: 30_000 }).toBe(false);
+      }),
+  );
 });

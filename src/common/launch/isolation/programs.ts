@@ -30,6 +30,7 @@ export class CannotIsolate extends Error {
 
 /** @throws CannotIsolate */
 export function findPrograms(folders = [...(process.env.PATH ?? '').split(delimiter), ...systemFolders]): ProgramPaths {
+  if (process.platform !== 'linux') throw new CannotIsolate({ reason: 'not-linux' });
   const find = (name: string) =>
     folders
       .filter((folder) => isAbsolute(folder))

@@ -1,6 +1,6 @@
-import type { Address } from '../../../servers/wire/kafka/cluster.ts';
-import type { Service } from '../../service-file/service.ts';
-import type { Addresses } from '../addresses.ts';
+import type { Address } from '../../servers/wire/kafka/cluster.ts';
+import type { Service } from '../service-file/service.ts';
+import type { Addresses } from './addresses.ts';
 
 /** Maps each port inside a namespace to the external server that it forwards to. */
 export type Routes = ReadonlyMap<number, Address>;

@@ -1,4 +1,4 @@
-// The holder is the first process in an instance's namespaces. It configures them, and then opens sockets in them for
+// The holder is the first process in a launcher's namespaces. It configures them, and then opens sockets in them for
 // inbox-sim: a socket stays in its namespace when passed to another process. The holder exits when its stdin
 // closes, and the kernel removes the namespaces when their last process exits.
 
@@ -9,20 +9,21 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { connectToLoopback } from '../loopback.ts';
 import { type Attempts, nameServer, readAttempts, startNameServer } from './attempts.ts';
+import type { FilePlan } from './file-plan.ts';
 import { type HostSockets, isPostgresFile, listOwnSockets, listPostgresSockets } from './host-sockets.ts';
+import { mountOverlays, type Overlays } from './overlays.ts';
 import type { ProgramPaths } from './programs.ts';
 
 export interface NamespaceConfig extends HostSockets {
   readonly programs: ProgramPaths;
   /** A scratch folder for the holder. */
   readonly folder: string;
+  readonly files: FilePlan;
 }
 
 export type HolderTask =
   | { readonly prepare: NamespaceConfig }
   | { readonly listen: number }
-  /** Closes the holder's handles to the listeners, which would otherwise accept some of the connections. */
-  | { readonly release: true }
   | { readonly connect: number }
   | { readonly readAttempts: true };
 
@@ -30,12 +31,11 @@ export type HolderTask =
 export interface HolderReply {
   readonly id: number;
   readonly failure?: string;
-  readonly attempts?: Attempts;
+  readonly result?: Attempts | Overlays;
 }
 
 const rescanMilliseconds = 500;
 
-const listeners: Server[] = [];
 /** Includes the connections that are still pending. */
 let ownRejections = 0;
 
@@ -130,8 +130,8 @@ function hideNewPostgresSockets(config: NamespaceConfig): void {
   rescan();
 }
 
-function reply(message: HolderReply, handle?: Server | Socket): void {
-  process.send?.(message, handle, {}, () => {});
+function reply(message: HolderReply, handle?: Server | Socket, onSent = () => {}): void {
+  process.send?.(message, handle, {}, onSent);
 }
 
 async function runTask(id: number, task: HolderTask): Promise<void> {
@@ -142,21 +142,21 @@ async function runTask(id: number, task: HolderTask): Promise<void> {
     if (socket?.remoteFamily === 'IPv4') ownRejections--;
     return reply({ id }, socket ?? undefined);
   }
-  if ('readAttempts' in task) return reply({ id, attempts: readAttempts(ownRejections) });
+  if ('readAttempts' in task) return reply({ id, result: readAttempts(ownRejections) });
   if ('listen' in task) {
     const listener = createServer();
     await once(listener.listen(task.listen, '127.0.0.1'), 'listening');
-    listeners.push(listener);
-    return reply({ id }, listener);
+    // The holder's own handle would accept some of the connections.
+    return reply({ id }, listener, () => void listener.close());
   }
-  if ('release' in task) for (const listener of listeners.splice(0)) listener.close();
-  else {
-    bringUpLoopback(task.prepare);
-    await takeOverNameLookups(task.prepare);
-    hideHostSockets(task.prepare);
-    hideNewPostgresSockets(task.prepare);
-  }
-  return reply({ id });
+  const config = task.prepare;
+  // An overlay would cover the other mounts.
+  const overlays = mountOverlays(config.programs.mount, config.files, config.folder);
+  bringUpLoopback(config);
+  await takeOverNameLookups(config);
+  hideHostSockets(config);
+  hideNewPostgresSockets(config);
+  return reply({ id, result: overlays });
 }
 
 // The IPC channel cannot signal this: Node never emits `disconnect` while a sent handle is unacknowledged.

@@ -1,5 +1,5 @@
 import { connect, type Server, type Socket } from 'node:net';
-import type { Address } from '../../../servers/wire/kafka/cluster.ts';
+import type { Address } from '../../servers/wire/kafka/cluster.ts';
 
 /**
  * Forwards each connection from `listener` to `target`. Closes and resets are propagated as such, so that a fault looks

@@ -1,4 +1,4 @@
-/** What an isolated service tried to reach, other than the test servers. */
+/** What an isolated program tried to reach, other than the test servers. */
 export interface OutsideCalls {
   /** The host names that it looked up. */
   readonly hosts: readonly string[];
@@ -8,7 +8,7 @@ export interface OutsideCalls {
   readonly hasLocalPort: boolean;
 }
 
-/** Returns null if the service tried nothing. */
+/** Returns null if the program tried nothing. */
 export function mergeOutsideCalls(one: OutsideCalls | null, other: OutsideCalls): OutsideCalls | null {
   const hosts = [...new Set([...(one?.hosts ?? []), ...other.hosts])].sort();
   const hasRemoteAddress = other.hasRemoteAddress || (one?.hasRemoteAddress ?? false);

@@ -1,22 +1,28 @@
-import { join } from 'node:path';
 import { Bug } from '../../common/base/assert.ts';
+import { openRunFolder, type RunFolder } from '../../common/launch/run-folder.ts';
+import { CannotVerify } from '../model/setup-error.ts';
 import type { Service } from '../service-file/service.ts';
 import type { Addresses } from './addresses.ts';
 import { nonEphemeralRange, PortPool, type PortRange } from './ports.ts';
-import { openRunFolder } from './run-folder.ts';
 import { type InstanceListener, ServiceInstance } from './service-instance.ts';
 
 /** Creates service instances. No process or file is left behind after {@link close}, or if this process dies. */
-export interface Launcher {
+export interface ServiceLauncher {
   /**
-   * Allocates ports and writes the files for an instance, but does not start it.
+   * Allocates ports and writes the files for an instance, but does not start it. A second instance
+   * shares the view of the files with the `first`.
    * @throws CannotVerify
    */
-  prepare(service: Service, addresses: Addresses, listener: InstanceListener): Promise<ServiceInstance>;
+  prepare(
+    service: Service,
+    addresses: Addresses,
+    listener: InstanceListener,
+    first?: ServiceInstance,
+  ): Promise<ServiceInstance>;
   close(): Promise<void>;
 }
 
-export interface LauncherOptions {
+export interface ServiceLauncherOptions {
   /** The range from which `${port}` is allocated. */
   readonly ports?: PortRange;
   /** The user's environment. */
@@ -24,30 +30,29 @@ export interface LauncherOptions {
 }
 
 /** @throws CannotVerify if the temporary folder cannot be created. */
-export async function openLauncher({
+export async function openServiceLauncher({
   ports = nonEphemeralRange(),
   env = process.env,
-}: LauncherOptions = {}): Promise<Launcher> {
-  const { folder: runFolder, reaper } = openRunFolder();
+}: ServiceLauncherOptions = {}): Promise<ServiceLauncher> {
+  const run = createRunFolder();
   const pool = new PortPool(ports);
   const instances = new Set<ServiceInstance>();
   let instanceCount = 0;
   let closing: Promise<void> | null = null;
   return {
-    async prepare(service, addresses, listener) {
+    async prepare(service, addresses, listener, first) {
       if (closing) throw new Bug('the launcher is closed');
-      const folder = join(runFolder, String(++instanceCount));
       const onClosed = () => void instances.delete(instance);
       const instance: ServiceInstance = new ServiceInstance(service, listener, {
-        folder,
-        reaper,
+        run,
+        name: String(++instanceCount),
         pool,
         userEnv: env,
         onClosed,
       });
       instances.add(instance);
       try {
-        await instance.prepare(addresses);
+        await instance.prepare(addresses, first);
       } catch (error) {
         await instance.close();
         throw error;
@@ -55,8 +60,18 @@ export async function openLauncher({
       return instance;
     },
     close() {
-      closing ??= Promise.all([...instances].map((instance) => instance.close())).then(() => reaper.close());
+      closing ??= Promise.all([...instances].map((instance) => instance.close())).then(() => run.reaper.close());
       return closing;
     },
   };
+}
+
+/** @throws CannotVerify */
+export function createRunFolder(): RunFolder {
+  try {
+    return openRunFolder();
+  } catch (error) {
+    const { path, message } = error as NodeJS.ErrnoException;
+    throw new CannotVerify({ kind: 'setup-failed', step: `mkdir ${path}`, detail: message });
+  }
 }

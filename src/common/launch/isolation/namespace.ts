@@ -1,36 +1,42 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import type { Server, Socket } from 'node:net';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
-import { openRunFolder } from '../run-folder.ts';
+import { assertDefined } from '../../base/assert.ts';
 import type { Attempts } from './attempts.ts';
-import { bridge } from './bridge.ts';
+import type { FilePlan } from './file-plan.ts';
+import { FileView } from './file-view.ts';
 import type { HolderReply, HolderTask } from './holder.ts';
 import { findHostSockets } from './host-sockets.ts';
+import type { Overlays } from './overlays.ts';
 import { CannotIsolate, findPrograms, type ProgramPaths } from './programs.ts';
-import type { Routes } from './routes.ts';
 
 const holderScript = fileURLToPath(new URL('./holder.ts', import.meta.url));
 const maxErrorChars = 1000;
+/** A mount can hang, for example on a network file system. */
+const replyMilliseconds = 60_000;
+const noFiles: FilePlan = { folders: [], keptPaths: [] };
 
 const isolationError = (detail: string) => new CannotIsolate({ reason: 'refused', detail: detail.trim() });
 
-/** A network namespace with only a loopback device, and a mount namespace that hides the host's Unix sockets. */
+/**
+ * A network namespace with only a loopback device, and a mount namespace that protects files and hides the host's Unix
+ * sockets.
+ */
 export class Namespace {
   readonly #programs: ProgramPaths;
   readonly #holder: ChildProcess;
   /** Resolves to the holder's error output or exit status when it exits. */
   readonly #ended: Promise<string>;
   readonly #pendingReplies = new Map<number, (failure: string | undefined, handle?: unknown) => void>();
-  readonly #bridgeClosers: (() => void)[] = [];
-  /** The client's port inside the namespace, for each open connection to a test server. */
-  readonly #innerPorts = new Map<Socket, number | undefined>();
   #taskCount = 0;
+  #files: FileView | null = null;
 
-  private constructor(programs: ProgramPaths) {
+  private constructor(programs: ProgramPaths, parent: Namespace | null) {
     this.#programs = programs;
-    const args = ['--user', '--map-root-user', '--net', '--mount', process.execPath, holderScript];
-    this.#holder = spawn(programs.unshare, args, {
+    const { unshare } = programs;
+    // A new mount namespace starts as a copy of its parent, so both have the same overlays.
+    const [program, ...args] = parent ? parent.#enter('--mount', unshare) : [unshare, '--user', '--map-root-user'];
+    this.#holder = spawn(program, [...args, '--net', '--mount', process.execPath, holderScript], {
       cwd: '/',
       env: { LD_LIBRARY_PATH: process.env.LD_LIBRARY_PATH },
       stdio: ['pipe', 'ignore', 'pipe', 'ipc'],
@@ -48,27 +54,31 @@ export class Namespace {
     void this.#ended.then((failure) => {
       for (const settle of this.#pendingReplies.values()) settle(failure);
     });
-    this.#holder.on('message', ({ id, failure, attempts }: HolderReply, handle) =>
-      this.#pendingReplies.get(id)?.(failure, handle ?? attempts),
+    this.#holder.on('message', ({ id, failure, result }: HolderReply, handle) =>
+      this.#pendingReplies.get(id)?.(failure, handle ?? result),
     );
   }
 
-  /** `folder` must exist, and the caller removes it. @throws CannotIsolate */
-  static async open(folder: string, routes: Routes, programs?: ProgramPaths): Promise<Namespace> {
-    if (process.platform !== 'linux') throw new CannotIsolate({ reason: 'not-linux' });
-    const namespace = new Namespace(programs ?? findPrograms());
+  /**
+   * `folder` must exist, and the caller removes it. If `files` is a namespace, the new one shares its view of the files.
+   * @throws CannotIsolate
+   */
+  static async open(folder: string, files: FilePlan | Namespace, programs = findPrograms()): Promise<Namespace> {
+    const parent = files instanceof Namespace ? files : null;
+    const namespace = new Namespace(programs, parent);
     try {
-      await namespace.#request({ prepare: { programs: namespace.#programs, folder, ...findHostSockets() } });
-      for (const [port, target] of routes) {
-        const listener = (await namespace.#request({ listen: port })) as Server;
-        namespace.#bridgeClosers.push(bridge(listener, target, (inner, outer) => namespace.#track(inner, outer)));
-      }
-      await namespace.#request({ release: true });
+      const prepare = { programs, folder, files: files instanceof Namespace ? noFiles : files, ...findHostSockets() };
+      const overlays = (await namespace.#request({ prepare })) as Overlays;
+      namespace.#files = parent?.files ?? new FileView(assertDefined(namespace.#holder.pid, 'holder'), overlays);
       return namespace;
     } catch (error) {
       await namespace.close();
       throw error;
     }
+  }
+
+  get files(): FileView {
+    return assertDefined(this.#files, 'file view');
   }
 
   /**
@@ -77,19 +87,20 @@ export class Namespace {
    * and prevents the command from undoing the mounts.
    */
   get commandPrefix(): [string, ...string[]] {
-    const { nsenter, unshare } = this.#programs;
-    return [
-      nsenter,
-      `--target=${this.#holder.pid}`,
-      '--user',
-      '--net',
-      '--mount',
-      '--preserve-credentials',
-      unshare,
-      '--user',
-      `--map-user=${process.geteuid?.()}`,
-      `--map-group=${process.getegid?.()}`,
-    ];
+    const ids = [`--map-user=${process.geteuid?.()}`, `--map-group=${process.getegid?.()}`];
+    return this.#enter('--net', '--mount', this.#programs.unshare, '--user', ...ids);
+  }
+
+  #enter(...args: string[]): [string, ...string[]] {
+    return [this.#programs.nsenter, `--target=${this.#holder.pid}`, '--user', '--preserve-credentials', ...args];
+  }
+
+  /**
+   * Listens on a loopback port inside the namespace. Port 0 takes a free one.
+   * @throws CannotIsolate
+   */
+  async listen(port: number): Promise<Server> {
+    return (await this.#request({ listen: port })) as Server;
   }
 
   /**
@@ -99,16 +110,6 @@ export class Namespace {
   async connect(port: number): Promise<Socket | null> {
     const socket = (await this.#request({ connect: port })) as Socket | undefined;
     return socket?.on('error', () => {}) ?? null;
-  }
-
-  /** Translates the client port that a test server sees. */
-  findInnerPort(outerPort: number): number | undefined {
-    return [...this.#innerPorts].find(([outer]) => outer.localPort === outerPort)?.[1];
-  }
-
-  #track(inner: Socket, outer: Socket): void {
-    this.#innerPorts.set(outer, inner.remotePort);
-    outer.on('close', () => this.#innerPorts.delete(outer));
   }
 
   /** Returns null if the holder has exited. */
@@ -121,7 +122,6 @@ export class Namespace {
 
   /** The caller must first stop the commands that run in the namespace. */
   async close(): Promise<void> {
-    for (const close of this.#bridgeClosers.splice(0)) close();
     this.#holder.kill('SIGKILL');
     await this.#ended;
   }
@@ -130,7 +130,9 @@ export class Namespace {
     if (!this.#holder.connected) throw isolationError(await this.#ended);
     const id = ++this.#taskCount;
     return new Promise((resolve, reject) => {
+      const timer = setTimeout(() => reject(isolationError('timeout')), replyMilliseconds);
       this.#pendingReplies.set(id, (failure, handle) => {
+        clearTimeout(timer);
         this.#pendingReplies.delete(id);
         if (failure === undefined) resolve(handle);
         else reject(isolationError(failure));
@@ -138,22 +140,5 @@ export class Namespace {
       // Ignore write errors. If the holder exited, its error output is more informative.
       this.#holder.send({ id, task }, () => {});
     });
-  }
-}
-
-/**
- * Runs a no-op command in a namespace to check that this system supports isolation.
- * @throws CannotIsolate
- */
-export async function tryIsolation(): Promise<void> {
-  const { folder, reaper } = openRunFolder();
-  try {
-    const namespace = await Namespace.open(folder, new Map());
-    const [program, ...args] = namespace.commandPrefix;
-    await promisify(execFile)(program, [...args, '/bin/sh', '-c', ':'])
-      .catch(({ stderr, message }: Error & { stderr?: string }) => Promise.reject(isolationError(stderr || message)))
-      .finally(() => namespace.close());
-  } finally {
-    await reaper.close();
   }
 }
