@@ -29,26 +29,20 @@ export interface ProcessExit {
 }
 
 /**
- * Delays the command until a line arrives on descriptor 3. We send it once the process reaper has registered the
- * process. `$1` is the output path, if there is one.
+ * Delays the command `$1` until a line arrives on descriptor 3. We send it once the process reaper has registered the
+ * process. `$2` is the output path, if there is one, and `$3` the working directory, which entering a namespace resets.
  */
-const startGateScript = 'read -r line <&3 || exit; [ -z "$1" ] || exec >"$1" 2>&1; shift; exec "$@" 3<&-';
+const startScript = 'read -r line <&3 || exit; [ -z "$2" ] || exec >"$2" 2>&1; cd "$3" && exec /bin/sh -c "$1" sh 3<&-';
 const startGateDescriptor = 3;
-/** Changes to the working directory. This must run after entering a namespace, which resets the directory. */
-const chdirScript = 'cd "$2" && exec /bin/sh -c "$1" sh';
 
 /** How long to wait for the pipes to close. Outside Linux, a daemon that has left the group may hold them forever. */
 const closeMilliseconds = 500;
 
 function spawnShell({ command, cwd, env, output, commandPrefix }: ShellCommand): ChildProcess {
   if (process.platform === 'win32') return spawn(toCmdSyntax(command), { env, cwd, shell: true, windowsHide: true });
-  const shell = [...commandPrefix, '/bin/sh', '-c', chdirScript, 'sh', command, cwd];
+  const [program = '', ...args] = [...commandPrefix, '/bin/sh', '-c', startScript, 'sh', command, output ?? '', cwd];
   const stream = output === undefined ? 'pipe' : 'ignore';
-  return spawn('/bin/sh', ['-c', startGateScript, 'sh', output ?? '', ...shell], {
-    env,
-    stdio: [stream, stream, stream, 'pipe'],
-    detached: true,
-  });
+  return spawn(program, args, { env, stdio: [stream, stream, stream, 'pipe'], detached: true });
 }
 
 /**

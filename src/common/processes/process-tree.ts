@@ -12,6 +12,8 @@ export interface TreeRoot {
   readonly mark: string;
   /** The leader's start time in `/proc` clock ticks; null without `/proc`. */
   readonly started: number | null;
+  /** How many processes and threads the system had created by then. */
+  readonly forks?: number;
 }
 
 interface ProcessEntry {
@@ -29,7 +31,7 @@ interface ProcessEntry {
 }
 
 const tickMilliseconds = 10;
-const pollMilliseconds = 5;
+const longestPollMilliseconds = 5;
 /** How long to wait after SIGKILL. Only a process stuck in the kernel takes longer. */
 const killMilliseconds = 5000;
 const killRetryMilliseconds = 100;
@@ -37,10 +39,29 @@ const killRetryMilliseconds = 100;
 const toolMilliseconds = 5000;
 /** A process may fork between the search and the signal, so the search is repeated. */
 const searchRounds = 10;
+/** Too few to use up all process ids, of which Linux has at least 32,768 by default. */
+const fewForks = 1000;
 
 /** Identifies the whole tree under `pid`. Call this before the leader can be reaped. */
 export function identifyTree(pid: number, mark: string): TreeRoot {
-  return { pid, mark, started: readProcessEntry(pid)?.started ?? null };
+  return { pid, mark, started: readProcessEntry(pid)?.started ?? null, forks: countForks() };
+}
+
+function countForks(): number {
+  return Number(/^processes (\d+)/m.exec(readProc('.', 'stat'))?.[1]);
+}
+
+/**
+ * Lists the processes that may be newer than the leader. The kernel assigns ids in a cycle, so for a short-lived
+ * command, that leaves out nearly all others.
+ */
+function listPidsSince({ pid: leader, forks = Number.NaN }: TreeRoot): number[] {
+  const pids = readdirSync('/proc')
+    .filter((name) => /^\d+$/.test(name))
+    .map(Number);
+  const lastPid = Number(readProc('.', 'loadavg').split(' ').at(-1));
+  const hasNotWrapped = lastPid >= leader && countForks() - forks < fewForks;
+  return hasNotWrapped ? pids.filter((pid) => pid >= leader) : pids;
 }
 
 /**
@@ -137,9 +158,9 @@ export class ProcessTree {
   /** Waits for all processes to exit, and returns whether they did so in time. `isCancelled` ends the wait early. */
   async waitForExit(milliseconds: number, isCancelled = () => false): Promise<boolean> {
     const deadline = performance.now() + milliseconds;
-    while (this.#isAlive()) {
+    for (let poll = 1; this.#isAlive(); poll++) {
       if (performance.now() >= deadline || isCancelled()) return false;
-      await sleep(pollMilliseconds);
+      await sleep(Math.min(poll, longestPollMilliseconds));
     }
     return true;
   }
@@ -156,8 +177,8 @@ export class ProcessTree {
   #search(): readonly ProcessEntry[] {
     const { pid: leader, mark, started } = this.root;
     if (started === null) return [];
-    const newerProcesses = readdirSync('/proc')
-      .flatMap((name) => (/^\d+$/.test(name) ? (readProcessEntry(Number(name)) ?? []) : []))
+    const newerProcesses = listPidsSince(this.root)
+      .flatMap((pid) => readProcessEntry(pid) ?? [])
       .filter((entry) => entry.started >= started && !entry.hasEnded);
     const newerPids = new Set(newerProcesses.map(({ pid }) => pid));
     const isKnown = (entry: ProcessEntry) =>
@@ -229,7 +250,7 @@ function openFiles(pid: number): string[] {
 const procBuffer = Buffer.allocUnsafe(4096);
 
 /** Reads a `/proc` file. Returns an empty string if the process is gone or belongs to another user. */
-function readProc(pid: number, file: string): string {
+function readProc(pid: number | '.', file: string): string {
   let descriptor: number | undefined;
   try {
     descriptor = openSync(`/proc/${pid}/${file}`, 'r');
