@@ -62,11 +62,12 @@ function compareTables(
     return [experiment.difference(name, words.rows(table.size), words.rows(written.size))];
   // A variant may add a column.
   const columns = table.info.columns.filter((column) => written.info.columns.includes(column));
-  const [rows = [], writtenRows = []] = [table, written].map((version) =>
+  const formatRows = (version: typeof table) =>
     [...version.rows()].map(({ values }) =>
       columns.map((column) => format.inlineValue(values[version.info.columns.indexOf(column)] ?? null)),
-    ),
-  );
+    );
+  const rows = formatRows(table);
+  const writtenRows = formatRows(written);
   const missingByKey = Map.groupBy(withoutShared(writtenRows, rows), ([key]) => key);
   const changes = withoutShared(rows, writtenRows).flatMap((row) => {
     const counterpart = missingByKey.get(row[0])?.shift();
@@ -90,20 +91,22 @@ function withoutShared(rows: readonly string[][], others: readonly string[][]): 
 function compareCalls(world: WorldState, written: WorldState, { wording: { experiment } }: Formatter): string[] {
   const effects = new Set([...world.ledger, ...written.ledger].map(({ effect }) => effect));
   return [...effects].flatMap((name) => {
-    const [here = '', there = ''] = [world, written].map(({ ledger }) =>
-      experiment.callCount(ledger.filter(({ effect }) => effect === name).length),
-    );
+    const countCalls = ({ ledger }: WorldState) =>
+      experiment.callCount(ledger.filter(({ effect }) => effect === name).length);
+    const here = countCalls(world);
+    const there = countCalls(written);
     return here === there ? [] : experiment.difference(experiment.calls(name), here, there);
   });
 }
 
 function compareLogs(world: WorldState, written: WorldState, { words, wording: { experiment } }: Formatter): string[] {
   return [...world.partitions.keys()].flatMap((topic) => {
-    const [here = [], there = []] = [world, written].map(({ partitions }) =>
+    const listRecords = ({ partitions }: WorldState) =>
       (partitions.get(topic) ?? []).flatMap(({ partition, records }) =>
         records.map(({ record, event }) => `${partition} ${event ?? record.value}`),
-      ),
-    );
+      );
+    const here = listRecords(world);
+    const there = listRecords(written);
     const subject = words.topic(topic);
     if (here.length !== there.length)
       return experiment.difference(subject, experiment.recordCount(here.length), experiment.recordCount(there.length));
@@ -120,9 +123,10 @@ function compareOffsets(
     topicsOf(group)
       .flatMap((topic) => world.partitions.get(topic) ?? [])
       .flatMap(({ topic, partition }) => {
-        const [here = '', there = ''] = [world, written].map((version) =>
-          String(version.committed(group.name, topic, partition) ?? experiment.noOffset),
-        );
+        const formatOffset = (version: WorldState) =>
+          String(version.committed(group.name, topic, partition) ?? experiment.noOffset);
+        const here = formatOffset(world);
+        const there = formatOffset(written);
         const place = formatLocation(`${topic}-${partition}`, language, 'inside');
         return here === there ? [] : experiment.difference(experiment.committedOffset(group.name, place), here, there);
       }),
