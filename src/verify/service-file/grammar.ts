@@ -202,7 +202,7 @@ const serviceKeys = {
     timeoutRule,
   ),
   parallel: key(
-    'Set to "false" to run schedules one at a time. Use it if service instances would share a resource, such as a file.',
+    'Set to "false" to run schedules one at a time. Use it if service instances would share a resource, such as a kept file.',
     trueOrFalse,
   ),
   'on-poison': key(
