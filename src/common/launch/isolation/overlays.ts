@@ -2,11 +2,11 @@
 // all changes go to an upper layer that is removed afterwards.
 
 import { execFileSync } from 'node:child_process';
-import { chmodSync, closeSync, mkdirSync, openSync, statSync } from 'node:fs';
+import { chmodSync, closeSync, existsSync, mkdirSync, openSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type FilePlan, isInside } from './file-plan.ts';
 
-export interface Overlay {
+interface Overlay {
   readonly folder: string;
   /** The upper layer, as a path in the holder's mount namespace. */
   readonly changes: string;
@@ -32,10 +32,12 @@ export function mountOverlays(mount: string, { folders, keptPaths }: FilePlan, s
   const mounted: Overlay[] = [];
   const unprotected: string[] = [];
   for (const [index, folder] of folders.entries()) {
+    // No command can enter what the holder cannot, such as another user's private folder.
+    if (!existsSync(`${folder}/.`)) continue;
     if (mounted.some((overlay) => isInside(folder, overlay.folder))) continue;
     // The overlay hides the real files, so they must be opened before it is mounted.
     const realFiles = keptPaths
-      .filter((path) => isInside(path, folder))
+      .filter((path) => isInside(path, folder) && existsSync(path))
       .map((path) => ({ path, descriptor: openSync(path, openPathOnly) }));
     const overlay = tryOverlay(mount, folder, join(scratchFolder, `overlay-${index}`));
     if (overlay) mounted.push(overlay);
