@@ -32,6 +32,7 @@ import type { Service } from './service-file/service.ts';
 import { isBug } from './stress/choices.ts';
 import { isStressName, selectStressSchedules } from './stress/selection.ts';
 import { StressRunner } from './stress/stress-runner.ts';
+import { OverlayErrors } from './verdict/overlay-errors.ts';
 
 const outOfTimeReason = new Error('the time budget ran out');
 const finishedReason = new Error('the verification finished');
@@ -47,6 +48,7 @@ interface VerificationState {
   readonly results: Map<string, ScheduleResult>;
   instancePool: InstancePool | null;
   outsideCalls: OutsideCalls | null;
+  readonly overlayErrors: OverlayErrors;
 }
 
 /**
@@ -68,6 +70,7 @@ export async function verify(
     results: new Map(),
     instancePool: null,
     outsideCalls: null,
+    overlayErrors: new OverlayErrors(),
   };
   const rejectedRequests = new Map<string, RejectedRequest>();
   const onRejected = (request: RejectedRequest) => {
@@ -98,6 +101,7 @@ export async function verify(
       onOutsideCalls(calls) {
         run.outsideCalls = mergeOutsideCalls(run.outsideCalls, calls);
       },
+      onOverlayError: (line) => run.overlayErrors.record(line),
       clock: options.clock ?? realClock,
     };
     baseline = await recordBaseline(resources, runsInParallel(service, options), options.onProgress);
@@ -106,7 +110,7 @@ export async function verify(
   } catch (error) {
     options.signal.throwIfAborted();
     const reason = endController.signal.aborted ? endController.signal.reason : error;
-    if (reason !== outOfTimeReason && reason !== finishedReason) throw reason;
+    if (reason !== outOfTimeReason && reason !== finishedReason) throw run.overlayErrors.explain(reason);
   } finally {
     clearTimeout(budgetTimer);
     const checker = baseline?.checker;
@@ -146,7 +150,8 @@ async function runPlan(
   const quickSchedules = selectQuickSchedules(prioritized, plan.planning);
   const selected = selectSchedules(plan.schedules, quickSchedules, selection);
   const requested = [...selected.filter((schedule) => isRequested(schedule, options)), ...stressSchedules];
-  run.baselineSummary = { ...plan.baselineSummary, statements: summarizeStatements(baseline.runs) };
+  const hints = [...run.overlayErrors.endBaseline(), ...plan.baselineSummary.hints];
+  run.baselineSummary = { ...plan.baselineSummary, hints, statements: summarizeStatements(baseline.runs) };
   run.schedules = options.isListOnly ? [] : requested;
   options.onBaseline(run.baselineSummary, requested, plan.schedules);
   if (options.isListOnly) return;
@@ -167,12 +172,15 @@ async function runPlan(
     result: ScheduleResult,
     { shouldReport } = { shouldReport: isRequested(result.schedule, options) },
   ) => {
+    const objection = run.overlayErrors.findObjection(result);
+    if (objection) return end(objection);
     const collapsed = collapseBackgroundCommits(result, background);
     run.results.set(collapsed.schedule.id, collapsed);
     if (isBug(collapsed)) bugFound.abort();
     if (shouldReport) options.onResult(collapsed);
   };
   const onSuspected = (result: ScheduleResult) => {
+    if (run.overlayErrors.findObjection(result)) return;
     if (isRequested(result.schedule, options)) options.onSuspected(collapseBackgroundCommits(result, background));
   };
   const runner = new ScheduleRunner(new RunExecutor(baseline, queue, run.instancePool), {

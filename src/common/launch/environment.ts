@@ -58,6 +58,9 @@ export function buildEnvironment(
     PYTHONUNBUFFERED: '1',
     // A build daemon would be shared by several commands, and killed along with one of them.
     MSBUILDDISABLENODEREUSE: '1',
+    // Otherwise, each `npm start` changes files in HOME, and may call the registry.
+    npm_config_logs_dir: temporaryFolder,
+    npm_config_update_notifier: 'false',
     ...variables,
     ...prependOptions('GRADLE_OPTS', '-Dorg.gradle.daemon=false'),
     // The JVM ignores TMPDIR, and leaves its performance counter files in /tmp when killed.
@@ -68,7 +71,7 @@ export function buildEnvironment(
   };
 }
 
-function isInherited(name: string): boolean {
+export function isInherited(name: string): boolean {
   if (process.platform !== 'win32') return inheritedNames.test(name);
   return [inheritedNames, windowsNames].some((names) => names.test(name.toUpperCase()));
 }

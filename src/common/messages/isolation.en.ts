@@ -7,6 +7,8 @@ export const isolation = {
   unprotected: (folders: string) => `Cannot protect ${folders}: what your program changes there is real.`,
   overlayError: 'file protection made an operation fail',
   overlayLimits:
-    "This is a limit of isolation, and not a bug in your code. In a protected folder, a program cannot rename an existing folder, rename a file to or from another place, or change another owner's file.",
-  overlayWayOut: 'To let its changes there be real, add --keep-writes FOLDER. Or turn isolation off with --no-isolate.',
+    "This is a limit of isolation, and not a bug in your code. A program cannot rename a folder that already existed or a path that is kept, change another owner's file, or rename a file from $TMPDIR into your folders.",
+  overlayWayOut:
+    'Add --keep-writes with the folder that contains that path; changes in it are then real. Instead of using $TMPDIR, create a temporary file beside its target. Or turn isolation off with --no-isolate.',
+  survivedOverlayError: (line: string) => `Your program printed an error that file protection may have caused: ${line}`,
 };

@@ -56,8 +56,12 @@ export interface ProgramAnswer {
   readonly reason: string | null;
 }
 
-/** `blocked` is what isolation kept the program from reaching, if it failed before it had started. */
-export type ProgramFailure = FailureSymptom & { readonly blocked?: OutsideCalls };
+export type ProgramFailure = FailureSymptom & {
+  /** What isolation kept the program from reaching, if it failed before it had started. */
+  readonly blocked?: OutsideCalls;
+  /** A variable of the user that such a program did not get, and that its log names. */
+  readonly missingVariable?: string;
+};
 
 type FailureSymptom =
   | { readonly kind: 'exited'; readonly code: number | null; readonly signal: string | null }

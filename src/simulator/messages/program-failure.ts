@@ -19,6 +19,7 @@ export function programFailureText(
   if (!hasFailedToAnswer) return text;
   if (log.some((line) => noBrokerPattern.test(line))) return `${text} ${texts.triesToReachBroker}`;
   if (problem.blocked) return `${text} ${texts.buildFirst(problem.blocked)}`;
+  if (problem.missingVariable) return `${text} ${texts.passVariable(problem.missingVariable)}`;
   return missingTable ? `${text} ${texts.missingTable(missingTable)}` : text;
 }
 

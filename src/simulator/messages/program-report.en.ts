@@ -50,6 +50,8 @@ export const programReport = {
   refusedAtStart: `The program sent this before it handled a record, as migration tools do. ${noMigrations}`,
   buildFirst: (calls: OutsideCalls) =>
     `It tried to reach something outside the test, and isolation blocked that: ${describeTargets(calls, isolation)}. If the command downloads dependencies, build the program first. To allow the network, add --no-isolate.`,
+  passVariable: (name: string) =>
+    `Its log mentions ${name}, which it does not inherit from your shell. If it needs that variable, add --env ${name}.`,
   triesToReachBroker:
     'Its log mentions a Kafka broker, and there is none to connect to: records arrive on standard input. Write an entry point that passes each line to your handler and starts no Kafka client.',
   misplacedAnswer: (line: string) =>

@@ -81,9 +81,6 @@ export class Harness {
   /** Runs `work`, and attaches the last lines of the service log and its connections to any setup error that it throws. */
   run<Result>(work: () => Promise<Result>): Promise<Result> {
     return work().catch((error: unknown) => {
-      const failure: unknown = this.#failure.signal.reason;
-      // Whatever else went wrong may follow from the operation that file protection refused.
-      if (failure instanceof CannotVerify && failure.setupError.kind === 'overlay-error') throw failure;
       if (!(error instanceof CannotVerify) || error.setupError.kind === 'helper-failed') throw error;
       const { log } = error;
       // Whatever else went wrong follows from a connection that the service could not open.

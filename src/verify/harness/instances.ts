@@ -1,6 +1,5 @@
 import { assertDefined } from '../../common/base/assert.ts';
 import type { InstanceListener } from '../launch/service-instance.ts';
-import { CannotVerify } from '../model/setup-error.ts';
 import { timing } from '../model/timing.ts';
 import { shareHelpers } from './helpers.ts';
 import { acceptsConnections } from './http-input.ts';
@@ -136,7 +135,7 @@ export class Instances {
     const helpers = this.all[0] ? await shareHelpers(this.first.instance, this.host.servers) : {};
     const listener: InstanceListener = {
       onExit: (process, status) => this.#onExit(process, status),
-      onOverlayError: (line) => this.host.fail(new CannotVerify({ kind: 'overlay-error' }, [line])),
+      onOverlayError: (line) => this.host.resources.onOverlayError?.(line),
     };
     const addresses = { ...this.host.servers.addresses, helpers };
     const supervisor = await Supervisor.prepare(launcher, service, addresses, listener, this.all[0]);

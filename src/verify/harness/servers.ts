@@ -55,6 +55,8 @@ export interface SharedResources {
   onRejected(refused: RejectedRequest): void;
   onUndecoded?(records: UndecodedRecords): void;
   onOutsideCalls?(calls: OutsideCalls): void;
+  /** Called when a command prints an error that file protection may have caused. */
+  onOverlayError?(line: string): void;
 }
 
 const maxShiftedPartitions = 32;

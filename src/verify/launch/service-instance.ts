@@ -16,7 +16,7 @@ import { listFilesToProtect, requireProtection, ServerBridges, throwAsSetupError
 import { readOutput } from './output-file.ts';
 import { type PortPool, type ReservedPort, requireFreePort } from './ports.ts';
 import { planRoutes } from './routes.ts';
-import { ServiceLog } from './service-log.ts';
+import { cleanLine, ServiceLog } from './service-log.ts';
 
 export interface InstanceListener {
   /** Called when a process exited on its own and its children are gone. `status` is like `exit 1` or `SIGSEGV`. */
@@ -310,7 +310,7 @@ export class ServiceInstance {
   }
 
   #checkLine(line: string): void {
-    if (this.files?.showsOverlayError(line)) this.#listener.onOverlayError?.(line);
+    if (this.files?.showsOverlayError(line)) this.#listener.onOverlayError?.(cleanLine(line).trim());
   }
 
   #lookup(port: number, database?: Command['database']): Lookup {

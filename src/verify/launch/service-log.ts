@@ -122,9 +122,12 @@ export class ServiceLog {
   }
 }
 
+/** Shortens a line of output, and removes its color codes. */
+export function cleanLine(line: string): string {
+  return stripVTControlCharacters(line.length > maxLineChars ? `${line.slice(0, maxLineChars)}…` : line).trimEnd();
+}
+
 function formatLine(prefix: string, line: string): string[] {
-  const text = stripVTControlCharacters(
-    line.length > maxLineChars ? `${line.slice(0, maxLineChars)}…` : line,
-  ).trimEnd();
+  const text = cleanLine(line);
   return text === '' || isJavaNotice(text) ? [] : [prefix + text];
 }

@@ -2,6 +2,8 @@
 export type Hint =
   /** The baseline changed these protected files, which are not compared. The paths are ready to print. */
   | { readonly kind: 'files-changed'; readonly files: string }
+  /** The baseline went on after this line of its output, an error that file protection may have caused. */
+  | { readonly kind: 'overlay-error'; readonly line: string }
   /** Neither the input nor the service writes to a topic that the service reads. */
   | { readonly kind: 'topic-without-input'; readonly topic: string }
   | { readonly kind: 'input-changed-nothing'; readonly input: number; readonly status: number | null }

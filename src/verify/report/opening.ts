@@ -1,5 +1,6 @@
 // The start of the report: the baseline results and the plan.
 
+import { isolationMessages } from '../../common/messages/isolation-messages.ts';
 import { yamlText } from '../../common/yaml/yaml-text.ts';
 import { safetyWordings } from '../messages/safety-wordings.ts';
 import type { Hint } from '../model/hint.ts';
@@ -121,6 +122,8 @@ export function hintText(hint: Hint, view: ReportView): string {
   switch (hint.kind) {
     case 'files-changed':
       return safetyWordings[view.lang].isolation.discarded(hint.files);
+    case 'overlay-error':
+      return isolationMessages[view.lang].survivedOverlayError(hint.line);
     case 'topic-without-input':
       return advice.topicWithoutInput(hint.topic);
     case 'input-changed-nothing':

@@ -14,10 +14,16 @@ const pythonCache = '__pycache__';
 
 /**
  * The errors that an overlay causes, as runtimes and C libraries print them. It cannot rename a folder that already
- * existed, take a file from another mount, or change a file whose owner or group is not the user's.
+ * existed, take a file from another mount, replace a kept path, or change a file whose owner or group is not the user's.
  */
-const overlayErrorPattern =
-  /\bE(?:XDEV|OVERFLOW)\b|cross-device link|value too large for (?:defined )?data type|ссылка между устройствами|слишком велико для такого типа данных/i;
+const overlayErrorPattern = new RegExp(
+  [
+    String.raw`\bEXDEV\b|cross-device link|ссылка между устройствами`,
+    'EOVERFLOW|value too large for (?:defined )?data type|слишком велико для такого типа данных',
+    'resource busy|ресурс занято',
+  ].join('|'),
+  'i',
+);
 
 /** The protected files, with the changes that the commands made to them. */
 export class FileView {

@@ -61,8 +61,9 @@ class RunningChild implements RunningProgram {
   #server: { close(): Promise<void> } | null = null;
   #launcher: HandlerLauncher | null = null;
   #running: RunningCommand | null = null;
-  /** Why the program's failure must not count against it. */
   #launchError: UsageError | null = null;
+  /** The first line with an error that file protection may have caused. */
+  #overlayError: string | null = null;
   #killFinished: Promise<void> | null = null;
   /** The streams are kept apart, because the order between two pipes differs from run to run. */
   readonly #logs: Record<StreamName, string[]> = { stdout: [], stderr: [] };
@@ -92,9 +93,33 @@ class RunningChild implements RunningProgram {
     await this.#launched;
     const reply = this.#failure ?? (await this.#deliver(record));
     if (this.#launchError) throw this.#launchError;
-    const mayBeBuilding = reply.kind !== 'answer' && !this.#hasStarted && !this.#killFinished;
-    const blocked = mayBeBuilding ? await this.#launcher?.takeOutsideCalls() : null;
-    return this.#mask(blocked && reply.kind !== 'answer' ? { ...reply, blocked } : reply);
+    if (reply.kind === 'answer') return this.#checkAnswer(reply);
+    return this.#killFinished ? reply : this.#explainFailure(reply);
+  }
+
+  /** An answer is parsed before it is masked, because a variable may hold any word. */
+  #checkAnswer(answer: ProgramAnswer): ProgramAnswer {
+    if (!answer.reason) return answer;
+    if (this.#launcher?.launcher.files?.showsOverlayError(answer.reason)) this.#blameFileProtection();
+    return { ...answer, reason: this.options.variables.maskOutput(answer.reason) };
+  }
+
+  /** Adds what isolation has kept from a program that could not start. */
+  async #explainFailure(failure: ProgramFailure): Promise<ProgramFailure> {
+    const { variables } = this.options;
+    if (this.#overlayError !== null) this.#blameFileProtection();
+    const masked = failure.kind === 'garbage' ? { ...failure, line: variables.maskOutput(failure.line) } : failure;
+    if (this.#hasStarted) return masked;
+    const blocked = await this.#launcher?.takeOutsideCalls();
+    const missingVariable = variables.findMissing(this.log());
+    return { ...masked, ...(blocked && { blocked }), ...(missingVariable && { missingVariable }) };
+  }
+
+  /** @throws UsageError, so that the run has no verdict. */
+  #blameFileProtection(): never {
+    const { overlayError, overlayLimits, overlayWayOut } = isolationMessages[currentLanguage()];
+    if (this.#launcher) this.#launcher.unreportedOverlayError = null;
+    throw new UsageError(`${overlayError}:\n  ${this.#overlayError}\n${overlayLimits}\n${overlayWayOut}`);
   }
 
   async #deliver(record: DeliveredRecord): Promise<Reply> {
@@ -125,13 +150,6 @@ class RunningChild implements RunningProgram {
         .slice(-logLines[name])
         .map((line) => this.options.variables.maskOutput(stripVTControlCharacters(line))),
     );
-  }
-
-  /** An answer is parsed before it is masked, because a variable may hold any word. */
-  #mask(reply: Reply): Reply {
-    const { variables } = this.options;
-    if (reply.kind === 'garbage') return { ...reply, line: variables.maskOutput(reply.line) };
-    return reply.kind === 'answer' && reply.reason ? { ...reply, reason: variables.maskOutput(reply.reason) } : reply;
   }
 
   kill(): Promise<void> {
@@ -174,9 +192,8 @@ class RunningChild implements RunningProgram {
 
   #checkForOverlayError(line: string): void {
     if (!this.#launcher?.launcher.files?.showsOverlayError(line)) return;
-    const { overlayError, overlayLimits, overlayWayOut } = isolationMessages[currentLanguage()];
-    const shownLine = this.options.variables.maskOutput(stripVTControlCharacters(line).trim());
-    this.#launchError ??= new UsageError(`${overlayError}:\n  ${shownLine}\n${overlayLimits}\n${overlayWayOut}`);
+    this.#overlayError ??= this.options.variables.maskOutput(stripVTControlCharacters(line).trim());
+    this.#launcher.unreportedOverlayError = this.#overlayError;
   }
 
   #onLine(stream: StreamName, line: string): void {

@@ -15,12 +15,14 @@ import { describeTargets, isolationMessages } from '../../../common/messages/iso
 import { currentLanguage } from '../../../common/messages/language.ts';
 import { mergeOutsideCalls, type OutsideCalls } from '../../../common/model/outside-calls.ts';
 import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import type { PassedVariables } from './passed-variables.ts';
 
 export interface HandlerLaunchOptions {
   /** False with `--no-isolate`. */
   readonly isolate?: boolean | undefined;
   readonly keepWrites?: readonly string[] | undefined;
   readonly cwd: string;
+  readonly variables: PassedVariables;
   readonly command: string;
   /** The commands of all handlers, if there may be several. */
   readonly program?: readonly string[] | undefined;
@@ -46,9 +48,13 @@ export async function closeHandlerLauncher(): Promise<void> {
 export class HandlerLauncher {
   readonly launcher: Launcher;
   readonly #run: RunFolder;
+  readonly #variables: PassedVariables;
   #hasReportedCalls = false;
+  /** A line with an error that file protection may have caused, unless a failure has reported one. */
+  unreportedOverlayError: string | null = null;
 
-  private constructor(launcher: Launcher, run: RunFolder) {
+  private constructor(launcher: Launcher, run: RunFolder, variables: PassedVariables) {
+    this.#variables = variables;
     this.launcher = launcher;
     this.#run = run;
   }
@@ -68,14 +74,15 @@ export class HandlerLauncher {
     );
     const unprotected = launcher.files?.unprotected ?? [];
     if (unprotected.length > 0) printNote(isolationMessages[currentLanguage()].unprotected(formatPaths(unprotected)));
-    return new HandlerLauncher(launcher, run);
+    return new HandlerLauncher(launcher, run, handler.variables);
   }
 
   /** Returns what the handlers have tried to reach so far, if anything. The caller must report it. */
   async takeOutsideCalls(): Promise<OutsideCalls | null> {
     const attempts = await this.launcher.readAttempts();
     if (!attempts) return null;
-    const { hosts, unrouted, refused } = attempts;
+    const { unrouted, refused } = attempts;
+    const hosts = attempts.hosts.map((host) => this.#variables.maskOutput(host));
     const calls = mergeOutsideCalls(null, { hosts, hasRemoteAddress: unrouted > 0, hasLocalPort: refused > 0 });
     this.#hasReportedCalls ||= calls !== null;
     return calls;
@@ -87,7 +94,9 @@ export class HandlerLauncher {
     const calls = this.#hasReportedCalls ? null : await this.takeOutsideCalls();
     if (calls) printNote(texts.blocked(describeTargets(calls, isolationMessages[currentLanguage()])));
     const changedPaths = files?.listChangedPaths() ?? [];
-    if (changedPaths.length > 0) printNote(texts.discarded(formatPaths(changedPaths)));
+    if (changedPaths.length > 0) printNote(texts.discarded(this.#variables.maskOutput(formatPaths(changedPaths))));
+    if (this.unreportedOverlayError)
+      printNote(isolationMessages[currentLanguage()].survivedOverlayError(this.unreportedOverlayError));
     files?.savePythonCaches();
     await this.launcher.close();
     await this.#run.reaper.close();

@@ -1,7 +1,13 @@
+import { isInherited } from '../../../common/launch/environment.ts';
 import { type SecretMask, Secrets } from '../../../common/launch/secrets.ts';
 
 /** A setting such as `serializable` or `5000`, which the trace may hold for other reasons. */
 const plainValue = /^(?:[a-z_ -]{1,15}|\d{1,7})$/i;
+
+/** The variables that we or the shell set for every handler. */
+const providedNames =
+  /^(?:PG[A-Z]+|DATABASE_URL|TMPDIR|TEMP|TMP|(?:OLD)?PWD|SHLVL|PYTHONUNBUFFERED|JAVA_TOOL_OPTIONS|GRADLE_OPTS)$/;
+const variableName = /\b[A-Z][A-Z\d_]{2,}\b/g;
 
 /** The variables that `--env` passes to a handler. Reports show `$NAME` in place of a value. */
 export class PassedVariables {
@@ -16,6 +22,15 @@ export class PassedVariables {
   /** Masks a text that the handler printed. */
   maskOutput(text: string): string {
     return this.#secrets.maskText(text);
+  }
+
+  /** Returns a variable of the user that the handler's log names, and that the handler did not get. */
+  findMissing(log: readonly string[]): string | undefined {
+    const isPassed = (name: string) => name in this.values || isInherited(name) || providedNames.test(name);
+    return log
+      .join('\n')
+      .match(variableName)
+      ?.find((name) => name in process.env && !isPassed(name));
   }
 
   /** Reports look things up by the names in a trace, so a value that `publicText` contains stays. */

@@ -150,6 +150,15 @@ describe('verify', { timeout }, () => {
     });
   });
 
+  test('passes a service that recovers from such an error, with a note', { tags: 'slow' }, () => {
+    const atStart = "try { fs.renameSync('data', 'old'); } catch ({ message }) { console.log(message); }";
+    const files = { 'project/api.mjs': api(atStart), 'project/service.yaml': serviceFile(), 'project/data/a': '' };
+    return withUserFiles(files, {}, async ({ run }) => {
+      expect((await run(['verify', 'service.yaml', '--list'])).text).toContain('may have caused: EXDEV');
+      expect(await run(['verify', 'service.yaml', '--replay', '1a'])).toMatchObject({ code: 0 });
+    });
+  });
+
   test('keeps the paths of the service file and of the flag, which must exist', { tags: 'slow' }, () => {
     const files = {
       'project/api.mjs': api(

@@ -16,7 +16,7 @@ const node = `"${process.execPath}"`;
 const historyPath = fileURLToPath(new URL('../../../support/programs/history.mjs', import.meta.url));
 const history = `${node} "${historyPath}"`;
 const token = 'sample-7f3a9c01';
-const careless = 'rm -f notes.txt ~/notes.txt; echo "token=$TOKEN" >&2; exit 1';
+const careless = 'rm -f notes.txt ~/notes.txt; echo "TOKEN=$TOKEN" >&2; exit 1';
 const notes = { 'project/notes.txt': 'mine', 'home/notes.txt': 'mine' };
 const discarded = "Your handler's changes to these files were discarded: ~/notes.txt, notes.txt\n";
 
@@ -38,7 +38,8 @@ describe('with namespaces', { timeout }, () => {
   test.each(users)('check keeps the files and the variables of $user from a handler', ({ ids }) =>
     withUserFiles(notes, ids, async ({ run, read }) => {
       const { code, text, err } = await run(['check', careless, 'duplicate-900'], { TOKEN: token });
-      expect([code, text.includes('output: token= $'), err, read()]).toEqual([1, true, discarded, notes]);
+      expect([code, err, read()]).toEqual([1, discarded, notes]);
+      expect(text).toMatch(/add --env TOKEN\..*output: TOKEN= \$/);
     }),
   );
 
@@ -98,16 +99,32 @@ describe('with namespaces', { timeout }, () => {
 
   test.each([
     ['exits', `${node} -e "fs.renameSync('data', 'old')"`],
+    ['replaces a kept folder', `${node} -e "fs.renameSync('kept', 'old')"`],
     ['answers unknown', 'while read r; do echo "unknown: rename data old: invalid cross-device link"; done'],
-  ])('a handler that %s because it cannot rename a folder is not blamed', (_, command) =>
-    withUserFiles({ 'project/data/a': '' }, {}, async ({ run }) => {
-      const { code, text } = await run(['check', command, 'duplicate-900']);
+  ])('a handler that %s is not blamed for a refused rename', (_, command) =>
+    withUserFiles({ 'project/data/a': '', 'project/kept/a': '' }, {}, async ({ run }) => {
+      const { code, text } = await run(['check', command, 'duplicate-900', '--keep-writes', 'kept']);
       expect([code, text]).toEqual([
         2,
-        expect.stringMatching(/cross-device link.*not a bug in your code.*--keep-writes/),
+        expect.stringMatching(/(?:cross-device link|EBUSY).*not a bug in your code.*--keep-writes/),
       ]);
     }),
   );
+
+  test('a handler that recovers from such an error passes, with a note', () =>
+    withUserFiles({}, {}, async ({ run }) => {
+      const { code, err } = await run(['check', `echo 'EXDEV, so copying' >&2; ${history}`, 'commit-lost-in-network']);
+      expect([code, err]).toEqual([
+        0,
+        'Your program printed an error that file protection may have caused: EXDEV, so copying\n',
+      ]);
+    }));
+
+  test('the name of a discarded file shows no secret', () =>
+    withUserFiles({}, {}, async ({ run }) => {
+      const { err } = await run(['check', 'touch $TOKEN.log', 'duplicate-900', '--env', 'TOKEN'], { TOKEN: token });
+      expect(err).toBe("Your handler's changes to these files were discarded: $TOKEN.log\n");
+    }));
 
   test.runIf(process.getuid?.() === 0)("nor is a handler that cannot write another owner's file", () =>
     withUserFiles({ 'project/shared.log': '' }, { uid: 21_000, gid: 21_000 }, async ({ root, run }) => {
