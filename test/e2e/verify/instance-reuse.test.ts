@@ -46,8 +46,8 @@ describe('on a reused instance', { tags: 'slow' }, () => {
       expect(await result(shop('remembers'), '1b 2b 1c')).toEqual({ duplicated: '1c', same: '1b 2b', reuses: 0 }));
 
     test.for([
-      ['at startup', 'echo $$ > pid', 1],
-      ['all the time', '(while sleep 0.1; do echo >> log; done) & :', 0],
+      ['at its first start', 'test -e "${folder}/cache" || echo > "${folder}/cache"', 1],
+      ['all the time', '(while sleep 0.1; do echo >> "${folder}/log"; done) & :', 0],
     ] as const)(
       'that writes a protected file %s is reused only if the file stays the same',
       ([, write, reuses], context) => {

@@ -18,7 +18,7 @@ const env = { TOKEN: 'hunter2-hunter2' };
 
 function writeService(cwd: string, command: string, token = '${env.TOKEN}'): void {
   const input = [{ send: { topic: 'orders', value: { id: 'e1', product: env.TOKEN, amount: 2 } } }];
-  const service = { env: { API_TOKEN: token }, processes: { shop: command }, input };
+  const service = { env: { API_TOKEN: token }, processes: { shop: command }, input, 'keep-writes': '.' };
   writeFiles(cwd, { 'service.yaml': JSON.stringify(service), '.env': 'A=1' });
 }
 

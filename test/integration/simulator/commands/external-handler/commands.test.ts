@@ -107,7 +107,7 @@ test.each([
   await inFolder(async (cwd) => {
     const lesson = readFileSync('scenarios/duplicate-900.yaml', 'utf8');
     writeFileSync(join(cwd, 'a.yaml'), lesson.replace('program: history, variant: inbox', keys));
-    expect((await cli(['run', 'a.yaml'], { cwd })).code).toBe(2);
+    expect((await cli(['run', 'a.yaml', '--no-isolate'], { cwd })).code).toBe(2);
     expect(readdirSync(cwd)).toEqual(['a.yaml']);
   });
 });
