@@ -73,8 +73,7 @@ function remarkLines({ effects = [], warnings, hints }: BaselineSummary, view: R
   for (const warning of warnings) lines.push('', ...warningLines(formatBaselineWarning(warning, view), view));
   lines.push(...createdTopicLines(hints, view));
   const otherHints = hints.filter(({ kind }) => kind !== 'topic-created');
-  for (const hint of otherHints.slice(0, displayLimits.hints))
-    lines.push('', ...view.item(`${words.note} ${hintText(hint, view)}`, 0), ...hintFixLines(hint, view));
+  for (const hint of otherHints.slice(0, displayLimits.hints)) lines.push(...hintLines(hint, view));
   const hiddenHintCount = otherHints.length - displayLimits.hints;
   if (hiddenHintCount > 0) lines.push(...view.prose(`… ${words.more(hiddenHintCount)}`));
   return lines;
@@ -115,6 +114,10 @@ function sideEffectLines(baselineSummary: BaselineSummary, view: ReportView): st
     lines.push(...view.item(`${heading(inputs)}: ${remark}`));
   }
   return lines;
+}
+
+export function hintLines(hint: Hint, view: ReportView): string[] {
+  return ['', ...view.item(`${view.words.note} ${hintText(hint, view)}`, 0), ...hintFixLines(hint, view)];
 }
 
 export function hintText(hint: Hint, view: ReportView): string {

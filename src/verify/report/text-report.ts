@@ -6,7 +6,7 @@ import { outcomeName, scheduleSeverity, wouldFail } from '../verdict/severity.ts
 import { buildBugEntry } from './bug-entry.ts';
 import { closingLines } from './closing.ts';
 import { findInputEffects, inputSummaryLines } from './input-summary.ts';
-import { baselineLines, listLines } from './opening.ts';
+import { baselineLines, hintLines, listLines } from './opening.ts';
 import { outcomeHeading } from './outcome.ts';
 import { outcomeDetails } from './outcome-details.ts';
 import { scheduleText } from './phrases.ts';
@@ -48,9 +48,12 @@ export class TextReport {
   baseline(baselineSummary: BaselineSummary, schedules: readonly Schedule[]): string {
     const { view } = this;
     if (view.subject.replay === null) return joinLines(baselineLines(baselineSummary, schedules, view));
-    return joinLines(
-      baselineSummary.warnings.flatMap((warning) => ['', ...warningLines(formatBaselineWarning(warning, view), view)]),
-    );
+    const { warnings, hints } = baselineSummary;
+    const fileHints = hints.filter(({ kind }) => kind === 'files-changed' || kind === 'overlay-error');
+    return joinLines([
+      ...warnings.flatMap((warning) => ['', ...warningLines(formatBaselineWarning(warning, view), view)]),
+      ...fileHints.flatMap((hint) => hintLines(hint, view)),
+    ]);
   }
 
   followUps(schedules: readonly Schedule[]): string {

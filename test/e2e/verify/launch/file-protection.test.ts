@@ -154,8 +154,10 @@ describe('verify', { timeout }, () => {
     const atStart = "try { fs.renameSync('data', 'old'); } catch ({ message }) { console.log(message); }";
     const files = { 'project/api.mjs': api(atStart), 'project/service.yaml': serviceFile(), 'project/data/a': '' };
     return withUserFiles(files, {}, async ({ run }) => {
-      expect((await run(['verify', 'service.yaml', '--list'])).text).toContain('may have caused: EXDEV');
-      expect(await run(['verify', 'service.yaml', '--replay', '1a'])).toMatchObject({ code: 0 });
+      expect(await run(['verify', 'service.yaml', '--replay', '1a'])).toMatchObject({
+        code: 0,
+        text: expect.stringContaining('may have caused: EXDEV'),
+      });
     });
   });
 
