@@ -175,6 +175,8 @@ test("the environment contains paths, toolchains, test server addresses and the 
     PGSSLMODE: 'disable',
     KAFKA_BROKERS: 'own',
     TMPDIR: expect.stringContaining('inbox-sim-run-'),
+    npm_config_logs_dir: expect.stringContaining('inbox-sim-run-'),
+    npm_config_update_notifier: 'false',
     PYTHONUNBUFFERED: '1',
     MSBUILDDISABLENODEREUSE: '1',
     GRADLE_OPTS: '-Dorg.gradle.daemon=false',
