@@ -5,6 +5,7 @@ import { summarizeStatements } from './baseline/statement-summary.ts';
 import { DatabaseGroup } from './database/database-group.ts';
 import type { Databases } from './database/databases.ts';
 import type { SharedResources } from './harness/servers.ts';
+import { planRecoveries } from './kinds/recovery/plan.ts';
 import { openServiceLauncher } from './launch/service-launcher.ts';
 import { realClock } from './model/clock.ts';
 import type {
@@ -18,7 +19,6 @@ import type { Schedule } from './model/schedule.ts';
 import type { RejectedRequest } from './model/setup-error.ts';
 import { planSchedules } from './plan/plan.ts';
 import { selectQuickSchedules } from './plan/quick.ts';
-import { planRecoveries } from './plan/recoveries.ts';
 import { isRequested, prioritizeSchedules, selectRecoveries, selectSchedules } from './plan/selection.ts';
 import { collapseBackgroundCommits } from './run/background-commits.ts';
 import { adaptToLoad, computeConcurrencyLimits } from './run/concurrency.ts';

@@ -1,10 +1,12 @@
 import type { Baseline } from '../baseline/baseline.ts';
 import type { Harness } from '../harness/harness.ts';
-import type { Evidence, UntestedOutcome } from '../model/evidence.ts';
+import type { CannotApplyReason, Evidence, UntestedOutcome } from '../model/evidence.ts';
 import type { RunRecord } from '../model/observations.ts';
 import type { Fault, FaultPoint, Schedule } from '../model/schedule.ts';
 import type { PlanningContext } from '../plan/planning.ts';
+import type { ControlRuns } from '../run/controls.ts';
 import type { Injection, InjectionContext } from '../run/faults/injection.ts';
+import type { Priority } from '../run/run-queue.ts';
 import type { DriverContext, DriverOptions, ScheduleDriver } from '../run/schedule-driver.ts';
 import type { Service } from '../service-file/service.ts';
 
@@ -13,10 +15,14 @@ export interface KindDefinition<Injected extends Fault = Fault> extends DriverOp
   plan(planning: PlanningContext): Schedule<Injected>[];
   /** Arms a planned fault. Its waits record what ended them in `Journal.observations`. */
   inject(fault: Injected, context: InjectionContext): Injection;
-  /** Replaces the driver of the workload, for a kind that sends its inputs or checks the state in its own way. */
-  createDriver?(harness: Harness, schedule: Schedule, context: DriverContext): ScheduleDriver;
+  /** Returns the driver of a kind that sends its inputs or checks the state in its own way. */
+  createDriver?(harness: Harness, schedule: Schedule, context: DriverContext): ScheduleDriver | null;
+  /** Starts the control run that the driver needs, if there is one. The schedule runs after it. */
+  runControl?(schedule: Schedule, controls: ControlRuns, priority: Priority): Promise<unknown> | null;
   /** Decides what a run without a difference proves. */
   checkEvidence(run: RunRecord): Evidence;
+  /** Returns how many runs the schedule gets, if chance may explain why its fault did not apply. The default is one. */
+  countAttempts?(schedule: Schedule, reason: CannotApplyReason): number;
   /** Whether the fault is especially likely to reveal a bug here. Such a schedule runs first, and with `--quick`. */
   isLikelyToExposeBug(faultPoint: FaultPoint, isRequest: boolean, schedule: Schedule): boolean;
   /** Whether the schedule rarely finds a bug that the others miss. It then runs after them. */

@@ -1,29 +1,29 @@
 import type { Schedule } from '../model/schedule.ts';
-import { backlogKind } from './backlog.ts';
+import { backlogKind } from './backlog/backlog.ts';
 import type { KindDefinition } from './definition.ts';
 import { deployKind } from './deploy.ts';
-import { downtimeKind } from './downtime.ts';
+import { downtimeKind } from './downtime/downtime.ts';
 import { errorKind } from './error.ts';
 import { fetchKind } from './fetch.ts';
 import { holdKind } from './hold.ts';
 import { killKind } from './kill.ts';
-import { lateCopyKind } from './late-copy.ts';
+import { lateCopyKind } from './late-copy/late-copy.ts';
 import { lateReplyKind } from './late-reply.ts';
-import { longBacklogKind } from './long-backlog.ts';
+import { longBacklogKind } from './long-backlog/long-backlog.ts';
 import { lostReplyKind } from './lost-reply.ts';
 import { lostRequestKind } from './lost-request.ts';
 import { outageKind } from './outage.ts';
-import { permanentErrorKind } from './permanent-error.ts';
-import { poisonKind } from './poison.ts';
+import { poisonKind } from './poison/poison.ts';
 import { processKind } from './process.ts';
-import { raceKind } from './race.ts';
+import { raceKind } from './race/race.ts';
 import { rateLimitKind } from './rate-limit.ts';
 import { rebalanceKind } from './rebalance.ts';
-import { recoveryKind } from './recovery.ts';
+import { recoveryKind } from './recovery/recovery.ts';
+import { refusalKind } from './refusal/refusal.ts';
 import { restartKind } from './restart.ts';
 import { retentionKind } from './retention.ts';
 import { slowKind } from './slow.ts';
-import { statementKind } from './statement.ts';
+import { statementKind } from './statement/statement.ts';
 import { stressKind } from './stress.ts';
 import { twiceKind } from './twice.ts';
 import { twoCopiesKind } from './two-copies.ts';
@@ -52,7 +52,7 @@ export const kindDefinitions: Readonly<Record<Schedule['kind'], KindDefinition>>
   'long-backlog': longBacklogKind,
   'rate-limit': rateLimitKind,
   'late-reply': lateReplyKind,
-  refusal: permanentErrorKind,
+  refusal: refusalKind,
   'late-copy': lateCopyKind,
   downtime: downtimeKind,
   stress: stressKind,

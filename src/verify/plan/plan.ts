@@ -4,6 +4,7 @@ import { findDeadLetteredInputs } from '../baseline/failed-inputs.ts';
 import { countEffects, findInputChanges } from '../baseline/input-changes.ts';
 import { checkKeys } from '../baseline/key-check.ts';
 import { kindDefinitions } from '../kinds/kinds.ts';
+import { unracedOutboxes } from '../kinds/race/plan.ts';
 import type { BaselineSummary } from '../model/result.ts';
 import { type Schedule, scheduleKinds } from '../model/schedule.ts';
 import { instancesSharePort } from '../service-file/fixed-ports.ts';
@@ -12,7 +13,6 @@ import { findDeferredWork } from './deferred-work.ts';
 import { findFaultPoints } from './fault-points.ts';
 import { changedFileHints, inputHints, opaqueTopicHints, unfaultedCommitHints } from './hints.ts';
 import type { PlanningContext } from './planning.ts';
-import { unracedOutboxes } from './races.ts';
 
 /**
  * Summarizes the baseline's side effects and plans the schedules.

@@ -1,6 +1,7 @@
 // Selects which of the planned schedules to run, and in what order.
 
 import { kindDefinitions } from '../kinds/kinds.ts';
+import { mayRecover, parentScheduleId } from '../kinds/recovery/plan.ts';
 import { isRequest } from '../model/inputs.ts';
 import { type BaselineSummary, type PipelineOptions, UnknownSchedule } from '../model/result.ts';
 import { firstFaultPoint, type Schedule } from '../model/schedule.ts';
@@ -8,7 +9,6 @@ import { sideEffectKey } from '../model/side-effect.ts';
 import type { Service } from '../service-file/service.ts';
 import { createStressSchedule } from '../stress/selection.ts';
 import { isBusinessEffect } from './fault-points.ts';
-import { mayRecover, parentScheduleId } from './recoveries.ts';
 
 export type ScheduleSelection = Pick<PipelineOptions, 'replay' | 'shard' | 'isQuick' | 'scheduleFilter'>;
 

@@ -1,11 +1,11 @@
 import type { Baseline } from '../baseline/baseline.ts';
+import { type PacedControl, runPacedControl } from '../kinds/long-backlog/paced-control.ts';
 import { type AgedColumns, columnNames } from '../model/aging.ts';
 import type { State } from '../model/state.ts';
 import { timing } from '../model/timing.ts';
 import { runAgedControl } from './aging/aged-control.ts';
 import { type InputOrder, runIdleControl, runOrderControl } from './control-run.ts';
 import type { InstancePool } from './instance-pool.ts';
-import { type PacedControl, runPacedControl } from './long-backlog/paced-control.ts';
 import type { Priority, RunQueue } from './run-queue.ts';
 
 /**

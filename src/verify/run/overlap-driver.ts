@@ -1,16 +1,14 @@
-import { assertDefined } from '../../common/base/assert.ts';
 import { batchingQuestions } from '../compare/batching.ts';
 import type { Question } from '../compare/difference.ts';
 import type { Harness } from '../harness/harness.ts';
 import { extractCommits } from '../model/checkpoint.ts';
 import { firstInputs, inputValues, isRequest, sharePartition, validOrders } from '../model/inputs.ts';
-import { isDelay, isPoison, type OverlapWorkload, type Schedule } from '../model/schedule.ts';
+import { isDelay, type OverlapWorkload, type Schedule } from '../model/schedule.ts';
 import type { State } from '../model/state.ts';
 import { Backlog } from './backlog.ts';
 import type { InputOrder } from './control-run.ts';
 import { ExpectedState, type StateMatch, succeeded } from './expected-state.ts';
 import { diagnoseInterleaving, hasEventStages } from './interleaving.ts';
-import { awaitPoisonHandling } from './poison.ts';
 import { buildFinding, isFinding, type UnconfirmedFinding } from './recovery.ts';
 import { type DriverContext, ScheduleDriver } from './schedule-driver.ts';
 import { addSecondInstance } from './second-instance.ts';
@@ -34,23 +32,22 @@ export function orderWithout(workload: OverlapWorkload, rejectedInput: number): 
  */
 export class OverlapDriver extends ScheduleDriver {
   readonly workload: OverlapWorkload;
-  readonly #expectedState: ExpectedState;
-  readonly #before: State;
+  protected readonly expectedState: ExpectedState;
+  protected readonly before: State;
   /** The indexes of the requests that failed. */
   readonly #failedInputs = new Set<number>();
 
   constructor(harness: Harness, schedule: Schedule, context: DriverContext, workload: OverlapWorkload) {
     super(harness, schedule, context);
     this.workload = workload;
-    this.#expectedState = this.#expectedStateAfter(Math.max(...workload.inputs));
-    this.#before = this.#expectedStateAfter(Math.min(...workload.inputs)).before.state;
+    this.expectedState = this.#expectedStateAfter(Math.max(...workload.inputs));
+    this.before = this.#expectedStateAfter(Math.min(...workload.inputs)).before.state;
   }
 
   async run(): Promise<'same' | UnconfirmedFinding> {
     const { harness, workload, context } = this;
     const { baseline } = context;
-    const expectedState = this.#expectedState;
-    if (!(await sendInOrder(harness, baseline, precedingInputs(workload)))) return this.#abandon();
+    if (!(await sendInOrder(harness, baseline, precedingInputs(workload)))) return this.abandon();
     if (workload.copies === 2) await addSecondInstance({ harness, baseline, limits: this.limits }, 'ready');
     harness.journal.faultLog.begin(harness.first.instance);
     if (workload.way === 'backlog') await this.#sendBacklog();
@@ -59,39 +56,18 @@ export class OverlapDriver extends ScheduleDriver {
       if (!wasHeld) return 'same';
     }
     this.hasVariedInput = true;
-    const [fault] = this.schedule.faults;
-    if (isPoison(fault)) {
-      const expected =
-        fault.kind === 'garbage'
-          ? expectedState.after.state
-          : context.finalStateFor(orderWithout(workload, fault.input));
-      const poisonContext = {
-        expectedState,
-        workload,
-        poison: fault,
-        before: this.#before,
-        isBusy: () => this.faults?.isBusy ?? false,
-      };
-      const result = await awaitPoisonHandling(
-        {
-          ...poisonContext,
-          lastHitAt: () => this.faults?.lastHitAt ?? 0,
-          expected: assertDefined(expected, 'control run'),
-        },
-        context.waitingAt(expectedState.input),
-      );
-      if (!this.faults?.firedCount) return expectedState.lags().length > 0 ? this.#abandon() : 'same';
-      if ('finding' in result) return result;
-      this.tolerated = result;
-      return 'same';
-    }
+    return this.judge();
+  }
+
+  /** Checks the state once all inputs are sent. */
+  protected async judge(): Promise<'same' | UnconfirmedFinding> {
     for (const input of this.#failedInputs)
       if (await this.retryIfIdempotent(this.#expectedStateAfter(input))) this.#failedInputs.delete(input);
     return this.#checkFinalState();
   }
 
   /** Ends a run in which an input remains unhandled. Failed attempts show that it depends on an input not yet sent. */
-  #abandon(): 'same' {
+  protected abandon(): 'same' {
     const { journal } = this.harness;
     const isRetrying = journal.sqlErrors > 0 || journal.exits.length > 0 || this.#hasRepeatedQuery();
     const isFetched =
@@ -110,8 +86,8 @@ export class OverlapDriver extends ScheduleDriver {
 
   async #checkFinalState(): Promise<'same' | UnconfirmedFinding> {
     const { harness, workload, context } = this;
-    const expectedState = this.#expectedState;
-    const before = this.#before;
+    const expectedState = this.expectedState;
+    const before = this.before;
     const orders = this.#otherOrders();
     expectedState.alternativeStates = orders.flatMap((order) => context.finalStateFor(order) ?? []);
     let stateMatch = await this.reach(expectedState);
@@ -147,13 +123,13 @@ export class OverlapDriver extends ScheduleDriver {
   /** Returns a warning if the state matches only another order, although each input was acknowledged in turn. */
   #findReorderedInputs(state: State): UnconfirmedFinding | null {
     const { checker } = this.context.baseline;
-    const expectedState = this.#expectedState;
+    const expectedState = this.expectedState;
     if (!this.workload.expectsOrder || this.#failedInputs.size > 0) return null;
     const differences = checker.compare(expectedState.after.state, state);
     const matchesOther = expectedState.alternativeStates.some((other) => checker.compare(other, state).length === 0);
     if (differences.length === 0 || !matchesOther) return null;
     const diagnosis = { name: 'reordered', isForbidden: false, isInputOrder: true } as const;
-    const finding = { ...buildFinding(expectedState, this.#before, state), diagnosis, differences };
+    const finding = { ...buildFinding(expectedState, this.before, state), diagnosis, differences };
     return { finding, state, hasWaited: false, mayBeUndone: false };
   }
 
@@ -165,7 +141,7 @@ export class OverlapDriver extends ScheduleDriver {
     const staysUp = fault?.kind === 'garbage' || fault?.kind === 'error' || fault?.kind === 'refusal';
     await backlog.build(workload.inputs, async (input) => {
       if (input === armingInput)
-        await this.arm(this.#expectedState, () => {
+        await this.arm(this.expectedState, () => {
           if (!staysUp) backlog.release();
         });
       if (this.faults?.isBusy) await this.awaitService();
@@ -174,7 +150,7 @@ export class OverlapDriver extends ScheduleDriver {
   }
 
   async #sendSpaced(): Promise<boolean> {
-    await this.arm(this.#expectedState);
+    await this.arm(this.expectedState);
     this.isSending = true;
     const endSending = () => (this.isSending = false);
     return sendSpaced(this.workload.inputs, {
@@ -191,14 +167,14 @@ export class OverlapDriver extends ScheduleDriver {
   async #sendRace(): Promise<boolean> {
     const { harness } = this;
     const [first = 0, second = 0] = this.workload.inputs;
-    await this.arm(this.#expectedState);
+    await this.arm(this.expectedState);
     this.isSending = true;
     let isFirstPending = true;
     const firstResult = this.#sendInput(first).finally(() => (isFirstPending = false));
     // The rejection can be ignored here, because a failed run also interrupts the waits below.
     firstResult.catch(() => {});
     const { limits } = this;
-    const isPending = () => isFirstPending || this.#expectedState.lags().length > 0;
+    const isPending = () => isFirstPending || this.expectedState.lags().length > 0;
     const mayStillFire = async () => {
       // Reading the state records any change as activity.
       await harness.state();
@@ -208,7 +184,7 @@ export class OverlapDriver extends ScheduleDriver {
     const isHeld = Boolean(this.faults?.firedCount);
     const hasSucceeded = isHeld && (await this.#sendInput(second, { isRepeat: first === second, to: harness.second }));
     this.isSending = false;
-    if (!isHeld && isPending()) this.#abandon();
+    if (!isHeld && isPending()) this.abandon();
     if (!isHeld) return false;
     const hasFirstSucceeded = await firstResult;
     // If the same request was sent twice, one success is enough.
@@ -243,7 +219,7 @@ export class OverlapDriver extends ScheduleDriver {
     let subsets = [inputs];
     for (const failedInput of this.#failedInputs)
       subsets = subsets.flatMap((subset) => [subset, subset.filter((input) => input !== failedInput)]);
-    const baselineOrder = firstInputs(this.#expectedState.input + 1).join();
+    const baselineOrder = firstInputs(this.expectedState.input + 1).join();
     // Take the first order of every subset before the second of any, so that the limit cuts them evenly.
     const orders: InputOrder[] = subsets
       .flatMap((subset) => validOrders(harness.service, subset).map((order, rank) => ({ order, rank })))
@@ -286,10 +262,10 @@ export class OverlapDriver extends ScheduleDriver {
   #batchingQuestions(state: State): Question[] | null {
     const { harness, workload } = this;
     const { checker, runs } = this.context.baseline;
-    const differences = workload.way !== 'race' ? checker.compare(this.#expectedState.after.state, state) : [];
+    const differences = workload.way !== 'race' ? checker.compare(this.expectedState.after.state, state) : [];
     if (differences.length === 0) return null;
     const baselineCommits = extractCommits(
-      runs[0].checkpoints.slice(1, this.#expectedState.input + 2).flatMap(({ sideEffects }) => sideEffects),
+      runs[0].checkpoints.slice(1, this.expectedState.input + 2).flatMap(({ sideEffects }) => sideEffects),
     );
     const actualCommits = harness.journal.timeline.flatMap((event) => (event.kind === 'commit' ? [event.rows] : []));
     const countIn = (commits: typeof baselineCommits, table: string) =>

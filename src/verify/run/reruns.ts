@@ -1,13 +1,14 @@
+import { kindDefinitions } from '../kinds/kinds.ts';
 import { rerunMayHelp } from '../model/evidence.ts';
-import { firstFaultPoint, type Schedule } from '../model/schedule.ts';
+import type { Schedule } from '../model/schedule.ts';
 import type { ScheduleRun } from './run-schedule.ts';
 
 /** How a rerun differs from the first run. */
 export interface RunConditions {
   readonly waitsBeforeRestart?: true;
   readonly isExtended?: true;
-  /** The rerun changes nothing, and only gives the race a second chance. */
-  readonly repeatsRace?: true;
+  /** How many earlier runs could not apply the fault. */
+  readonly failedAttempts?: number;
 }
 
 /** Returns the conditions for another run, or null if this run is conclusive or no rerun can add anything. */
@@ -19,17 +20,11 @@ export function planRerun(
   if (end !== 'same') return null;
   // The service recovered after our restart, but it may have been about to recover, or to lose the work, by itself.
   if (fixedByRestart) return conditions.waitsBeforeRestart ? null : { ...conditions, waitsBeforeRestart: true };
-  const isSerialized = evidence.kind === 'no-occasion' && evidence.reason === 'serialized';
-  if (isSerialized && mayBlockHeartbeat(schedule))
-    return conditions.repeatsRace ? null : { ...conditions, repeatsRace: true };
+  if (evidence.kind === 'no-occasion') {
+    const failedAttempts = (conditions.failedAttempts ?? 0) + 1;
+    const maxAttempts = kindDefinitions[schedule.kind].countAttempts?.(schedule, evidence.reason) ?? 1;
+    return failedAttempts < maxAttempts ? { ...conditions, failedAttempts } : null;
+  }
   const needsMoreTime = evidence.kind === 'not-tested' && rerunMayHelp[evidence.reason.name];
   return needsMoreTime && !conditions.isExtended ? { ...conditions, isExtended: true } : null;
-}
-
-/**
- * A heartbeat uses the connection of the offset commit, so it waits behind a held one. kafkajs reads no record until it
- * has the answer. So a consumer that does overlap its work seems not to, if a heartbeat is due just before the next input.
- */
-function mayBlockHeartbeat(schedule: Schedule): boolean {
-  return firstFaultPoint(schedule)?.change.kind === 'offset-commit';
 }

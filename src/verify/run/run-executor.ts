@@ -6,11 +6,8 @@ import { columnNames } from '../model/aging.ts';
 import { type Evidence, notTested } from '../model/evidence.ts';
 import { isOverlapWorkload, type Schedule } from '../model/schedule.ts';
 import { observe } from '../verdict/run-outcome.ts';
-import { orderWithoutRefused } from './bad-input/driver.ts';
-import type { InputOrder } from './control-run.ts';
 import { ControlRuns } from './controls.ts';
 import type { InstancePool } from './instance-pool.ts';
-import { orderWithout } from './overlap-driver.ts';
 import type { UnconfirmedFinding } from './recovery.ts';
 import type { Priority, QueueOptions, RunPermit, RunQueue } from './run-queue.ts';
 import { runSchedule, type ScheduleRun } from './run-schedule.ts';
@@ -39,13 +36,6 @@ export interface UnfinishedRun {
   readonly schedule: Schedule;
   /** Returns the deadline of its latest wait for recovery. */
   waitEnd?(): number;
-}
-
-/** Returns the inputs without the refused one, if the schedule is compared with such a run. */
-function findControlOrder({ workload, faults: [fault] }: Schedule): InputOrder | null {
-  if (fault?.kind !== 'refusal') return null;
-  if (workload.way === 'past-bad-input') return orderWithoutRefused(workload, fault.input);
-  return isOverlapWorkload(workload) ? orderWithout(workload, fault.input) : null;
 }
 
 export class RunExecutor {
@@ -77,16 +67,14 @@ export class RunExecutor {
   async run(schedule: Schedule, options: ExecutionOptions): Promise<TimedRun> {
     const { workload } = schedule;
     const { checker } = this.baseline;
-    const controlOrder = findControlOrder(schedule);
     // A run that already waited for a control run skips the queue.
     const prioritizedOptions: ExecutionOptions = {
       ...options,
       priority: options.priority === 'usual' ? 'first' : options.priority,
     };
-    if (controlOrder) await this.controls.run(controlOrder, options.priority);
-    const isLongBacklog = workload.way === 'long-backlog';
-    if (isLongBacklog) await this.controls.runPaced(options.priority);
-    let run = await this.#runOnce(schedule, controlOrder || isLongBacklog ? prioritizedOptions : options);
+    const control = kindDefinitions[schedule.kind].runControl?.(schedule, this.controls, options.priority);
+    if (control) await control;
+    let run = await this.#runOnce(schedule, control ? prioritizedOptions : options);
     for (let round = 1; run.end !== 'same' && run.end.neededControlRuns; round++) {
       const { neededControlRuns, state, finding } = run.end;
       const controlStates = await Promise.all(neededControlRuns.map((order) => this.controls.run(order)));
@@ -103,7 +91,7 @@ export class RunExecutor {
     const agingProblem = await this.#findAgingProblem(end);
     if (agingProblem) return { ...run, end: 'same', fixedByRestart: null, evidence: agingProblem };
     options.onUnconfirmed?.(run);
-    if (end.finding.diagnosis.name === 'reordered' || (isLongBacklog && hasFired)) return run;
+    if (end.finding.diagnosis.name === 'reordered' || (workload.way === 'long-backlog' && hasFired)) return run;
     const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#occursWithoutFault(end);
     return isHarmless ? { ...run, end: 'same' } : run;
   }

@@ -11,10 +11,8 @@ import { isOverlapWorkload, isPoison, type Schedule } from '../model/schedule.ts
 import type { State } from '../model/state.ts';
 import type { TimelineEvent } from '../model/timeline.ts';
 import { poisonOutcomeNames } from '../verdict/severity.ts';
-import { BadInputDriver } from './bad-input/driver.ts';
 import { ExpectedState } from './expected-state.ts';
 import type { InstancePool } from './instance-pool.ts';
-import { LateCopyDriver } from './late-copy.ts';
 import { OverlapDriver } from './overlap-driver.ts';
 import type { UnconfirmedFinding } from './recovery.ts';
 import type { RunPermit } from './run-queue.ts';
@@ -90,8 +88,6 @@ export async function runSchedule(schedule: Schedule, context: ScheduleContext):
 
 function createWorkloadDriver(harness: Harness, schedule: Schedule, context: DriverContext): ScheduleDriver {
   const { workload } = schedule;
-  if (workload.way === 'late-copy') return new LateCopyDriver(harness, schedule, context, workload);
-  if (workload.way === 'past-bad-input') return new BadInputDriver(harness, schedule, context, workload);
   return isOverlapWorkload(workload)
     ? new OverlapDriver(harness, schedule, context, workload)
     : new SerialDriver(harness, schedule, context);

@@ -1,6 +1,7 @@
 import type { Baseline } from '../baseline/baseline.ts';
 import type { Question } from '../compare/difference.ts';
 import type { Harness } from '../harness/harness.ts';
+import type { PacedControl } from '../kinds/long-backlog/paced-control.ts';
 import { mayRepeat } from '../model/inputs.ts';
 import type { PolicyWarning } from '../model/policy.ts';
 import type { Finding, PoisonHandling } from '../model/result.ts';
@@ -12,7 +13,6 @@ import type { InputOrder } from './control-run.ts';
 import { ExpectedState, type StateMatch, succeeded } from './expected-state.ts';
 import { FaultSequence } from './faults/faults.ts';
 import type { InjectionContext } from './faults/injection.ts';
-import type { PacedControl } from './long-backlog/paced-control.ts';
 import { partialCommandQuestions } from './partial-command.ts';
 import {
   buildFinding,

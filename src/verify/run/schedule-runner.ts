@@ -1,6 +1,7 @@
 import type { Baseline } from '../baseline/baseline.ts';
 import { baselineMismatchError } from '../baseline/baseline-checks.ts';
 import { kindDefinitions } from '../kinds/kinds.ts';
+import { mayRecover } from '../kinds/recovery/plan.ts';
 import { tolerateIfOptional } from '../kinds/requirements.ts';
 import { notTested } from '../model/evidence.ts';
 import { isPoisonHandlingAccepted } from '../model/policy.ts';
@@ -8,7 +9,6 @@ import type { Outcome, ScheduleResult } from '../model/result.ts';
 import { firstFaultPoint, isPoison, isRefusedSend, type Schedule, scheduleTrigger } from '../model/schedule.ts';
 import { CannotVerify } from '../model/setup-error.ts';
 import { isSend, sideEffectKey } from '../model/side-effect.ts';
-import { mayRecover } from '../plan/recoveries.ts';
 import { selectStressSchedules } from '../stress/selection.ts';
 import { BlockedConfirmations, isBlocked } from '../verdict/blocked-confirmations.ts';
 import { Confirmations } from '../verdict/confirmations.ts';

@@ -1,10 +1,10 @@
 import type { Baseline } from '../baseline/baseline.ts';
 import { batchingQuestions } from '../compare/batching.ts';
 import type { Difference } from '../compare/difference.ts';
+import { batchedShare } from '../kinds/long-backlog/driver.ts';
 import { inputValues } from '../model/inputs.ts';
 import type { State } from '../model/state.ts';
 import { StressUndecided } from '../model/stress.ts';
-import { batchedShare } from '../run/long-backlog/driver.ts';
 import type { ControlResult, StressControls } from './control.ts';
 import { findStableDifferences, hasMoreDeadLetters } from './evidence.ts';
 import { type StressInput, shareOrderingKey } from './input-source.ts';

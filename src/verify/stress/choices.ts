@@ -3,7 +3,7 @@
 import type { Baseline } from '../baseline/baseline.ts';
 import { fetchKind } from '../kinds/fetch.ts';
 import { restartKind } from '../kinds/restart.ts';
-import { statementKind } from '../kinds/statement.ts';
+import { statementKind } from '../kinds/statement/statement.ts';
 import type { ScheduleResult } from '../model/result.ts';
 import { scheduleTrigger, type Trigger } from '../model/schedule.ts';
 import { timing } from '../model/timing.ts';

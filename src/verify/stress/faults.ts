@@ -3,7 +3,7 @@
 import { fetchKind } from '../kinds/fetch.ts';
 import { includesWork } from '../kinds/requirements.ts';
 import { restartKind } from '../kinds/restart.ts';
-import { statementKind } from '../kinds/statement.ts';
+import { statementKind } from '../kinds/statement/statement.ts';
 import type { Fault, SideEffect, SideEffectFault } from '../model/schedule.ts';
 import { timing } from '../model/timing.ts';
 import { type SideEffectAction, SideEffectInjection } from '../run/faults/at-side-effect.ts';

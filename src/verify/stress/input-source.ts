@@ -2,9 +2,9 @@ import type { Baseline } from '../baseline/baseline.ts';
 import { flattenValue } from '../compare/entries.ts';
 import { choosePartition } from '../model/inputs.ts';
 import { rowTexts } from '../model/side-effect.ts';
+import { type CopyableInput, inferIds, listValues, numericIdStep, replaceIds } from '../plan/input-ids.ts';
 import { createCopy, repeatCount } from '../service-file/counter.ts';
 import { findRecordMismatch } from '../service-file/link-schemas.ts';
-import { type CopyableInput, inferIds, listValues, numericIdStep, replaceIds } from './input-ids.ts';
 
 /** No schedule has more rounds. */
 const lateRound = 1000;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Baseline } from '../../../src/verify/baseline/baseline.ts';
 import { errorKind } from '../../../src/verify/kinds/error.ts';
-import { statementKind } from '../../../src/verify/kinds/statement.ts';
+import { statementKind } from '../../../src/verify/kinds/statement/statement.ts';
 import type { Schedule } from '../../../src/verify/model/schedule.ts';
 import { findEssentialErrors } from '../../../src/verify/plan/essential-errors.ts';
 import { findFaultPoints } from '../../../src/verify/plan/fault-points.ts';

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { LogRecord } from '../../../src/common/model/record.ts';
 import type { Baseline } from '../../../src/verify/baseline/baseline.ts';
 import { kindDefinitions } from '../../../src/verify/kinds/kinds.ts';
+import { mayRecover } from '../../../src/verify/kinds/recovery/plan.ts';
 import { withOperation } from '../../../src/verify/model/call-operation.ts';
 import { pathOf } from '../../../src/verify/model/call-paths.ts';
 import { firstFaultPoint, isRefusedSend, type Schedule } from '../../../src/verify/model/schedule.ts';
@@ -9,7 +10,6 @@ import { externalTarget, toCallEffect } from '../../../src/verify/model/side-eff
 import type { Call } from '../../../src/verify/model/state.ts';
 import { findFaultPoints } from '../../../src/verify/plan/fault-points.ts';
 import type { PlanningContext } from '../../../src/verify/plan/planning.ts';
-import { mayRecover } from '../../../src/verify/plan/recoveries.ts';
 import { isLowPriority } from '../../../src/verify/plan/selection.ts';
 import { findDamage } from '../../../src/verify/run/bad-input/other-inputs.ts';
 import { isRetry } from '../../../src/verify/run/faults/permanent-error.ts';

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import type { RowChange } from '../../../src/common/model/sql.ts';
 import type { Baseline } from '../../../src/verify/baseline/baseline.ts';
+import { planRaces } from '../../../src/verify/kinds/race/plan.ts';
+import { planStatementFaults } from '../../../src/verify/kinds/statement/plan.ts';
 import { firstFaultPoint, type Schedule } from '../../../src/verify/model/schedule.ts';
 import { sideEffectKey, toCommitEffect } from '../../../src/verify/model/side-effect.ts';
 import { planBacklogs } from '../../../src/verify/plan/backlogs.ts';
 import { findDeferredWork } from '../../../src/verify/plan/deferred-work.ts';
 import { findFaultPoints } from '../../../src/verify/plan/fault-points.ts';
 import { assignIds, type PlanningContext, planAtEveryFaultPoint } from '../../../src/verify/plan/planning.ts';
-import { planRaces } from '../../../src/verify/plan/races.ts';
-import { planStatementFaults } from '../../../src/verify/plan/statements.ts';
 import { request, shop } from '../../support/verify/shop.ts';
 import { commit, event, state, table, trainChecker } from './compare/states.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Baseline } from '../../../src/verify/baseline/baseline.ts';
-import { poisonKind } from '../../../src/verify/kinds/poison.ts';
+import { poisonKind } from '../../../src/verify/kinds/poison/poison.ts';
 import { hasBadInput } from '../../../src/verify/model/schedule.ts';
 import type { PlanningContext } from '../../../src/verify/plan/planning.ts';
 import { record, shop } from '../../support/verify/shop.ts';

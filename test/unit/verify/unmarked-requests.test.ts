@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { findUnmarkedRequests } from '../../../src/verify/kinds/late-copy/unmarked-requests.ts';
 import type { PlanningContext } from '../../../src/verify/plan/planning.ts';
-import { findUnmarkedRequests } from '../../../src/verify/plan/unmarked-requests.ts';
 import type { Input } from '../../../src/verify/service-file/service.ts';
 import { record, request } from '../../support/verify/shop.ts';
 import { createChecker, state, table } from './compare/states.ts';

@@ -13,8 +13,8 @@ test('a race without overlap is repeated once if a heartbeat may have waited beh
   const serialized = runWith({ kind: 'no-occasion', reason: 'serialized' });
   expect([
     planRerun(raceHolding(changes.offset), serialized, {}),
-    planRerun(raceHolding(changes.offset), serialized, { repeatsRace: true }),
+    planRerun(raceHolding(changes.offset), serialized, { failedAttempts: 1 }),
     planRerun(raceHolding(changes.offset), runWith({ kind: 'tested' }), {}),
     planRerun(raceHolding(changes.work), serialized, {}),
-  ]).toEqual([{ repeatsRace: true }, null, null, null]);
+  ]).toEqual([{ failedAttempts: 1 }, null, null, null]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Statement, StatementWatcher } from '../../../../src/servers/wire/postgres-proxy/statements.ts';
-import { StatementInjection } from '../../../../src/verify/run/faults/at-statement.ts';
+import { StatementInjection } from '../../../../src/verify/kinds/statement/injection.ts';
 import type { InjectionContext } from '../../../../src/verify/run/faults/injection.ts';
 
 const statement = (kind: Statement['kind'], text: string): Statement => ({

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Baseline } from '../../../../src/verify/baseline/baseline.ts';
 import type { Table } from '../../../../src/verify/model/state.ts';
+import { freshId } from '../../../../src/verify/plan/input-ids.ts';
 import type { HttpInput, Input } from '../../../../src/verify/service-file/service.ts';
-import { freshId } from '../../../../src/verify/stress/input-ids.ts';
 import { InputSource } from '../../../../src/verify/stress/input-source.ts';
 import { record, request, shop } from '../../../support/verify/shop.ts';
 import { commit, createChecker, state, table } from '../compare/states.ts';

@@ -1,9 +1,9 @@
-import { pausedAfter } from '../model/checkpoint.ts';
-import { sharePartition, uniqueInputValues } from '../model/inputs.ts';
-import type { GarbageFault, PoisonFault } from '../model/schedule.ts';
-import { containsValue, referencedTables } from '../model/statement.ts';
-import { backlogWorkload, splitIntoBacklogs } from './backlogs.ts';
-import type { PlanningContext, ScheduleDraft } from './planning.ts';
+import { pausedAfter } from '../../model/checkpoint.ts';
+import { sharePartition, uniqueInputValues } from '../../model/inputs.ts';
+import type { GarbageFault, PoisonFault } from '../../model/schedule.ts';
+import { containsValue, referencedTables } from '../../model/statement.ts';
+import { backlogWorkload, splitIntoBacklogs } from '../../plan/backlogs.ts';
+import type { PlanningContext, ScheduleDraft } from '../../plan/planning.ts';
 
 /** The smallest number that can identify an input. A smaller one could be another record's id or offset. */
 const minDistinctiveNumber = 20;

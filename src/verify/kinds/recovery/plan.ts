@@ -1,11 +1,11 @@
 // Plans recovery schedules, which inject a second fault at a side effect that occurs only after a first fault.
 
-import type { Baseline } from '../baseline/baseline.ts';
-import { kindDefinitions } from '../kinds/kinds.ts';
-import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
-import { faultedInput, firstFaultPoint, hasBadInput, type Schedule, type SideEffect } from '../model/schedule.ts';
-import { sideEffectKey, toSideEffect } from '../model/side-effect.ts';
-import { isBackground, isBusinessEffect } from './fault-points.ts';
+import type { Baseline } from '../../baseline/baseline.ts';
+import type { BaselineSummary, ScheduleResult } from '../../model/result.ts';
+import { faultedInput, firstFaultPoint, hasBadInput, type Schedule, type SideEffect } from '../../model/schedule.ts';
+import { sideEffectKey, toSideEffect } from '../../model/side-effect.ts';
+import { isBackground, isBusinessEffect } from '../../plan/fault-points.ts';
+import { kindDefinitions } from '../kinds.ts';
 
 /** The second faults, by the letter that they have in a schedule id. */
 const secondFaults = { a: 'kill', d: 'error' } as const;

@@ -1,15 +1,21 @@
-import type { Baseline } from '../baseline/baseline.ts';
-import type { TimeColumn } from '../model/aging.ts';
-import { tested } from '../model/evidence.ts';
-import type { SideEffectFault } from '../model/schedule.ts';
-import { isDeferred } from '../plan/deferred-work.ts';
-import { distinctFaultPoints } from '../plan/fault-points.ts';
-import { assignIds, optionalDraft, type PlanningContext, type ScheduleDraft, serialDraft } from '../plan/planning.ts';
-import { findClockTimes } from '../run/aging/stored-times.ts';
-import { ageHeartbeats, DowntimeDriver } from '../run/downtime.ts';
-import { SideEffectInjection } from '../run/faults/at-side-effect.ts';
-import type { KindDefinition } from './definition.ts';
-import { cannotApply, requireFaults } from './requirements.ts';
+import type { Baseline } from '../../baseline/baseline.ts';
+import type { TimeColumn } from '../../model/aging.ts';
+import { tested } from '../../model/evidence.ts';
+import type { SideEffectFault } from '../../model/schedule.ts';
+import { isDeferred } from '../../plan/deferred-work.ts';
+import { distinctFaultPoints } from '../../plan/fault-points.ts';
+import {
+  assignIds,
+  optionalDraft,
+  type PlanningContext,
+  type ScheduleDraft,
+  serialDraft,
+} from '../../plan/planning.ts';
+import { findClockTimes } from '../../run/aging/stored-times.ts';
+import { SideEffectInjection } from '../../run/faults/at-side-effect.ts';
+import type { KindDefinition } from '../definition.ts';
+import { cannotApply, requireFaults } from '../requirements.ts';
+import { ageHeartbeats, DowntimeDriver } from './driver.ts';
 
 const maxSchedules = 4;
 

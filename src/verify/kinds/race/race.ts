@@ -1,15 +1,15 @@
-import { notTested, tested } from '../model/evidence.ts';
-import type { SideEffectFault } from '../model/schedule.ts';
-import { timing } from '../model/timing.ts';
-import { planBacklogs } from '../plan/backlogs.ts';
-import { isBusinessEffect } from '../plan/fault-points.ts';
-import { assignIds, optionalDraft } from '../plan/planning.ts';
-import { planRaces, planStaleWrites } from '../plan/races.ts';
-import { HeldWriteInjection } from '../run/faults/at-statement.ts';
-import type { InjectionContext } from '../run/faults/injection.ts';
-import { allowTwoPolls, holdSideEffect, isBlocked, trackSideEffects } from '../run/faults/while-held.ts';
-import type { KindDefinition } from './definition.ts';
-import { cannotApply, requireAvoidableFaults, requireWorkload } from './requirements.ts';
+import { notTested, tested } from '../../model/evidence.ts';
+import { firstFaultPoint, type SideEffectFault } from '../../model/schedule.ts';
+import { timing } from '../../model/timing.ts';
+import { planBacklogs } from '../../plan/backlogs.ts';
+import { isBusinessEffect } from '../../plan/fault-points.ts';
+import { assignIds, optionalDraft } from '../../plan/planning.ts';
+import type { InjectionContext } from '../../run/faults/injection.ts';
+import { allowTwoPolls, holdSideEffect, isBlocked, trackSideEffects } from '../../run/faults/while-held.ts';
+import type { KindDefinition } from '../definition.ts';
+import { cannotApply, requireAvoidableFaults, requireWorkload } from '../requirements.ts';
+import { HeldWriteInjection } from './held-statement.ts';
+import { planRaces, planStaleWrites } from './plan.ts';
 
 /** Holds one input's side effect while the service works on another input. */
 export const raceKind: KindDefinition<SideEffectFault> = {
@@ -33,6 +33,10 @@ export const raceKind: KindDefinition<SideEffectFault> = {
     if (run.observations.race === 'overlapped') return tested;
     return run.observations.race === 'serialized' ? cannotApply('serialized') : notTested({ name: 'no-overlap' });
   },
+  // A heartbeat uses the connection of the offset commit, so it waits behind a held one. kafkajs reads no record until it
+  // has the answer. So a consumer that does overlap its work seems not to, if a heartbeat is due just before the next input.
+  countAttempts: (schedule, reason) =>
+    reason === 'serialized' && firstFaultPoint(schedule)?.change.kind === 'offset-commit' ? 2 : 1,
   isLikelyToExposeBug: () => false,
 };
 

@@ -7,10 +7,10 @@ import { NotTested, type NotTestedReason } from '../../model/evidence.ts';
 import { firstInputs } from '../../model/inputs.ts';
 import type { State } from '../../model/state.ts';
 import { watchTimes } from '../../model/timing.ts';
+import { ExpectedState } from '../../run/expected-state.ts';
+import { sendInOrder } from '../../run/without-fault.ts';
 import { repeatCount } from '../../service-file/counter.ts';
 import type { Input } from '../../service-file/service.ts';
-import { ExpectedState } from '../expected-state.ts';
-import { sendInOrder } from '../without-fault.ts';
 import { drainTimeout, listCopies, sendCopy } from './copies.ts';
 
 /** The result of each input from the first repeated one to the last, or why there is nothing to compare with. */

@@ -1,13 +1,13 @@
 // Selects the calls and events that a dependency rejects for good, and the input that they belong to.
 
-import { matchesCall } from '../model/call-paths.ts';
-import { carriesInput, firstInputs, isRequest } from '../model/inputs.ts';
-import type { PermanentErrorFault, SideEffect } from '../model/schedule.ts';
-import { callTexts, externalTarget, recordTexts, type SentTexts } from '../model/side-effect.ts';
-import type { Service } from '../service-file/service.ts';
-import { type CallTarget, callsOfInput, findCallTargets } from './call-targets.ts';
-import { distinctFaultPoints } from './fault-points.ts';
-import type { PlanningContext, ScheduleDraft } from './planning.ts';
+import { matchesCall } from '../../model/call-paths.ts';
+import { carriesInput, firstInputs, isRequest } from '../../model/inputs.ts';
+import type { PermanentErrorFault, SideEffect } from '../../model/schedule.ts';
+import { callTexts, externalTarget, recordTexts, type SentTexts } from '../../model/side-effect.ts';
+import { type CallTarget, callsOfInput, findCallTargets } from '../../plan/call-targets.ts';
+import { distinctFaultPoints } from '../../plan/fault-points.ts';
+import type { PlanningContext, ScheduleDraft } from '../../plan/planning.ts';
+import type { Service } from '../../service-file/service.ts';
 
 /** How many inputs may follow the refused one, up to the next that sends the same kind of request. */
 const maxLaterInputs = 5;

@@ -1,9 +1,9 @@
-import { Bug } from '../../common/base/assert.ts';
-import { notTested, tested } from '../model/evidence.ts';
-import { LongBacklogDriver } from '../run/long-backlog/driver.ts';
-import { repeatCount } from '../service-file/counter.ts';
-import type { KindDefinition } from './definition.ts';
-import { cannotApply } from './requirements.ts';
+import { Bug } from '../../../common/base/assert.ts';
+import { notTested, tested } from '../../model/evidence.ts';
+import { repeatCount } from '../../service-file/counter.ts';
+import type { KindDefinition } from '../definition.ts';
+import { cannotApply } from '../requirements.ts';
+import { LongBacklogDriver } from './driver.ts';
 
 /** The milliseconds that one copy adds to the control run and the schedule together. */
 const millisecondsPerCopy = 100;
@@ -19,6 +19,7 @@ export const longBacklogKind: KindDefinition = {
     throw new Bug('a long backlog has no faults');
   },
   createDriver: (harness, schedule, context) => new LongBacklogDriver(harness, schedule, context),
+  runControl: (_, controls, priority) => controls.runPaced(priority),
   checkEvidence({ observations: { backlog } }) {
     if (backlog === 'synchronous') return cannotApply('synchronous');
     return backlog === 'built' ? tested : notTested({ name: 'no-backlog' });

@@ -1,11 +1,11 @@
 // Selects pairs of inputs to race, based on what they read and write in the baseline.
 
-import { inputKindKey, isRequest, mustKeepOrder } from '../model/inputs.ts';
-import type { FaultPoint, SideEffectFault } from '../model/schedule.ts';
-import { sideEffectKey } from '../model/side-effect.ts';
-import { referencedTables, writesTable } from '../model/statement.ts';
-import { interleaves, type TransactionFootprint, transactionFootprints } from './footprint.ts';
-import type { PlanningContext, ScheduleDraft } from './planning.ts';
+import { inputKindKey, isRequest, mustKeepOrder } from '../../model/inputs.ts';
+import type { FaultPoint, SideEffectFault } from '../../model/schedule.ts';
+import { sideEffectKey } from '../../model/side-effect.ts';
+import { referencedTables, writesTable } from '../../model/statement.ts';
+import { interleaves, type TransactionFootprint, transactionFootprints } from '../../plan/footprint.ts';
+import type { PlanningContext, ScheduleDraft } from '../../plan/planning.ts';
 
 const raceLimits = { inputs: 20, pairs: 4 };
 

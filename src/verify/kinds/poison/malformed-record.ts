@@ -1,6 +1,6 @@
 import type { GarbageFault, OddContent } from '../../model/schedule.ts';
+import { Injection, type InjectionContext } from '../../run/faults/injection.ts';
 import type { SendInput } from '../../service-file/service.ts';
-import { Injection, type InjectionContext } from './injection.ts';
 
 /** A malformed record. The value is not JSON, and its first byte rules out Protobuf and the Schema Registry format. */
 export const malformedRecord = { key: 'inbox-sim', value: '?not a message' };

@@ -1,12 +1,12 @@
-import { tested } from '../model/evidence.ts';
-import { isOverlapWorkload, type SideEffectFault } from '../model/schedule.ts';
-import { planBacklogs } from '../plan/backlogs.ts';
-import { isBusinessEffect } from '../plan/fault-points.ts';
-import { assignIds } from '../plan/planning.ts';
-import type { KindDefinition } from './definition.ts';
-import { errorKind } from './error.ts';
-import { killKind } from './kill.ts';
-import { requireFaults, requireWorkload } from './requirements.ts';
+import { tested } from '../../model/evidence.ts';
+import { isOverlapWorkload, type SideEffectFault } from '../../model/schedule.ts';
+import { planBacklogs } from '../../plan/backlogs.ts';
+import { isBusinessEffect } from '../../plan/fault-points.ts';
+import { assignIds } from '../../plan/planning.ts';
+import type { KindDefinition } from '../definition.ts';
+import { errorKind } from '../error.ts';
+import { killKind } from '../kill.ts';
+import { requireFaults, requireWorkload } from '../requirements.ts';
 
 /** Lets inputs pile up and releases them together: without a fault, with an error, or with a kill. */
 export const backlogKind: KindDefinition<SideEffectFault> = {

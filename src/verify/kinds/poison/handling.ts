@@ -1,15 +1,14 @@
 // Checks what the service does with a poison record (one that it cannot handle) and with the rest of the backlog.
 
-import type { Diagnosis, Difference, Sink } from '../compare/difference.ts';
-import type { StateChecker } from '../compare/state-checker.ts';
-import { uniqueInputValues } from '../model/inputs.ts';
-import type { PoisonHandling } from '../model/result.ts';
-import type { OverlapWorkload, PoisonFault } from '../model/schedule.ts';
-import type { State, Table } from '../model/state.ts';
-import { referencedTables } from '../model/statement.ts';
-import { crashLoopExits, timing, watchTimes } from '../model/timing.ts';
-import type { ExpectedState } from './expected-state.ts';
-import { malformedRecord } from './faults/malformed-record.ts';
+import type { Diagnosis, Difference } from '../../compare/difference.ts';
+import { uniqueInputValues } from '../../model/inputs.ts';
+import type { PoisonHandling } from '../../model/result.ts';
+import type { OverlapWorkload, PoisonFault } from '../../model/schedule.ts';
+import type { State } from '../../model/state.ts';
+import { referencedTables } from '../../model/statement.ts';
+import { crashLoopExits, timing, watchTimes } from '../../model/timing.ts';
+import { holdsWork, withoutDeadLetters } from '../../run/dead-letters.ts';
+import type { ExpectedState } from '../../run/expected-state.ts';
 import {
   buildFinding,
   isDuplicatedWork,
@@ -17,7 +16,8 @@ import {
   type RecoveryWait,
   recoveryPollInterval,
   type UnconfirmedFinding,
-} from './recovery.ts';
+} from '../../run/recovery.ts';
+import { malformedRecord } from './malformed-record.ts';
 
 export interface PoisonContext {
   readonly expectedState: ExpectedState;
@@ -68,29 +68,6 @@ export async function awaitPoisonHandling(
     if (!isWaitingLong) recoveryWait.onWaitStart(getDeadline);
     isWaitingLong = true;
   }
-}
-
-/** Whether the baseline writes something other than dead letters to this sink. */
-function holdsWork(checker: StateChecker, sink: Sink): boolean {
-  return checker.isTouched(sink) && !checker.roles.evidence.rejectedInputs.hasSink(sink);
-}
-
-/** Removes unexpected dead letters from the state. Otherwise any missing work would be diagnosed as `parked`. */
-export function withoutDeadLetters(checker: StateChecker, state: State, expected: State): State {
-  const { rejectedInputs } = checker.roles.evidence;
-  const topics = [...new Set(state.records.map(({ topic }) => topic))];
-  const baselineTopics = topics.filter((name) => holdsWork(checker, { kind: 'topic', name }));
-  const isUntouched = ({ name }: Table) => !holdsWork(checker, { kind: 'table', name });
-  return {
-    ...state,
-    tables: state.tables.map((table) =>
-      isUntouched(table) ? (expected.tables.find(({ name }) => name === table.name) ?? table) : table,
-    ),
-    records: [
-      ...state.records.filter(({ topic }) => baselineTopics.includes(topic)),
-      ...expected.records.filter(({ topic }) => rejectedInputs.hasSink({ kind: 'topic', name: topic })),
-    ],
-  };
 }
 
 function classifyHandling(

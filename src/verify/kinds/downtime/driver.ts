@@ -1,11 +1,11 @@
 // A long downtime cannot be waited for, so the heartbeats that it would have stopped are moved into the past.
 
-import { rowEntry } from '../compare/entries.ts';
-import type { Harness } from '../harness/harness.ts';
-import { columnNames, type TimeColumn } from '../model/aging.ts';
-import { findClockTimes, planMoves } from './aging/stored-times.ts';
-import type { UnconfirmedFinding } from './recovery.ts';
-import { SerialDriver } from './serial-driver.ts';
+import { rowEntry } from '../../compare/entries.ts';
+import type { Harness } from '../../harness/harness.ts';
+import { columnNames, type TimeColumn } from '../../model/aging.ts';
+import { findClockTimes, planMoves } from '../../run/aging/stored-times.ts';
+import type { UnconfirmedFinding } from '../../run/recovery.ts';
+import { SerialDriver } from '../../run/serial-driver.ts';
 
 /** Call it while the service is down. */
 export async function ageHeartbeats(harness: Harness, columns: readonly TimeColumn[]): Promise<void> {

@@ -1,10 +1,9 @@
 import { serverErrors } from '../../../servers/wire/postgres-proxy/real-errors.ts';
 import type { StatementFault as Answer, Statement } from '../../../servers/wire/postgres-proxy/statements.ts';
-import { Gate } from '../../harness/gate.ts';
 import { isRequest } from '../../model/inputs.ts';
-import type { SideEffect, StatementFault } from '../../model/schedule.ts';
+import type { StatementFault } from '../../model/schedule.ts';
 import { lockingReadName, normalizeStatement } from '../../model/statement.ts';
-import { Injection, type InjectionContext } from './injection.ts';
+import { Injection, type InjectionContext } from '../../run/faults/injection.ts';
 
 /** How many writes a read-only session rejects before the server closes it, as at the end of a failover. */
 const readOnlyRejections = 3;
@@ -48,36 +47,6 @@ export class StatementInjection extends Injection {
           return recordFault(trouble === 'deadlock' || trouble === 'timeout' ? serverErrors[trouble] : 'cut');
         readOnlySession = session;
         return rejectWrite(statement);
-      },
-    });
-  }
-}
-
-/** Holds the first such statement before PostgreSQL receives it, and runs `work`, which must release it. */
-export class HeldWriteInjection extends Injection {
-  constructor(
-    context: InjectionContext,
-    change: SideEffect,
-    shape: string,
-    work: (release: () => void) => Promise<unknown>,
-  ) {
-    super(context);
-    const { servers, journal, sessionExpiry } = context.harness;
-    const gate = new Gate();
-    servers.gates.push(gate);
-    const release = () => {
-      journal.add({ kind: 'fault', change, shape, fault: 'released' });
-      gate.open();
-    };
-    servers.watchers.push({
-      statement: async (statement) => {
-        if (this.hasFired || normalizeStatement(statement) !== shape) return null;
-        gate.close();
-        journal.add({ kind: 'fault', change, shape, fault: 'held' });
-        this.recordHit();
-        this.runInBackground(sessionExpiry.disableDuring(() => work(release)));
-        await gate.pass();
-        return null;
       },
     });
   }

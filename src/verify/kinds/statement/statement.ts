@@ -1,10 +1,10 @@
-import { tested } from '../model/evidence.ts';
-import type { StatementFault } from '../model/schedule.ts';
-import { assignIds } from '../plan/planning.ts';
-import { planStatementFaults } from '../plan/statements.ts';
-import { StatementInjection } from '../run/faults/at-statement.ts';
-import type { KindDefinition } from './definition.ts';
-import { requireAvoidableFaults } from './requirements.ts';
+import { tested } from '../../model/evidence.ts';
+import type { StatementFault } from '../../model/schedule.ts';
+import { assignIds } from '../../plan/planning.ts';
+import type { KindDefinition } from '../definition.ts';
+import { requireAvoidableFaults } from '../requirements.ts';
+import { StatementInjection } from './injection.ts';
+import { planStatementFaults } from './plan.ts';
 
 /** Fails an SQL statement or a login. */
 export const statementKind: KindDefinition<StatementFault> = {

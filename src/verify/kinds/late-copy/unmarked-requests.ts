@@ -1,10 +1,10 @@
 // Finds the requests that look repeatable, although the service file does not say whether they are idempotent.
 
-import { findMessageId } from '../compare/roles/messages.ts';
-import { inputKindKey } from '../model/inputs.ts';
-import type { State } from '../model/state.ts';
-import type { Input } from '../service-file/service.ts';
-import type { PlanningContext } from './planning.ts';
+import { findMessageId } from '../../compare/roles/messages.ts';
+import { inputKindKey } from '../../model/inputs.ts';
+import type { State } from '../../model/state.ts';
+import type { PlanningContext } from '../../plan/planning.ts';
+import type { Input } from '../../service-file/service.ts';
 
 const maxRequests = 2;
 

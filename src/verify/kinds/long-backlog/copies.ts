@@ -1,8 +1,8 @@
 import { assertDefined } from '../../../common/base/assert.ts';
 import { NotTested } from '../../model/evidence.ts';
+import { type ExpectedState, succeeded } from '../../run/expected-state.ts';
 import { createCopy } from '../../service-file/counter.ts';
 import type { Input } from '../../service-file/service.ts';
-import { type ExpectedState, succeeded } from '../expected-state.ts';
 
 /**
  * Returns all copies of the current input, or none if it does not repeat. Records share the first copy's partition, so

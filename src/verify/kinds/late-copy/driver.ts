@@ -1,18 +1,18 @@
-import type { Baseline } from '../baseline/baseline.ts';
-import type { Difference } from '../compare/difference.ts';
-import { rowEntry, sinkKey } from '../compare/entries.ts';
-import type { Harness } from '../harness/harness.ts';
-import { firstInputs, inputLeaves, mayRepeat } from '../model/inputs.ts';
-import type { LateCopyWorkload, Schedule } from '../model/schedule.ts';
-import { ExpectedState } from './expected-state.ts';
-import { buildFinding, isFinding, type UnconfirmedFinding } from './recovery.ts';
+import type { Baseline } from '../../baseline/baseline.ts';
+import type { Difference } from '../../compare/difference.ts';
+import { rowEntry, sinkKey } from '../../compare/entries.ts';
+import type { Harness } from '../../harness/harness.ts';
+import { firstInputs, inputLeaves, mayRepeat } from '../../model/inputs.ts';
+import type { LateCopyWorkload, Schedule } from '../../model/schedule.ts';
+import { ExpectedState } from '../../run/expected-state.ts';
+import { buildFinding, isFinding, type UnconfirmedFinding } from '../../run/recovery.ts';
 import {
   type DriverContext,
   ScheduleDriver,
   type ToleranceContext,
   type ToleratedDifference,
-} from './schedule-driver.ts';
-import { sendInOrder } from './without-fault.ts';
+} from '../../run/schedule-driver.ts';
+import { sendInOrder } from '../../run/without-fault.ts';
 
 type Changed = Extract<Difference, { kind: 'changed' }>;
 type ChangedField = Changed['fields'][number];

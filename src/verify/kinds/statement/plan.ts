@@ -1,9 +1,9 @@
-import { compareStrings } from '../../common/base/compare.ts';
-import type { JournalStatement } from '../harness/journal.ts';
-import { databaseCount } from '../model/database-names.ts';
-import { type StatementFault, serialWorkload } from '../model/schedule.ts';
-import { lockingReadName, qualifiedText, referencedTables } from '../model/statement.ts';
-import type { PlanningContext, ScheduleDraft } from './planning.ts';
+import { compareStrings } from '../../../common/base/compare.ts';
+import type { JournalStatement } from '../../harness/journal.ts';
+import { databaseCount } from '../../model/database-names.ts';
+import { type StatementFault, serialWorkload } from '../../model/schedule.ts';
+import { lockingReadName, qualifiedText, referencedTables } from '../../model/statement.ts';
+import type { PlanningContext, ScheduleDraft } from '../../plan/planning.ts';
 
 /** The maximum number of statement faults per database. */
 const maxFaults = 24;
