@@ -10,7 +10,10 @@ import type { ServeWording } from './messages/serve.en.ts';
 import type { ServeRule } from './report/rule-text.ts';
 
 type RuleMessages = ServeWording['wrongRule'];
-type Condition = Exclude<keyof FaultRule, 'operation' | 'fault' | 'times' | 'shouldInject' | 'readsRecords'>;
+type Condition = Exclude<
+  keyof FaultRule,
+  'operation' | 'fault' | 'times' | 'shouldInject' | 'readsRecords' | 'refusesRecord'
+>;
 
 export const LINK_FAULTS = ['lost-request', 'lost-reply', 'error', 'delay', 'late-reply'] as const;
 

@@ -22,6 +22,7 @@ import { selectQuickSchedules } from './plan/quick.ts';
 import { isRequested, prioritizeSchedules, selectRecoveries, selectSchedules } from './plan/selection.ts';
 import { collapseBackgroundCommits } from './run/background-commits.ts';
 import { adaptToLoad, computeConcurrencyLimits } from './run/concurrency.ts';
+import { withoutContinuedTopics } from './run/continued-topics.ts';
 import { InstancePool, mayReuse } from './run/instance-pool.ts';
 import { reportProgress } from './run/progress.ts';
 import { RunExecutor } from './run/run-executor.ts';
@@ -32,6 +33,7 @@ import type { Service } from './service-file/service.ts';
 import { isBug } from './stress/choices.ts';
 import { isStressName, selectStressSchedules } from './stress/selection.ts';
 import { StressRunner } from './stress/stress-runner.ts';
+import { entryKey } from './verdict/bugs.ts';
 import { OverlayErrors } from './verdict/overlay-errors.ts';
 
 const outOfTimeReason = new Error('the time budget ran out');
@@ -150,11 +152,7 @@ async function runPlan(
   const quickSchedules = selectQuickSchedules(prioritized, plan.planning);
   const selected = selectSchedules(plan.schedules, quickSchedules, selection);
   const requested = [...selected.filter((schedule) => isRequested(schedule, options)), ...stressSchedules];
-  const hints = [...run.overlayErrors.endBaseline(), ...plan.baselineSummary.hints];
-  run.baselineSummary = { ...plan.baselineSummary, hints, statements: summarizeStatements(baseline.runs) };
-  run.schedules = options.isListOnly ? [] : requested;
-  options.onBaseline(run.baselineSummary, requested, plan.schedules);
-  if (options.isListOnly) return;
+  const overlayHints = run.overlayErrors.endBaseline();
   const reusesInstances = mayReuse(baseline, options.reuse);
   const isParallel = runsInParallel(service, options);
   const queue = new RunQueue(
@@ -163,6 +161,13 @@ async function runPlan(
       : { live: 1, working: 1, starting: 1 },
   );
   run.instancePool = new InstancePool(baseline, reusesInstances);
+  const executor = new RunExecutor(baseline, queue, run.instancePool);
+  const baselineHints = await withoutContinuedTopics(plan.baselineSummary.hints, plan.planning, executor.controls);
+  const hints = [...overlayHints, ...baselineHints];
+  run.baselineSummary = { ...plan.baselineSummary, hints, statements: summarizeStatements(baseline.runs) };
+  run.schedules = options.isListOnly ? [] : requested;
+  options.onBaseline(run.baselineSummary, requested, plan.schedules);
+  if (options.isListOnly) return;
   const backgroundTables = baseline.checker.roles
     .tablesWithRole('background', 'tooling', 'ignored')
     .filter((name) => baseline.idleWrites.includes(name));
@@ -183,7 +188,8 @@ async function runPlan(
     if (run.overlayErrors.findObjection(result)) return;
     if (isRequested(result.schedule, options)) options.onSuspected(collapseBackgroundCommits(result, background));
   };
-  const runner = new ScheduleRunner(new RunExecutor(baseline, queue, run.instancePool), {
+  const runner = new ScheduleRunner(executor, {
+    entryKey: (result) => entryKey(collapseBackgroundCommits(result, background), plan.baselineSummary, service),
     onResult,
     onSuspected,
     fail: end,

@@ -10,6 +10,7 @@ import type { Schedule } from '../model/schedule.ts';
 import type { TextReport } from '../report/text-report.ts';
 import type { ReportedVerification } from '../report/verdict.ts';
 import { outOfTimeResult } from '../run/schedule-runner.ts';
+import { withdrawIfBaselineVaries } from '../verdict/verdict.ts';
 
 /** The options whose names have the form `onEvent`. */
 type PipelineCallbacks = Pick<PipelineOptions, keyof PipelineOptions & `on${Capitalize<string>}`>;
@@ -89,7 +90,7 @@ export class RunListener {
       baselineSummary: this.#baselineSummary,
       schedules: this.#schedules,
       ...this.#comparisonSummary,
-      results,
+      results: results.map((result) => withdrawIfBaselineVaries(result, stoppedBy)),
       stoppedBy,
     };
   }

@@ -188,6 +188,7 @@ async function runInputs(
     polled: [...journal.queriedTables(end.tables), ...journal.slots.tables()],
     topicGuesses: await guessMissingTopics(harness, checkpoints),
     recordCounts: new Map(finalSubscriptions.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
+    ownTopics: [...journal.kafka.topicRequests.createdByService],
     inspectedTopics: [...journal.kafka.inspectedTopics].sort(),
     topicsWithoutAcks: [...journal.kafka.topicsWithoutAcks].sort(),
     changedFiles: harness.first.instance.files?.listChangedPaths(),

@@ -72,6 +72,7 @@ export async function waitForCheckpoint(harness: Harness, input: number, wait: C
         state,
         sideEffects: journal.drainSideEffects(),
         ...journal.drainStatements(),
+        transactions: journal.transactions.drain(),
         failures: journal.failures.drain(),
         status: null,
         milliseconds,

@@ -51,8 +51,11 @@ export type Diagnosis =
       /** Set if the outbox row of a phantom was committed. The relay worked, so the verdict is that of a lost write. */
       readonly isFromOutbox?: true;
     }
-  /** With `isInputOrder`, the state is the result of the inputs in another order than they were acknowledged in. */
-  | { readonly name: 'reordered'; readonly isForbidden: boolean; readonly isInputOrder?: true }
+  /**
+   * With `isInputOrder`, the state is the result of the inputs in another order than they were acknowledged in. With
+   * `isStale`, an event overtook one in another partition, and an outdated value remains.
+   */
+  | { readonly name: 'reordered'; readonly isForbidden: boolean; readonly isInputOrder?: true; readonly isStale?: true }
   | { readonly name: 'parked'; readonly sink: Sink };
 
 /**

@@ -2,7 +2,7 @@ import { compareStrings } from '../../common/base/compare.ts';
 import type { LogRecord } from '../../common/model/record.ts';
 import { type FieldEncoding, numbersMember, readEncodings, typeMember } from '../../common/model/schema-marks.ts';
 import { findOperation } from '../model/call-operation.ts';
-import type { Call, Column, Table } from '../model/state.ts';
+import type { Call, Column, State, Table } from '../model/state.ts';
 import { decodeBytes, isBinary } from './binary.ts';
 import { withSnapshotAsInsert } from './change-event.ts';
 import type { Item, Sink } from './difference.ts';
@@ -318,4 +318,11 @@ function addField(
     for (const [key, item] of Object.entries(value as object))
       addItem(childPosition(position, key, MAP_VALUE_NUMBER), item);
   else addJson(leaves, position, value, depth);
+}
+
+/** Returns the rows of a table or the records of a topic. */
+export function listEntries({ tables, records }: State, { kind, name }: Sink) {
+  if (kind === 'topic') return records.filter(({ topic }) => topic === name).map(recordEntry);
+  const table = tables.find((candidate) => kind === 'table' && candidate.name === name);
+  return table?.rows.map((row) => rowEntry(table, row)) ?? [];
 }

@@ -25,6 +25,7 @@ import { NewRequests } from './new-requests.ts';
 import { RewriteLog } from './rewrite-log.ts';
 import { SlotView } from './slot-view.ts';
 import type { Exit } from './supervisor.ts';
+import { TransactionLog } from './transaction-log.ts';
 
 /** These limits bound memory use if a service never becomes idle. */
 const journalLimits = { timeline: 10_000, statements: 1000, statementLength: 20_000, parameterBytes: 10_000 };
@@ -65,6 +66,7 @@ export class Journal {
   readonly kafka = new KafkaView();
   readonly slots = new SlotView();
   readonly connections = new ConnectionLog();
+  readonly transactions = new TransactionLog();
   readonly faultLog = new FaultLog();
   readonly newRequests = new NewRequests(() => this.observedTime);
   readonly failures: FailureLog;
@@ -194,8 +196,9 @@ export class Journal {
     return this.#sideEffects.splice(0);
   }
 
-  recordExecution(statement: Statement): void {
+  recordExecution(statement: Statement, session: object): void {
     const shape = normalizeStatement(statement);
+    this.transactions.record(statement, shape, session);
     const first = this.#firstExecutions.get(shape);
     if (first && first.text !== statement.text) {
       const literals = commonLiterals(first.commonLiterals ?? listLiterals(first.text), listLiterals(statement.text));

@@ -30,7 +30,7 @@ import type { Journal } from './journal.ts';
 import type { Registry } from './registry.ts';
 import { isFromService, ServerEvents } from './server-events.ts';
 import { type CallRule, openStub, type StubOwner } from './stub-server.ts';
-import { watchedCluster } from './watched-cluster.ts';
+import { type LagRule, watchedCluster } from './watched-cluster.ts';
 
 /** The resources shared by all schedules of a verification. */
 export interface SharedResources {
@@ -83,6 +83,8 @@ export class Servers {
   readonly fetchGate = new Gate();
   /** For each topic, the work that its fetches wait for. */
   readonly beforeFetch = new Map<string, () => Promise<void>>();
+  /** Fetches return no records of the partitions for which this holds. */
+  isLagging: LagRule | null = null;
   /** If set, a fetch returns about this many bytes at most, but at least one batch. */
   maxFetchBytes: number | null = null;
   /** Set when the schema changed, so that our triggers must be installed again. */
@@ -232,7 +234,7 @@ export class Servers {
     const { journal, watchers } = this;
     return {
       async statement(statement, session) {
-        journal.recordExecution(statement);
+        journal.recordExecution(statement, session);
         for (const watcher of watchers) {
           const fault = await watcher.statement?.(statement, session);
           if (fault) return fault;
@@ -274,6 +276,7 @@ export class Servers {
       waitUntilAllowed: (api) =>
         this.#loginGate.pass().then(() => (api === 'Fetch' ? this.fetchGate.pass() : undefined)),
       beforeFetch: (topic) => this.beforeFetch.get(topic)?.(),
+      lagRule: () => this.isLagging,
       maxFetchBytes: () => this.maxFetchBytes,
       onRequest(api, clientPort) {
         journal.connections.record('kafka', clientPort);

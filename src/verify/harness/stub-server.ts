@@ -1,9 +1,9 @@
-import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse, STATUS_CODES } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { bytesToText } from '../../servers/kafka/protocol/record-text.ts';
 import type { ArmedFaults, WireFault, WireRule } from '../../servers/wire/armed-faults.ts';
 import type { Address } from '../../servers/wire/kafka/cluster.ts';
+import { listenOnLoopback } from '../../servers/wire/own-listeners.ts';
 import { pathPattern } from '../compare/roles/call-roles.ts';
 import type { StubProblem } from '../model/setup-error.ts';
 import type { Call } from '../model/state.ts';
@@ -69,7 +69,7 @@ export async function openStub(stub: Stub, owner: StubOwner): Promise<StubServer
       send(response, status, headers, body);
     }
   });
-  await once(server.listen(stub.port ?? 0, '127.0.0.1'), 'listening');
+  await listenOnLoopback(server, stub.port ?? 0);
   return {
     address: { host: '127.0.0.1', port: (server.address() as AddressInfo).port },
     close: () => server.close().closeAllConnections(),

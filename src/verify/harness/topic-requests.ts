@@ -6,9 +6,9 @@ export class TopicRequests {
   private readonly exists: (topic: string) => boolean;
   /** The topics that were reported as unknown, and that the service has not requested again since they exist. */
   readonly awaitingRetry = new Set<string>();
+  readonly createdByService = new Set<string>();
   readonly #reportedUnknown = new Set<string>();
   readonly #abandoned = new Set<string>();
-  readonly #createdByService = new Set<string>();
 
   constructor(exists: (topic: string) => boolean) {
     this.exists = exists;
@@ -27,7 +27,7 @@ export class TopicRequests {
   }
 
   onCreate(topic: string): void {
-    this.#createdByService.add(topic);
+    this.createdByService.add(topic);
     this.awaitingRetry.delete(topic);
   }
 
@@ -51,7 +51,7 @@ export class TopicRequests {
     return [...this.#reportedUnknown].filter((topic) => {
       if (!this.exists(topic)) return true;
       if (hasFailed) return this.#abandoned.has(topic) || this.awaitingRetry.has(topic);
-      return this.#abandoned.has(topic) && !this.#createdByService.has(topic);
+      return this.#abandoned.has(topic) && !this.createdByService.has(topic);
     });
   }
 }

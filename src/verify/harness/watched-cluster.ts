@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { consumerProtocolType, decodeSubscribedTopics } from '../../servers/kafka/protocol/consumer-protocol.ts';
 import type { AnyReply, Cluster, ClusterConnection } from '../../servers/wire/kafka/cluster.ts';
 import type { WireRequest } from '../../servers/wire/kafka/codec/frames.ts';
@@ -13,12 +14,16 @@ import type { KafkaView } from './kafka-view.ts';
 
 const readUncommitted = 0;
 
+export type LagRule = (topic: string, partition: number) => boolean;
+type FetchReply = Draft<ReplyBody<'Fetch'>>;
+
 export interface ClusterWatcher {
   readonly view: KafkaView;
   /** Resolves when the service may produce and fetch. */
   waitUntilAllowed(api: 'Produce' | 'Fetch'): Promise<void>;
   /** The broker gets a fetch of the topic only after this resolves. */
   beforeFetch(topic: string): Promise<void> | undefined;
+  lagRule(): LagRule | null;
   maxFetchBytes(): number | null;
   onRequest(api: string, clientPort?: number): void;
   /** Called before a consumer joins its group. Some clients never retry a topic that is missing at that point. */
@@ -49,6 +54,17 @@ export function requestSideEffects(
 export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Cluster {
   const topicName = (id: string) => cluster.topicName(id);
 
+  function withoutLagging(reply: FetchReply, isLagging: LagRule): FetchReply {
+    const responses = reply.responses?.map((response) => {
+      const topic = response.topic || (topicName(response.topicId ?? '') ?? '');
+      const partitions = response.partitions?.map((data) =>
+        isLagging(topic, data.partitionIndex ?? 0) ? { ...data, records: new Uint8Array() } : data,
+      );
+      return { ...response, partitions: partitions ?? [] };
+    });
+    return { ...reply, responses: responses ?? [] };
+  }
+
   async function fetch(connection: ClusterConnection, request: WireRequest<'Fetch'>): Promise<AnyReply> {
     const positions = request.body.topics.flatMap(({ topic, topicId, partitions }) =>
       partitions.map(({ partition, fetchOffset: offset }) => ({
@@ -66,8 +82,12 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
       await watcher.beforeFetch(topic || (topicName(topicId) ?? ''));
     const maxWaitMs = Math.min(request.body.maxWaitMs, timing.fetchWait);
     const maxBytes = Math.min(request.body.maxBytes, watcher.maxFetchBytes() ?? Number.POSITIVE_INFINITY);
-    const reply = await connection.send({ ...request, body: { ...request.body, maxWaitMs, maxBytes } });
-    const summary = summarizeFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
+    const fullReply = await connection.send({ ...request, body: { ...request.body, maxWaitMs, maxBytes } });
+    const isLagging = watcher.lagRule();
+    const reply = isLagging ? withoutLagging(fullReply as FetchReply, isLagging) : (fullReply as FetchReply);
+    const summary = summarizeFetch(request, reply, topicName);
+    // The broker answers at once while it has the withheld records.
+    if (isLagging && !summary) await sleep(maxWaitMs);
     for (const { topic, partition, offset } of summary?.partitions ?? []) {
       const position = positions.find((other) => other.topic === topic && other.partition === partition);
       const range = { topic, partition, start: position?.offset ?? 0, offset: offset ?? 0 };

@@ -15,6 +15,8 @@ export interface KindDefinition<Injected extends Fault = Fault> extends DriverOp
   plan(planning: PlanningContext): Schedule<Injected>[];
   /** Arms a planned fault. Its waits record what ended them in `Journal.observations`. */
   inject(fault: Injected, context: InjectionContext): Injection;
+  /** Returns the service with the partitions that the schedule needs, if those of the baseline do not suffice. */
+  adaptService?(schedule: Schedule, baseline: Baseline, failedAttempts: number): Service | null;
   /** Returns the driver of a kind that sends its inputs or checks the state in its own way. */
   createDriver?(harness: Harness, schedule: Schedule, context: DriverContext): ScheduleDriver | null;
   /** Starts the control run that the driver needs, if there is one. The schedule runs after it. */

@@ -1,16 +1,13 @@
 import { connect, type Server, type Socket } from 'node:net';
 import type { Address } from '../../servers/wire/kafka/cluster.ts';
+import { handOver } from '../../servers/wire/own-listeners.ts';
 
 /**
  * Forwards each connection from `listener` to `target`. Closes and resets are propagated as such, so that a fault looks
- * the same on both sides. Returns a function that closes the listener and all connections. `onForwarded` gets the
- * accepted socket and the one that leads to the target.
+ * the same on both sides. Returns a function that closes the listener and all connections. A server of this process
+ * gets the connection itself.
  */
-export function bridge(
-  listener: Server,
-  target: Address | (() => Promise<Socket | null>),
-  onForwarded?: (inner: Socket, outer: Socket) => void,
-): () => void {
+export function bridge(listener: Server, target: Address | (() => Promise<Socket | null>)): () => void {
   const sockets = new Set<Socket>();
   const forward = (from: Socket, to: Socket) => {
     sockets.add(from);
@@ -28,11 +25,13 @@ export function bridge(
     }
     forward(inner, outer);
     forward(outer, inner);
-    onForwarded?.(inner, outer);
   };
   listener.on('connection', (inner) => {
-    if (typeof target !== 'function') return connectBothWays(inner, connect(target.port, target.host));
-    sockets.add(inner.on('error', () => {}));
+    sockets.add(inner.on('error', () => {}).on('close', () => sockets.delete(inner)));
+    if (typeof target !== 'function') {
+      if (!handOver(inner, target.port)) connectBothWays(inner, connect(target.port, target.host));
+      return;
+    }
     void target()
       .catch(() => null)
       .then((outer) => connectBothWays(inner, outer));

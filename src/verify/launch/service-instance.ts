@@ -11,8 +11,9 @@ import { CannotVerify } from '../model/setup-error.ts';
 import type { Command, Service } from '../service-file/service.ts';
 import { canFill, escapeTemplate, fillCommand, fillTemplate, type Lookup, TLS_CA } from '../service-file/template.ts';
 import { type Addresses, addressValues, valueFor } from './addresses.ts';
+import { bridge } from './bridge.ts';
 import { buildVariables } from './environment.ts';
-import { listFilesToProtect, requireProtection, ServerBridges, throwAsSetupError } from './isolation.ts';
+import { listFilesToProtect, requireProtection, throwAsSetupError } from './isolation.ts';
 import { readOutput } from './output-file.ts';
 import { type PortPool, type ReservedPort, requireFreePort } from './ports.ts';
 import { planRoutes } from './routes.ts';
@@ -48,7 +49,7 @@ export class ServiceInstance {
   /** The running helpers and input commands. */
   readonly #auxiliaryCommands = new Set<RunningCommand>();
   readonly #log = new ServiceLog((line) => this.#checkLine(line));
-  readonly #bridges = new ServerBridges();
+  readonly #bridgeClosers: (() => void)[] = [];
   #templateValues = new Map<string, string>();
   #auxiliaryCount = 0;
   #openLauncher: Launcher | null = null;
@@ -111,7 +112,7 @@ export class ServiceInstance {
   /** Returns the server addresses as an isolated instance sees them. */
   async #openBridges(servers: Addresses): Promise<Addresses> {
     const { routes, inside } = planRoutes(this.#service, servers);
-    await this.#bridges.open(this.#launcher, routes);
+    for (const [port, target] of routes) this.#bridgeClosers.push(bridge(await this.#launcher.listen(port), target));
     return inside;
   }
 
@@ -199,9 +200,7 @@ export class ServiceInstance {
 
   /** Returns the process that has a connection from this port, as a test server sees it. Unknown without `/proc`. */
   processAt(clientPort: number): string | undefined {
-    const port = this.#service.isolate ? this.#bridges.findInnerPort(clientPort) : clientPort;
-    if (port === undefined) return undefined;
-    return [...this.#runningCommands].find(([, running]) => running.ownsPort(port))?.[0];
+    return [...this.#runningCommands].find(([, running]) => running.ownsPort(clientPort))?.[0];
   }
 
   /** Call this once all processes are ready. Until then, they may refuse each other's connections. */
@@ -274,7 +273,7 @@ export class ServiceInstance {
       ...[...this.#auxiliaryCommands].map((command) => command.kill()),
       this.#prepared,
     ]).then(async () => {
-      this.#bridges.close();
+      for (const closeBridge of this.#bridgeClosers.splice(0)) closeBridge();
       this.#log.close();
       await this.#openLauncher?.close();
       for (const reserved of this.#reservedPorts.splice(0)) reserved.release();

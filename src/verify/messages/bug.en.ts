@@ -34,6 +34,7 @@ export const bug = {
     'not-confirmed': 'The final state may differ from the baseline',
   },
   blockedByPermanentError: 'Later inputs are blocked',
+  stale: 'A stale value remains',
   inputsReordered: 'Inputs take effect out of order',
   sentence: (impact: string, faultDescription: string, isOverlap: boolean) =>
     `${impact}${isOverlap ? ':' : ' when'} ${faultDescription}.`,

@@ -33,6 +33,7 @@ export const bug: typeof en = {
     'not-confirmed': 'Итоговое состояние может отличаться от эталонного',
   },
   blockedByPermanentError: 'Следующие входы блокируются',
+  stale: 'Остаётся устаревшее значение',
   inputsReordered: 'Входы применяются не по порядку',
   sentence: (impact, faultDescription, isOverlap) => `${impact}${isOverlap ? ':' : ', когда'} ${faultDescription}.`,
   oneOfSeveral: (id) => `Здесь описано расписание ${id}; остальные могут отличаться.`,

@@ -13,7 +13,8 @@ const facts: Partial<Record<FactName, (details: FactTexts) => string>> = {
   failedOnce: ({ effect }) => `${effect} failed.`,
   failedRepeatedly: ({ effect, number }) => `${effect} failed ${number} times.`,
   delayed: ({ effect }) => `${effect} was delayed.`,
-  temporaryError: () => 'The error was temporary.',
+  temporaryError: ({ name }) =>
+    name ? `Kafka clients do not retry ${name}, but a later attempt would have succeeded.` : 'The error was temporary.',
   serverRestarted: () => 'The server accepted connections again, but the service did not resume its work.',
   streamDropped: () => 'The replication connection was dropped without being closed.',
   fetchFailed: () => 'One fetch failed, as it does at every leader change.',

@@ -4,7 +4,8 @@ const facts: typeof en.facts = {
   failedOnce: ({ effect }) => `Запрос ${effect} не прошёл.`,
   failedRepeatedly: ({ effect, number }) => `Запрос ${effect} не прошёл, попыток: ${number}.`,
   delayed: ({ effect }) => `Запрос ${effect} задержался.`,
-  temporaryError: () => 'Ошибка была временной.',
+  temporaryError: ({ name }) =>
+    name ? `Клиенты Kafka не ретраят ${name}, но повторная попытка позже прошла бы.` : 'Ошибка была временной.',
   serverRestarted: () => 'Сервер снова принимал соединения, но сервис не вернулся к работе.',
   streamDropped: () => 'Соединение репликации оборвалось, но не закрылось.',
   fetchFailed: () => 'Один fetch завершился ошибкой, как бывает при каждой смене лидера.',

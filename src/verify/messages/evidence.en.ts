@@ -36,6 +36,8 @@ export const evidence = {
         return 'The outage ended between two retries. Set --recovery-timeout above the longest retry backoff.';
       case 'no-control-run':
         return 'Different requests failed in each run, so there was no fault-free run to compare with. Use fewer inputs, or a less busy machine.';
+      case 'baseline-varies':
+        return 'The state differed, but it also differs between runs without faults, so that shows no bug.';
       case 'not-refuted':
         return 'The final state differed once, and the reruns could not inject the same fault. Run this schedule again with --replay.';
     }
@@ -51,6 +53,12 @@ export const evidence = {
     standby: 'The second instance waits for a database lock before it takes any work.',
     dependent: 'The service cannot process these inputs in a different order: one waits for the other.',
     'not-held': 'The work that follows the acknowledgment could not be held back.',
+    'refusal-evaded':
+      'The refusal did not last: the service sent the call or event again in another form, and verify accepted that one.',
+    'not-spread': 'The producer put the events into one partition in every run, so none could overtake another.',
+    'not-stale':
+      'With a lagging partition the state differs, but holds no stale value. The additional partitions may have caused that, so it is not reported.',
+    'fixed-partitions': 'The service did not work when its topic had more partitions.',
     'not-aged':
       'The heartbeats could not be moved into the past: there were none, or a trigger, a constraint or CDC would have seen the update.',
     'other-difference':

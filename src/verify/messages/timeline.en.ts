@@ -33,6 +33,12 @@ export const narration = {
     leave: (sideEffect: string) => `a second instance leaves the group during ${sideEffect}`,
   },
   backlog: (inputs: string) => `a backlog of inputs ${inputs}`,
+  laggingPartition: (topic: string, input: number) =>
+    `the partition of ${topic} with the event of input ${input} lags behind the others`,
+  lag: {
+    grows: (topic: string) => `the partition of ${topic} that gets the next event starts to lag`,
+    'is-free': (topic: string) => `the lagging partition of ${topic} catches up`,
+  },
   inBacklog: (backlog: string, fault: string) => `in ${backlog}, ${fault}`,
   whileArriving: (fault: string) => `while more inputs arrive, ${fault}`,
   ofInput: (description: string, number: number) => `${description} for input ${number}`,
@@ -65,6 +71,7 @@ export const narration = {
   refusedSend: (input: number, sideEffect: string, isCall: boolean) =>
     `${sideEffect} for input ${input} always gets ${isCall ? 'HTTP 400' : 'MESSAGE_TOO_LARGE'}`,
   answers: {
+    retriable: (produce: string) => `${produce} fails once with the retriable error NOT_ENOUGH_REPLICAS`,
     'rate-limit': (call: string) => `${call} gets HTTP 429 once`,
     'late-reply': (call: string) => `${call} succeeds, but its reply is late`,
   },

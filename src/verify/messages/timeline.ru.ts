@@ -32,6 +32,11 @@ export const narration = {
     leave: (sideEffect) => `второй инстанс выходит из группы во время ${sideEffect}`,
   },
   backlog: (inputs) => `очередь из входов ${inputs}`,
+  laggingPartition: (topic, input) => `партиция ${topic} с событием входа ${input} отстаёт от остальных`,
+  lag: {
+    grows: (topic) => `партиция ${topic}, в которую попадёт следующее событие, начинает отставать`,
+    'is-free': (topic) => `отстающая партиция ${topic} догоняет остальные`,
+  },
   inBacklog: (backlog, fault) => `${backlog}; ${fault}`,
   whileArriving: (fault) => `входы продолжают приходить; ${fault}`,
   ofInput: (description, number) => `${description} для входа ${number}`,
@@ -64,6 +69,7 @@ export const narration = {
   refusedSend: (input, sideEffect, isCall) =>
     `${sideEffect} для входа ${input} всякий раз получает ${isCall ? 'HTTP 400' : 'MESSAGE_TOO_LARGE'}`,
   answers: {
+    retriable: (produce) => `${produce} один раз получает ошибку NOT_ENOUGH_REPLICAS, которую клиенты ретраят`,
     'rate-limit': (call) => `${call} один раз получает HTTP 429`,
     'late-reply': (call) => `${call} выполнен, но ответ опаздывает`,
   },

@@ -118,11 +118,14 @@ export const verify = {
       'The service acknowledged these inputs one after the other, but the result matches only a different order. This is a warning, because independent jobs may be reordered.',
     parkedByOutage: (seconds: number) =>
       `This message used up its retries within ${pluralize(seconds, 'second')} of the outage.`,
+    stale:
+      'Events of one entity reached different partitions, and the service read the later one first. Give them the same key, or make the consumer compare versions.',
     orderRequired: 'Events with the same key are out of order in a topic that has "ordered: true".',
     interleaved:
       "Each input is processed in several transactions, and one input saw another's intermediate state. No sequential order of the inputs produces this final state. Your business rules may allow it, so this is a warning.",
     crashLoop: (process: string) => `The process ${process} is in a crash loop.`,
     notResumed: (topic: string) => `The service keeps running, but no longer consumes ${topic}.`,
+    beforePoison: 'A valid record that precedes the poison record was not finished within the recovery timeout.',
     noStart: 'The service fails to restart.',
     rewrites: (table: string, count: number) =>
       `After the fault had ended, the service updated one row of ${table} ${count} times, and had not stopped by the recovery timeout. In the baseline, it becomes idle.`,

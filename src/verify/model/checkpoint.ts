@@ -2,6 +2,7 @@ import type { RowChange } from '../../common/model/sql.ts';
 import type { JournalStatement, RecordedSideEffect } from '../harness/journal.ts';
 import type { GroupSubscription, Lag } from '../harness/kafka-view.ts';
 import type { Subscriptions } from '../harness/subscriptions.ts';
+import type { Transaction } from '../harness/transaction-log.ts';
 import type { UnmetExpectation } from './expectations.ts';
 import type { RecordedFailure } from './failure.ts';
 import type { InputStep } from './input-steps.ts';
@@ -15,6 +16,7 @@ export interface Checkpoint {
   readonly state: State;
   readonly sideEffects: readonly RecordedSideEffect[];
   readonly statements: readonly JournalStatement[];
+  readonly transactions?: readonly Transaction[];
   readonly failures: readonly RecordedFailure[];
   readonly hasLoggedIn: boolean;
   /** The HTTP status of the response, if the input is a request. */
@@ -69,6 +71,8 @@ export interface BaselineRun {
   readonly topicGuesses: readonly string[];
   /** The topics whose offsets or records the service requested, if only at startup. */
   readonly inspectedTopics: readonly string[];
+  /** The topics that the service creates itself. */
+  readonly ownTopics?: readonly string[];
   /** The number of records in each partition, by topic. */
   readonly recordCounts: ReadonlyMap<string, readonly number[]>;
   /** The topics that the service produces to with acks=0. */

@@ -17,7 +17,8 @@ export type NotTestedReason =
   | { readonly name: 'restart-unnoticed' }
   | { readonly name: 'outage-too-short' }
   | { readonly name: 'no-control-run' }
-  | { readonly name: 'not-refuted' };
+  | { readonly name: 'not-refuted' }
+  | { readonly name: 'baseline-varies' };
 
 /** Whether to rerun the schedule alone, with longer limits, before reporting it as not tested. */
 export const rerunMayHelp: Readonly<Record<NotTestedReason['name'], boolean>> = {
@@ -36,6 +37,7 @@ export const rerunMayHelp: Readonly<Record<NotTestedReason['name'], boolean>> = 
   'outage-too-short': true,
   'no-control-run': true,
   'not-refuted': false,
+  'baseline-varies': false,
 };
 
 /** The observed behavior that rules out the schedule's fault, or a verdict on a stress schedule. */
@@ -50,6 +52,10 @@ export type CannotApplyReason =
   | 'not-held'
   | 'not-aged'
   | 'other-difference'
+  | 'refusal-evaded'
+  | 'not-spread'
+  | 'not-stale'
+  | 'fixed-partitions'
   | 'single-instance'
   | 'fixed-port'
   | StressProblem;

@@ -91,6 +91,18 @@ export function uniqueInputValues({ input }: Service, index: number): string[] {
   return inputValues(input[index]).filter((value) => !otherInputValues.has(value));
 }
 
+const inputCountsByService = new WeakMap<Service, ReadonlyMap<string, readonly unknown[]>>();
+
+/** Whether exactly one input has this value. */
+export function identifiesInput(service: Service, value: string): boolean {
+  const groupValues = () =>
+    Map.groupBy(
+      service.input.flatMap((input) => [...new Set(inputValues(input))]),
+      (text) => text,
+    );
+  return inputCountsByService.getOrInsertComputed(service, groupValues).get(value)?.length === 1;
+}
+
 /** Whether the texts, which may be JSON, contain a value that only this input has. A number could be a coincidence. */
 export function carriesInput(texts: readonly (string | null)[], service: Service, index: number): boolean {
   const uniqueValues = uniqueInputValues(service, index);

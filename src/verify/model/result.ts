@@ -18,6 +18,8 @@ export type StuckDiagnosis =
   | { readonly name: 'stuck'; readonly how: 'crash-loop'; readonly process: string }
   /** The service is running, but did not become ready again. */
   | { readonly name: 'stuck'; readonly how: 'no-start' }
+  /** A poison record also holds up the valid records before it. */
+  | { readonly name: 'stuck'; readonly how: 'before-poison' }
   /** The service is running, but stopped reading the topic after a failed fetch or retention. */
   | { readonly name: 'stuck'; readonly how: 'not-resumed'; readonly topic: string }
   /** The service still updates one row of the table, although the fault ended a recovery timeout ago. */
@@ -100,6 +102,8 @@ export interface ScheduleResult {
   readonly start: State | null;
   readonly timeline: readonly TimelineEvent[];
   readonly milliseconds: number;
+  /** Set if the schedule ran only once, to the id of a schedule that showed the same bug in two runs. */
+  readonly confirmedBy?: string;
 }
 
 /** A statement that the inputs cause in the baseline. */

@@ -102,6 +102,8 @@ export interface OverlapWorkload {
   readonly interleaves: boolean;
   /** Set if the result of another order of the inputs deserves a warning, because each was acknowledged in turn. */
   readonly expectsOrder?: true;
+  /** If set, only one partition of this topic has a backlog: the one that gets the first input's event. */
+  readonly laggingTopic?: string;
 }
 
 export type Fault = SideEffectFault | StatementFault | ServerRestart | PoisonFault | ConsumerFault;
@@ -126,13 +128,18 @@ export interface SideEffectFault {
   readonly process?: string;
   /** Set for a stall of a fixed length, which holds either the request or the reply. */
   readonly stall?: { readonly milliseconds: number; readonly holds: 'request' | 'reply' };
-  /** Makes an `error` HTTP 429, and holds a `lost-reply` until the client gives up. */
-  readonly answer?: 'rate-limit' | 'late-reply';
+  /** Makes an `error` HTTP 429 or one that Kafka clients retry, or holds a `lost-reply` until the client gives up. */
+  readonly answer?: 'rate-limit' | 'retriable' | 'late-reply';
   /** Set if a long downtime follows a `kill`. These heartbeats are aged before the service starts again. */
   readonly heartbeats?: readonly TimeColumn[];
-  /** If set, a `delay` holds the first statement with this normalized text, before PostgreSQL receives it. */
+  /** If set, a `delay` holds a statement with this normalized text, before PostgreSQL receives it. */
   readonly shape?: string;
+  /** How often the same transaction runs that statement before the held one. */
+  readonly earlierExecutions?: number;
 }
+
+/** A client library retries the second one by itself, unless it is told not to. The first reaches the application. */
+export const kafkaErrors = { notRetriable: 'UNKNOWN_SERVER_ERROR', retriable: 'NOT_ENOUGH_REPLICAS' } as const;
 
 export interface StatementFault {
   readonly kind: 'statement';
@@ -228,6 +235,8 @@ export interface Schedule<Injected extends Fault = Fault> {
 export const serialWorkload: Workload = { way: 'serial' };
 
 export const isOverlapWorkload = (workload: Workload): workload is OverlapWorkload => 'inputs' in workload;
+export const laggingTopicOf = ({ workload }: Schedule): string | undefined =>
+  isOverlapWorkload(workload) ? workload.laggingTopic : undefined;
 /** Whether one input can never be processed, and the others are sent one at a time. */
 export const hasBadInput = ({ workload }: Schedule): boolean => workload.way === 'past-bad-input';
 export const isPoison = (fault: Fault | undefined): fault is PoisonFault =>

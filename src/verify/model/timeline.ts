@@ -28,8 +28,8 @@ export type TimelineEvent = { readonly at: number } & (
   | { readonly kind: 'retention'; readonly topic: string }
   /** We produced a record that is malformed, or has this content. */
   | { readonly kind: 'garbage'; readonly topic: string; readonly content?: OddContent }
-  /** We started to hold inputs back (`grows`), or released them (`is-free`). */
-  | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free' }
+  /** We started to hold inputs back (`grows`), or released them (`is-free`). With `topic`, only one partition of it lags. */
+  | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free'; readonly topic?: string }
   | ({ readonly kind: 'response'; readonly index: number } & Reply)
   | { readonly kind: 'broker'; readonly event: BrokerEvent }
   | ({ readonly kind: 'fetched' } & FetchedRange)

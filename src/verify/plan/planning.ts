@@ -38,17 +38,21 @@ export function assignIds<Injected extends Fault>(
   return drafts.map((draft, index) => ({ id: `${kind}-${index + 1}`, kind, ...draft }));
 }
 
-/** Plans one schedule per numbered fault point, with ids such as `3a`. */
+/**
+ * Plans one schedule per numbered fault point, with ids such as `3a`. An acknowledgment has no data, so failing it again
+ * for a later input is equivalent. A kill is not, because the restarted service finds another state.
+ */
 export function planAtEveryFaultPoint(
   { faultPoints }: PlanningContext,
   kind: Schedule['kind'] & SideEffectFault['kind'],
   letter: string,
 ): Schedule<SideEffectFault>[] {
-  return faultPoints.selected.map(({ faultPoint }, index) => ({
-    id: `${index + 1}${letter}`,
-    kind,
-    ...serialDraft({ kind, faultPoint }),
-  }));
+  const distinct = distinctFaultPoints(faultPoints.selected);
+  return faultPoints.selected.flatMap(({ faultPoint }, index) => {
+    const isAcknowledgment = faultPoint.change.kind === 'offset-commit' || faultPoint.change.kind === 'confirm';
+    if (isAcknowledgment && kind !== 'kill' && !distinct.includes(faultPoint)) return [];
+    return { id: `${index + 1}${letter}`, kind, ...serialDraft({ kind, faultPoint }) };
+  });
 }
 
 /** Plans the fault at the first matching fault point of each distinct side effect. */

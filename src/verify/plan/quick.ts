@@ -1,7 +1,13 @@
 // The schedules of `--quick`, with which a full run also starts.
 
 import { kindDefinitions } from '../kinds/kinds.ts';
-import { firstFaultPoint, isOverlapWorkload, type Schedule, type SideEffect } from '../model/schedule.ts';
+import {
+  firstFaultPoint,
+  isOverlapWorkload,
+  laggingTopicOf,
+  type Schedule,
+  type SideEffect,
+} from '../model/schedule.ts';
 import { sideEffectKey } from '../model/side-effect.ts';
 import { findEssentialErrors } from './essential-errors.ts';
 import { findEssentialKills, isKillAt } from './essential-kills.ts';
@@ -32,7 +38,7 @@ function racesPairAtCommit(schedule: Schedule): boolean {
 
 /**
  * Returns the first schedule of each kind, and what they lack: the essential kills and SQL errors, the covered effects,
- * a hold with later inputs, and a race of two inputs at a COMMIT. Of the schedules with a low priority, it has a 429 and a
+ * a hold with later inputs, each lagging partition, and a race of two inputs at a COMMIT. Of the schedules with a low priority, it has a 429 and a
  * permanent error.
  */
 export function selectQuickSchedules(schedules: readonly Schedule[], planning: PlanningContext): Schedule[] {
@@ -59,5 +65,6 @@ export function selectQuickSchedules(schedules: readonly Schedule[], planning: P
   // A lost update needs two overlapping transactions. The pair that conflicts most has the lowest id.
   const conflictRace = inIdOrder.find(racesPairAtCommit);
   if (conflictRace) selected.push(conflictRace);
-  return [...new Set([...selected, ...findEssentialErrors(inIdOrder, planning), ...lowPriority])];
+  const laggingPartitions = inIdOrder.filter((schedule) => laggingTopicOf(schedule) !== undefined);
+  return [...new Set([...selected, ...laggingPartitions, ...findEssentialErrors(inIdOrder, planning), ...lowPriority])];
 }

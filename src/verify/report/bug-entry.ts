@@ -6,6 +6,7 @@ import { ignoreEntriesFor } from '../compare/roles/comparison-rules.ts';
 import { databaseCount } from '../model/database-names.ts';
 import type { UntestedOutcome } from '../model/evidence.ts';
 import { splitAtFault } from '../model/fault-timeline.ts';
+import { identifiesInput } from '../model/inputs.ts';
 import { policyLine } from '../model/policy.ts';
 import type { BaselineSummary, Finding, ScheduleResult } from '../model/result.ts';
 import { isOverlapWorkload, isRefusedSend, replayId } from '../model/schedule.ts';
@@ -144,6 +145,7 @@ function entryName(representative: ScheduleResult, baselineSummary: BaselineSumm
 
 function impactText(result: ScheduleResult, impact: BugOutcome, { words }: ReportView): string {
   const diagnosis = scheduleFinding(result)?.diagnosis;
+  if (diagnosis?.name === 'reordered' && diagnosis.isStale) return words.bug.stale;
   if (diagnosis?.name === 'reordered' && diagnosis.isInputOrder) return words.bug.inputsReordered;
   const isBlockedByPermanentError = isRefusedSend(result.schedule.faults[0]) && impact === 'blocked';
   return isBlockedByPermanentError ? words.bug.blockedByPermanentError : words.bug.impacts[impact];
@@ -256,9 +258,11 @@ function outcomeRemark(result: ScheduleResult, view: ReportView): string | null 
   return view.words.warnings[outcome.kind];
 }
 
-/** Drops UUIDs and times, which tell the reader nothing, unless nothing else would be left. */
-function withoutOpaque(difference: Difference): Difference {
-  const item = difference.item.filter(([, value]) => value !== null && !isOpaque(value));
+/** Drops the UUIDs and times that tell the reader nothing, unless nothing else would be left. */
+function withoutOpaque(difference: Difference, { service }: ReportView): Difference {
+  const item = difference.item.filter(
+    ([, value]) => value !== null && (!isOpaque(value) || identifiesInput(service, value)),
+  );
   if (difference.kind !== 'changed') return item.length > 0 ? { ...difference, item } : difference;
   const fields = difference.fields.filter(({ found, expected }) => !isOpaque(found) || !isOpaque(expected));
   return { ...difference, item, fields: fields.length > 0 ? fields : difference.fields };
@@ -269,7 +273,7 @@ function differenceTexts([first, ...rest]: readonly Difference[], view: ReportVi
   const otherSinks = [...new Set(rest.map(({ sink }) => sink.name))].filter((name) => name !== first.sink.name);
   const otherSinksLine =
     otherSinks.length > 0 ? [view.words.bug.alsoIn(view.truncateList(otherSinks, displayLimits.sinks).join(', '))] : [];
-  return [differenceText(withoutOpaque(first), view), ...otherSinksLine];
+  return [differenceText(withoutOpaque(first, view), view), ...otherSinksLine];
 }
 
 function requestTexts(

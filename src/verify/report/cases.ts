@@ -6,14 +6,15 @@ import type { CaseResult } from '../../simulator/report/reporters/result.ts';
 import type { ScheduleResult } from '../model/result.ts';
 import type { Schedule } from '../model/schedule.ts';
 import { effectiveSeverity, type FoundBug, groupIntoBugs } from '../verdict/bugs.ts';
-import { outcomeCode, outcomeName, type Severity } from '../verdict/severity.ts';
+import { outcomeCode, outcomeName } from '../verdict/severity.ts';
+import { isServiceFailure } from '../verdict/verdict.ts';
 import { expectationCases } from './expectations.ts';
 import { findInputEffects } from './input-summary.ts';
 import { outcomeSentence } from './outcome.ts';
 import { outcomeDetails } from './outcome-details.ts';
 import { inputContent, scheduleText } from './phrases.ts';
 import { setupErrorDetails, setupErrorSentence } from './setup-error.ts';
-import { explainIncompleteRun, type ReportedVerification, verificationStatus } from './verdict.ts';
+import { explainIncompleteRun, findOpenWarnings, type ReportedVerification, verificationStatus } from './verdict.ts';
 import type { ReportView } from './view.ts';
 import { formatBaselineWarning, lateWarnings, questionDetails } from './warnings.ts';
 
@@ -52,17 +53,18 @@ export function toSuiteSummary(verification: ReportedVerification, view: ReportV
     const findings = code === 'same' ? [] : [{ ...toFinding(code, text, causeKey), brief: schedule.id }];
     const durationMs = Math.round(milliseconds);
     if (severity === 'known') skipped.push({ ...toCase(schedule), code: severity, text: view.words.bug.known(text) });
-    else if (severity === 'warning' && !isStrict) skipped.push({ ...toCase(schedule), code, text });
+    else if (severity === 'inapplicable' || (severity === 'warning' && !isStrict))
+      skipped.push({ ...toCase(schedule), code, text });
     else
       results.push({
         ...toCase(schedule),
-        status: caseStatus(severity),
+        status: severity === 'warning' ? 'failed' : severity,
         snapshot: null,
         findings,
         durationMs,
       });
   }
-  const baselineWarnings = baselineSummary?.warnings.map((warning) => formatBaselineWarning(warning, view)) ?? [];
+  const baselineWarnings = findOpenWarnings(verification).map((warning) => formatBaselineWarning(warning, view));
   for (const { code, sentence, details } of [...baselineWarnings, ...lateWarnings(verification, view)]) {
     const name = escapeControlChars(sentence);
     const text = joinText(sentence, details);
@@ -118,12 +120,7 @@ function wholeRunCase(
     : joinText(explainIncompleteRun(verification, view) ?? '');
   let code: 'out-of-time' | 'without-fault' | 'cannot-verify' = 'cannot-verify';
   if (status === 'inconclusive' && !verification.undecoded) code = 'out-of-time';
-  else if (status === 'failed') code = 'without-fault';
+  else if (status === 'failed' && (!stoppedBy || isServiceFailure(stoppedBy.setupError))) code = 'without-fault';
   const file = view.subject.invocation.target;
   return { name: view.words.wholeRun, file, status, snapshot: null, findings: [toFinding(code, text, code)] };
-}
-
-function caseStatus(severity: Exclude<Severity, 'known'>): CaseResult['status'] {
-  if (severity === 'warning') return 'failed';
-  return severity === 'inapplicable' ? 'passed' : severity;
 }

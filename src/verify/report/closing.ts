@@ -9,6 +9,7 @@ import {
   type OutcomeName,
   outcomeName,
   type Severity,
+  scheduleSeverity,
   severityByOutcome,
 } from '../verdict/severity.ts';
 import { settingHints } from './bug-entry.ts';
@@ -22,11 +23,13 @@ import { deadLetterNotes } from './unworkable-baseline.ts';
 import {
   countGeneralWarnings,
   explainIncompleteRun,
+  findOpenWarnings,
   type ReportedVerification,
+  testsWarning,
   verificationStatus,
 } from './verdict.ts';
 import type { ReportView } from './view.ts';
-import { lateWarnings, questionLines, warningLines } from './warnings.ts';
+import { formatBaselineWarning, lateWarnings, questionLines, warningLines } from './warnings.ts';
 
 const normalizationReasons: readonly IgnoredItem['why'][] = ['id', 'sequence', 'time'];
 const maxListedIds = 24;
@@ -55,19 +58,31 @@ export function closingLines(verification: ReportedVerification, view: ReportVie
 
   const needsCoverage = showsAll || Boolean(incompleteReason);
   const showsCoverage = needsCoverage && !isReplay && results.some(hasFired);
+  const inapplicable = results.filter((result) => scheduleSeverity(result) === 'inapplicable');
+  const applicable = results.filter((result) => !inapplicable.includes(result));
   const paragraphs = [
     showsAll || isReplay ? ignoredItemLines(ignoredItems, view).map(paint.quiet) : [],
     showsCoverage ? coverageLines(verification, view, { showsLimits: subject.isVerbose }).map(paint.quiet) : [],
     showsAll ? exitLines(results, view) : [],
     isReplay && showsAll ? limitLines(results, view).map(paint.quiet) : [],
     lateWarnings(verification, view).flatMap((warning) => warningLines(warning, view)),
-    showsTotal ? outcomeListLines(results, bugs, view) : [],
+    showsTotal ? outcomeListLines(applicable, bugs, view) : [],
   ];
   const hasPrintedQuestions = subject.isVerbose || isReplay;
   if (!hasPrintedQuestions) paragraphs.push(...questionLines(results, view));
   if (baselineSummary) paragraphs.push(...bugParagraphs(reportedBugs, baselineSummary, view));
-  paragraphs.push(footer);
+  if (showsTotal && showsAll) paragraphs.push(outcomeListLines(inapplicable, bugs, view));
+  paragraphs.push(baselineWarningLines(verification, view), footer);
   return paragraphs.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : []));
+}
+
+/** Repeats the heading of each warning that the start of the report explains, and prints the others in full. */
+function baselineWarningLines(verification: ReportedVerification, view: ReportView): string[] {
+  return findOpenWarnings(verification).flatMap((warning) => {
+    const { sentence, details } = formatBaselineWarning(warning, view);
+    const isNew = verification.schedules.some((schedule) => testsWarning(schedule, warning));
+    return warningLines({ sentence, details: isNew ? details : [] }, view);
+  });
 }
 
 function totalLines(verification: ReportedVerification, bugs: readonly FoundBug[], view: ReportView): string[] {

@@ -1,11 +1,14 @@
 import type { Difference, Item } from '../compare/difference.ts';
 import { flattenValue } from '../compare/entries.ts';
+import { identifiesInput } from '../model/inputs.ts';
 import { ellipsize, type ReportView } from './view.ts';
 
 const displayLimits = { sinks: 5, items: 3, fields: 3, value: 60, item: 130 };
 /** How many characters of a common prefix are shown before the first difference. */
 const contextLength = 10;
 
+/** A name or a value, in JSON or in any other text. */
+const wordPattern = /[^\s"{}[\],:=&]+/g;
 const jsonStart = /^\s*[[{"]/;
 const protobufFieldPath = /^\.\d/;
 const uuidWithFirstGroup = /\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
@@ -30,7 +33,7 @@ export function differencesBySink(differences: readonly Difference[], view: Repo
         ? `${name}: ${words.count(first.sink.kind, first.count.found, first.count.expected)}`
         : name,
       items: [
-        ...group.slice(0, displayLimits.items).map((difference) => formatDifference(difference, view)),
+        ...group.slice(0, displayLimits.items).map((difference) => formatDifference(difference, group, view)),
         ...(hiddenCount > 0 ? [{ sign: '…', text: words.more(hiddenCount) } as const] : []),
       ],
     };
@@ -54,12 +57,16 @@ export function differenceText(difference: Difference, view: ReportView): string
   const { words } = view;
   const showsCounts = kind !== 'changed' && count.found !== count.expected;
   const countsPrefix = showsCounts ? `${words.count(sink.kind, count.found, count.expected)}; ` : '';
-  return `${words.sink(sink)}: ${countsPrefix}${formatDifference(difference, view).text}`;
+  return `${words.sink(sink)}: ${countsPrefix}${formatDifference(difference, [], view).text}`;
 }
 
-function formatDifference(difference: Difference, view: ReportView): SinkDifferences['items'][number] {
+function formatDifference(
+  difference: Difference,
+  siblings: readonly Difference[],
+  view: ReportView,
+): SinkDifferences['items'][number] {
   const { words } = view;
-  const item = itemText(difference.item);
+  const item = itemText(difference.item, tellingWords(difference, siblings, view));
   if (difference.kind === 'extra') return { sign: '+', text: `${words.extra}: ${item}` };
   if (difference.kind === 'missing') return { sign: '-', text: `${words.missing}: ${item}` };
   if (difference.kind === 'early') return { sign: '~', text: words.arrivedEarly(item, itemText(difference.before)) };
@@ -77,13 +84,35 @@ function formatDifference(difference: Difference, view: ReportView): SinkDiffere
   };
 }
 
-export function itemText(item: Item): string {
+/**
+ * `isTelling` selects the words that tell this item from others. If the item must be cut, the first such word of each
+ * field stays.
+ */
+export function itemText(item: Item, isTelling: (word: string, field: string) => boolean = () => false): string {
   // Each field takes at least one character, so the length limit also bounds the number of fields to format.
   const fields = item.filter(([, value]) => value !== null).slice(0, displayLimits.item);
-  return ellipsize(
-    fields.map(([field, value]) => `${field}=${valueText(value && formatProtobuf(value))}`).join(', '),
-    displayLimits.item,
-  );
+  const parts = fields.map(([field, value]) => {
+    const text = formatProtobuf(value ?? '');
+    const word = text.matchAll(wordPattern).find(([candidate]) => isTelling(candidate, field));
+    const isCut = word !== undefined && word.index + word[0].length >= displayLimits.value;
+    const startIndex = isCut ? Math.max(0, word.index - 2 * contextLength) : 0;
+    return { text: `${field}=${valueText(text, startIndex)}`, isTelling: word !== undefined };
+  });
+  const join = (selected: typeof parts) => selected.map(({ text }) => text).join(', ');
+  const isTellingCut =
+    join(parts.slice(0, parts.findLastIndex((part) => part.isTelling) + 1)).length > displayLimits.item;
+  const ordered = isTellingCut
+    ? parts.toSorted((one, other) => Number(other.isTelling) - Number(one.isTelling))
+    : parts;
+  return ellipsize(join(ordered), displayLimits.item);
+}
+
+/** Selects the words that a similar item lacks. If there is none, selects the values that only one input has. */
+function tellingWords({ item }: Difference, siblings: readonly Difference[], { service }: ReportView) {
+  const otherItem = siblings.find((sibling) => sibling.item !== item)?.item;
+  if (!otherItem) return (word: string) => identifiesInput(service, word);
+  const otherWords = new Map(otherItem.map(([field, value]) => [field, new Set(value?.match(wordPattern))]));
+  return (word: string, field: string) => !otherWords.get(field)?.has(word);
 }
 
 /**

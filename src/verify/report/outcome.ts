@@ -67,11 +67,13 @@ export function explainDiagnosis(
     const outageSeconds = Math.max(1, Math.ceil(outageMilliseconds / 1000));
     return `${parkedText} ${diagnoses.parkedByOutage(outageSeconds)}`;
   }
+  if (diagnosis.name === 'reordered' && diagnosis.isStale) return diagnoses.stale;
   if (diagnosis.name === 'reordered' && diagnosis.isInputOrder) return diagnoses.inputsReordered;
   if (diagnosis.name === 'reordered') return diagnosis.isForbidden ? diagnoses.orderRequired : diagnoses.reordered;
   if (diagnosis.name === 'interleaved') return diagnoses.interleaved;
   if (diagnosis.name !== 'stuck') return null;
   if (diagnosis.how === 'crash-loop') return diagnoses.crashLoop(diagnosis.process);
+  if (diagnosis.how === 'before-poison') return diagnoses.beforePoison;
   if (diagnosis.how === 'not-resumed') return diagnoses.notResumed(diagnosis.topic);
   if (diagnosis.how === 'rewrites') return diagnoses.rewrites(diagnosis.table, diagnosis.count);
   if (diagnosis.how === 'slot') return diagnoses.slotLag(diagnosis.source, diagnosis.transactions);

@@ -79,6 +79,8 @@ export function scheduleText(schedule: Schedule, view: ReportView, timeline: rea
   if (workload.way === 'long-backlog') return longBacklogText(workload.counts, view);
   if (workload.way === 'stress') return stressText(schedule, workload, view);
   if (workload.way === 'late-copy') return narration.lateCopy(workload.input + 1);
+  if (isOverlapWorkload(workload) && workload.laggingTopic !== undefined)
+    return narration.laggingPartition(workload.laggingTopic, (workload.inputs[0] ?? 0) + 1);
   const faults = schedule.faults.map((fault, index) => faultText(fault, schedule, view, index === 0 ? timeline : []));
   const [first, second] = faults;
   const faultsText = second === undefined ? first : narration.twoFaults(first ?? '', second);

@@ -12,7 +12,7 @@ import { outcomeDetails } from './outcome-details.ts';
 import { scheduleText } from './phrases.ts';
 import { setupErrorDetails, setupErrorSentence } from './setup-error.ts';
 import { timelineLines } from './timeline.ts';
-import type { ReportedVerification } from './verdict.ts';
+import { type ReportedVerification, testsWarning } from './verdict.ts';
 import { ellipsize, type ReportView } from './view.ts';
 import { formatBaselineWarning, lateWarnings, questionDetails, warningLines } from './warnings.ts';
 
@@ -47,8 +47,13 @@ export class TextReport {
 
   baseline(baselineSummary: BaselineSummary, schedules: readonly Schedule[]): string {
     const { view } = this;
-    if (view.subject.replay === null) return joinLines(baselineLines(baselineSummary, schedules, view));
-    const { warnings, hints } = baselineSummary;
+    const { hints } = baselineSummary;
+    // A warning that a schedule tests waits for its result.
+    const warnings = baselineSummary.warnings.filter(
+      (warning) => !schedules.some((schedule) => testsWarning(schedule, warning)),
+    );
+    if (view.subject.replay === null)
+      return joinLines(baselineLines({ ...baselineSummary, warnings }, schedules, view));
     const fileHints = hints.filter(({ kind }) => kind === 'files-changed' || kind === 'overlay-error');
     return joinLines([
       ...warnings.flatMap((warning) => ['', ...warningLines(formatBaselineWarning(warning, view), view)]),
@@ -58,10 +63,9 @@ export class TextReport {
 
   followUps(schedules: readonly Schedule[]): string {
     const { view } = this;
-    const { replay, isVerbose } = view.subject;
     const hasFaults = schedules.some(({ faults }) => faults.length > 0);
-    return replay === null && isVerbose && hasFaults
-      ? joinLines(['', ...view.prose(view.words.followUps(schedules.length), 0)])
+    return view.subject.replay === null && hasFaults
+      ? joinLines([...this.#gap({ isShort: false }), ...view.prose(view.words.followUps(schedules.length), 0)])
       : '';
   }
 

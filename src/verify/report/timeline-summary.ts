@@ -136,7 +136,9 @@ function describeEvent(timelineEvent: TimelineEvent, fetchedRecords: Set<string>
   if (sideEffect) return sideEffectText(sideEffect, view);
   switch (timelineEvent.kind) {
     case 'input':
-      return brief.input(timelineEvent.index + 1, timelineEvent.isRepeat);
+      return timelineEvent.copy
+        ? view.words.stress.copy(brief.input(timelineEvent.index + 1, timelineEvent.isRepeat), timelineEvent.copy)
+        : brief.input(timelineEvent.index + 1, timelineEvent.isRepeat);
     case 'response':
       return timelineEvent.isCommand ? brief.exit(timelineEvent.status) : brief.response(timelineEvent.status);
     case 'fetched': {

@@ -62,7 +62,9 @@ export class TimelineNarrator {
         return [['>', narration.badRecordArrives(record, timelineEvent.topic), 'heading']];
       }
       case 'backlog': {
-        const text = timelineEvent.what === 'grows' ? narration.backlogBuildsUp : narration.backlogReleased;
+        const { topic, what } = timelineEvent;
+        if (topic !== undefined) return [['…', narration.lag[what](topic), 'warning']];
+        const text = what === 'grows' ? narration.backlogBuildsUp : narration.backlogReleased;
         return [['…', text, 'warning']];
       }
       case 'server': {

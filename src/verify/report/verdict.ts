@@ -1,6 +1,6 @@
 import { durationText } from '../../common/text/duration.ts';
-import type { BaselineSummary, ComparisonSummary, ScheduleResult } from '../model/result.ts';
-import type { Schedule } from '../model/schedule.ts';
+import type { BaselineSummary, BaselineWarning, ComparisonSummary, ScheduleResult } from '../model/result.ts';
+import { laggingTopicOf, type Schedule } from '../model/schedule.ts';
 import type { CannotVerify } from '../model/setup-error.ts';
 import type { KnownBug } from '../service-file/service.ts';
 import { findUnusedItems, groupIntoBugs } from '../verdict/bugs.ts';
@@ -18,11 +18,22 @@ export interface ReportedVerification extends ComparisonSummary {
   readonly stoppedBy: CannotVerify | 'interrupt' | null;
 }
 
+/** Whether the schedule tests what the warning only suspects. */
+export const testsWarning = (schedule: Schedule, warning: BaselineWarning): boolean =>
+  warning.kind === 'partition-key' && laggingTopicOf(schedule) === warning.topic;
+
+/** Returns the baseline's warnings, except those that a schedule has confirmed or refuted. */
+export function findOpenWarnings({ baselineSummary, results }: ReportedVerification): BaselineWarning[] {
+  const isDecided = (warning: BaselineWarning) =>
+    results.some((result) => testsWarning(result.schedule, warning) && hasFired(result));
+  return baselineSummary?.warnings.filter((warning) => !isDecided(warning)) ?? [];
+}
+
 /** Counts the warnings that are not tied to a schedule. */
 export function countGeneralWarnings(verification: ReportedVerification, subject: ReportSubject): number {
-  const { baselineSummary, refused, unusedEntries, outsideCalls } = verification;
+  const { refused, unusedEntries, outsideCalls } = verification;
   return (
-    (baselineSummary?.warnings.length ?? 0) +
+    findOpenWarnings(verification).length +
     refused.length +
     (outsideCalls ? 1 : 0) +
     unusedEntries.length +

@@ -75,7 +75,7 @@ export class ConsumerFaultDriver extends ScheduleDriver {
     let reaction = await this.#classify();
     if (reaction.name !== 'continues' && !harness.detectCrashLoop()) {
       if (reaction.name !== 'stops') this.onUnconfirmed(await this.#toFinding(reaction));
-      const recoveryResult = await waitForRecovery(expectedState, context.waitingAt(expectedState.input));
+      const recoveryResult = await waitForRecovery(expectedState, context.waitingAt(expectedState));
       if (recoveryResult !== 'stalled') return recoveryResult;
       reaction = await this.#classify();
     }

@@ -1,8 +1,9 @@
 import { beforeFirstInput } from '../model/checkpoint.ts';
-import { firstInputs } from '../model/inputs.ts';
+import type { LastInput } from '../model/follow-up.ts';
 import type { State } from '../model/state.ts';
 import { Backlog } from './backlog.ts';
 import { ExpectedState } from './expected-state.ts';
+import { sendUpTo } from './follow-up.ts';
 import type { InstancePool } from './instance-pool.ts';
 import type { RunPermit } from './run-queue.ts';
 import { computeWaitLimits } from './wait-limits.ts';
@@ -16,11 +17,16 @@ const pollInterval = 100;
  * Returns the states that the idle service passes through after an input, without faults. After a long wait, a schedule
  * may legitimately end in one of them, for example because a cleanup job ran or an order expired.
  */
-export function runIdleControl(pool: InstancePool, permit: RunPermit, input: number, milliseconds: number) {
+export function runIdleControl(
+  pool: InstancePool,
+  permit: RunPermit,
+  { input, followUp = null }: LastInput,
+  milliseconds: number,
+) {
   const { baseline } = pool;
   const { checker } = baseline;
   return pool.runOnce(permit, async (harness): Promise<State[]> => {
-    await sendInOrder(harness, baseline, firstInputs(input + 1));
+    await sendUpTo(harness, baseline, input, followUp);
     permit.markWaiting();
     const states = new Map<string, State>();
     const deadline = harness.now + milliseconds;

@@ -1,4 +1,5 @@
 import type { Sink } from '../compare/difference.ts';
+import { listEntries, sinkKey } from '../compare/entries.ts';
 import type { StateChecker } from '../compare/state-checker.ts';
 import type { State, Table } from '../model/state.ts';
 
@@ -23,4 +24,13 @@ export function withoutDeadLetters(checker: StateChecker, state: State, expected
       ...expected.records.filter(({ topic }) => rejectedInputs.hasSink({ kind: 'topic', name: topic })),
     ],
   };
+}
+
+/** Whether the service gave up on more messages than in the control run. It may do that after many faults. */
+export function hasMoreDeadLetters(checker: StateChecker, control: State, found: State): boolean {
+  const sinks = checker.compare(control, found).map(({ sink }) => sink);
+  const countDeadLetters = (state: State, sink: Sink) =>
+    listEntries(state, sink).filter((entry) => checker.roles.isDeadLettered(entry, { isWaiting: false })).length;
+  const distinct = new Map(sinks.map((sink) => [sinkKey(sink), sink]));
+  return [...distinct.values()].some((sink) => countDeadLetters(found, sink) > countDeadLetters(control, sink));
 }

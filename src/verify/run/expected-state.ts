@@ -5,6 +5,7 @@ import type { Harness } from '../harness/harness.ts';
 import type { Lag } from '../harness/kafka-view.ts';
 import { hasSuccessStatus, isSuccess, type Reply } from '../harness/reply.ts';
 import { type Checkpoint, isBaselineLag, pausedAfter } from '../model/checkpoint.ts';
+import type { FollowUp } from '../model/follow-up.ts';
 import type { State } from '../model/state.ts';
 import { timing } from '../model/timing.ts';
 import { diagnoseRewrites, findOngoingRewrites } from './endless-work.ts';
@@ -28,6 +29,7 @@ export class ExpectedState {
   readonly harness: Harness;
   readonly baseline: Baseline;
   readonly input: number;
+  readonly followUp: FollowUp | null;
   readonly after: Checkpoint;
   readonly before: Checkpoint;
   /** The baseline's processing time for the input, with a margin. */
@@ -41,14 +43,15 @@ export class ExpectedState {
   #isAlsoCorrect: (state: State) => boolean = () => false;
   #lastComparison: { readonly state: State; readonly match: StateMatch } | null = null;
 
-  /** `input` is `beforeFirstInput` for the state before the first input. */
-  constructor(harness: Harness, baseline: Baseline, input: number) {
+  /** `input` is `beforeFirstInput` for the state before the first input. A `followUp` is sent after the input. */
+  constructor(harness: Harness, baseline: Baseline, input: number, followUp: FollowUp | null = null) {
     this.harness = harness;
     this.baseline = baseline;
     this.input = input;
     const { checkpoints } = baseline.runs[0];
-    this.after = assertDefined(checkpoints[input + 1], 'checkpoint');
-    this.before = checkpoints[input] ?? this.after;
+    this.followUp = followUp;
+    this.after = followUp?.checkpoint ?? assertDefined(checkpoints[input + 1], 'checkpoint');
+    this.before = checkpoints[followUp ? input + 1 : input] ?? this.after;
     const minTimeout = Math.min(timing.stall, harness.service.recoveryTimeout);
     this.processingTime = processingMargin * this.after.milliseconds + baseline.quietTime;
     this.stallTimeout = Math.max(minTimeout, this.processingTime);

@@ -113,7 +113,7 @@ class ParkedWork {
     );
     if ((await expectedState.match()) === 'handled') return null;
     if (!lateOrderState) return { ...parking.candidate, neededControlRuns: [order] };
-    await waitForRecovery(expectedState, context.waitingAt(expectedState.input));
+    await waitForRecovery(expectedState, context.waitingAt(expectedState));
     if ((await expectedState.match()) === 'handled') return null;
     const state = withoutDeadLetters(context.baseline.checker, await harness.state(), lateOrderState);
     const finding = buildFinding(expectedState, this.#expectedStateAfter(parking.input).before.state, state);

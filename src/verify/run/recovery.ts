@@ -1,6 +1,7 @@
 import type { Difference } from '../compare/difference.ts';
 import type { AgedColumns } from '../model/aging.ts';
 import { errorKey, type Failure } from '../model/failure.ts';
+import type { FollowUp } from '../model/follow-up.ts';
 import type { Finding, StuckDiagnosis } from '../model/result.ts';
 import type { State } from '../model/state.ts';
 import { retryLoopErrors } from '../model/timing.ts';
@@ -23,6 +24,8 @@ export interface UnconfirmedFinding {
   readonly neededControlRuns?: readonly InputOrder[];
   /** Set if the difference appeared after aging, and so needs a control run that is aged alike. */
   readonly aged?: AgedColumns;
+  /** Set if a derived input was sent, which the control runs then need too. */
+  readonly followUp?: FollowUp;
 }
 
 export interface RecoveryWait {

@@ -4,7 +4,9 @@ import type { Baseline } from '../baseline/baseline.ts';
 import { kindDefinitions } from '../kinds/kinds.ts';
 import { columnNames } from '../model/aging.ts';
 import { type Evidence, notTested } from '../model/evidence.ts';
+import type { FollowUp, LastInput } from '../model/follow-up.ts';
 import { isOverlapWorkload, type Schedule } from '../model/schedule.ts';
+import { findFinalPlace, findImmediatePlace } from '../plan/follow-up-inputs.ts';
 import { observe } from '../verdict/run-outcome.ts';
 import { ControlRuns } from './controls.ts';
 import type { InstancePool } from './instance-pool.ts';
@@ -19,6 +21,7 @@ export interface ExecutionOptions extends QueueOptions {
   readonly priority: Priority;
   readonly waitsBeforeRestart?: boolean;
   readonly isExtended?: boolean;
+  readonly failedAttempts?: number;
   /** Called as soon as the run shows a difference, before the recovery timeout and the control runs. */
   onUnconfirmed?(run: TimedRun): void;
   /** Called when the run starts to wait for the recovery timeout. */
@@ -72,6 +75,7 @@ export class RunExecutor {
       ...options,
       priority: options.priority === 'usual' ? 'first' : options.priority,
     };
+    this.#startFollowUps(schedule, options);
     const control = kindDefinitions[schedule.kind].runControl?.(schedule, this.controls, options.priority);
     if (control) await control;
     let run = await this.#runOnce(schedule, control ? prioritizedOptions : options);
@@ -88,12 +92,28 @@ export class RunExecutor {
     const { end, hasFired } = run;
     for (const { entry } of run.questions) this.#knownQuestions.add(entry);
     if (end === 'same') return this.#discountTimers(run);
+    if (end.followUp && !(await this.#isRepeatable(end.followUp, end))) {
+      this.controls.discardFollowUp(end.followUp);
+      return this.run(schedule, prioritizedOptions);
+    }
     const agingProblem = await this.#findAgingProblem(end);
     if (agingProblem) return { ...run, end: 'same', fixedByRestart: null, evidence: agingProblem };
     options.onUnconfirmed?.(run);
     if (end.finding.diagnosis.name === 'reordered' || (workload.way === 'long-backlog' && hasFired)) return run;
     const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#occursWithoutFault(end);
     return isHarmless ? { ...run, end: 'same' } : run;
+  }
+
+  #startFollowUps(schedule: Schedule, { waitsBeforeRestart }: ExecutionOptions): void {
+    const { service } = this.baseline.resources;
+    const places = [findFinalPlace(schedule, service), waitsBeforeRestart && findImmediatePlace(schedule, service)];
+    for (const place of places) if (place) this.controls.followUpAt(place).catch(() => {});
+  }
+
+  /** Whether a second fault-free run of the derived input agrees with the first, as the baseline's two runs do. */
+  async #isRepeatable(followUp: FollowUp, { hasWaited }: UnconfirmedFinding): Promise<boolean> {
+    const states = await this.controls.idleStatesAfter({ input: followUp.after, followUp }, { isLong: hasWaited });
+    return states.some((state) => this.baseline.checker.compare(followUp.checkpoint.state, state).length === 0);
   }
 
   /** Behavior that fails the verification must pass the same control runs as a finding. */
@@ -105,26 +125,26 @@ export class RunExecutor {
     return (await this.#occursWithoutFault(candidate)) ? { ...run, evidence: { kind: 'tested' } } : run;
   }
 
-  async #findAgingProblem({ aged, finding }: UnconfirmedFinding): Promise<Evidence | null> {
-    if (!aged || !(await this.controls.isChangedByAging(finding.input, aged))) return null;
+  async #findAgingProblem({ aged, finding: { input }, followUp }: UnconfirmedFinding): Promise<Evidence | null> {
+    if (!aged || !(await this.controls.isChangedByAging({ input, followUp }, aged))) return null;
     return notTested({ name: 'aging-interferes', columns: columnNames(aged.columns) });
   }
 
   #runOnce(schedule: Schedule, options: ExecutionOptions): Promise<TimedRun> {
     const { baseline, pool, queue } = this;
     const { resources } = baseline;
-    const { priority, signal, waitsBeforeRestart = false, isExtended = false } = options;
+    const { priority, signal, waitsBeforeRestart = false, isExtended = false, failedAttempts = 0 } = options;
     const runResources = signal ? { ...resources, signal: AbortSignal.any([resources.signal, signal]) } : resources;
     const trackedRun: UnfinishedRun = { schedule };
     const runWithPermit = async (permit: RunPermit) => {
       const startedAt = resources.clock.now();
       const withDuration = (run: ScheduleRun) => ({ ...run, milliseconds: resources.clock.now() - startedAt });
-      const waitingAt = (input: number) => ({
+      const waitingAt = (last: LastInput) => ({
         silentSignatures: this.#silentSignatures,
         onWaitStart: (end: () => number) => {
           trackedRun.waitEnd = end;
           if (queue.limits.live > 1 && !kindDefinitions[schedule.kind].hasOwnControl)
-            this.controls.idleStatesAfter(input, { isLong: true }).catch(() => {});
+            this.controls.idleStatesAfter(last, { isLong: true }).catch(() => {});
           permit.markWaiting();
           options.onLongWait?.();
         },
@@ -148,6 +168,8 @@ export class RunExecutor {
         waitingAt,
         knownQuestions: this.#knownQuestions,
         freshResources: priority === 'usual' ? null : runResources,
+        followUpAt: this.controls.followUpAt.bind(this.controls),
+        failedAttempts,
         pacedControl: this.controls.pacedControl,
         finalStateFor: this.controls.finalStateFor.bind(this.controls),
         onUnconfirmed: (run: ScheduleRun) => options.onUnconfirmed?.(withDuration(run)),
@@ -168,10 +190,13 @@ export class RunExecutor {
     state,
     hasWaited,
     mayBeUndone,
+    followUp,
   }: UnconfirmedFinding): Promise<boolean> {
     const controls = [
-      this.controls.idleStatesAfter(input, { isLong: hasWaited }),
-      ...(mayBeUndone ? [this.controls.idleStatesAfter(input - 1, { isLong: false })] : []),
+      this.controls.idleStatesAfter({ input, followUp }, { isLong: hasWaited }),
+      ...(mayBeUndone
+        ? [this.controls.idleStatesAfter({ input: followUp ? input : input - 1 }, { isLong: false })]
+        : []),
     ];
     return (await Promise.all(controls))
       .flat()

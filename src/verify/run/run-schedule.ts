@@ -1,13 +1,17 @@
+import { assertDefined } from '../../common/base/assert.ts';
+import type { Baseline } from '../baseline/baseline.ts';
 import type { Question } from '../compare/difference.ts';
 import type { Harness } from '../harness/harness.ts';
 import type { SharedResources } from '../harness/servers.ts';
 import { kindDefinitions } from '../kinds/kinds.ts';
+import { cannotApply } from '../kinds/requirements.ts';
 import { beforeFirstInput } from '../model/checkpoint.ts';
-import { type Evidence, NotTested, notTested } from '../model/evidence.ts';
+import { type CannotApplyReason, type Evidence, NotTested, notTested } from '../model/evidence.ts';
 import { withMigratedColumns } from '../model/migrated-columns.ts';
 import { warnOfSkippedRecord } from '../model/policy.ts';
 import type { Finding, PoisonHandling } from '../model/result.ts';
 import { isOverlapWorkload, isPoison, type Schedule } from '../model/schedule.ts';
+import { CannotVerify } from '../model/setup-error.ts';
 import type { State } from '../model/state.ts';
 import type { TimelineEvent } from '../model/timeline.ts';
 import { poisonOutcomeNames } from '../verdict/severity.ts';
@@ -73,9 +77,12 @@ export async function runSchedule(schedule: Schedule, context: ScheduleContext):
   };
   // A run with a poison record never reaches its expected state directly, so it always needs a fresh instance.
   const freshResources = context.freshResources ?? (isPoison(schedule.faults[0]) ? baseline.resources : null);
+  const service = kindDefinitions[schedule.kind].adaptService?.(schedule, baseline, context.failedAttempts);
+  const resources = service ? { ...(freshResources ?? baseline.resources), service } : freshResources;
   try {
-    return await pool.runTask(permit, { run: runOnHarness, isPlainPass }, freshResources);
+    return await pool.runTask(permit, { run: runOnHarness, isPlainPass }, resources);
   } catch (error) {
+    if (service && error instanceof CannotVerify) return inapplicableRun(baseline, 'fixed-partitions');
     if (error instanceof SentTooEarly)
       return runSchedule(schedule, {
         ...context,
@@ -84,6 +91,21 @@ export async function runSchedule(schedule: Schedule, context: ScheduleContext):
       });
     throw error;
   }
+}
+
+function inapplicableRun({ runs }: Baseline, reason: CannotApplyReason): ScheduleRun {
+  return {
+    end: 'same',
+    evidence: cannotApply(reason),
+    hasFired: false,
+    firedCount: 0,
+    fixedByRestart: null,
+    toleratedFinding: null,
+    poisonHandling: null,
+    questions: [],
+    start: assertDefined(runs[0].checkpoints[0], 'checkpoint').state,
+    timeline: [],
+  };
 }
 
 function createWorkloadDriver(harness: Harness, schedule: Schedule, context: DriverContext): ScheduleDriver {

@@ -2,6 +2,7 @@ import type { Baseline } from '../baseline/baseline.ts';
 import type { Question } from '../compare/difference.ts';
 import type { Harness } from '../harness/harness.ts';
 import type { PacedControl } from '../kinds/long-backlog/paced-control.ts';
+import type { FollowUp, FollowUpPlace, LastInput } from '../model/follow-up.ts';
 import { mayRepeat } from '../model/inputs.ts';
 import type { PolicyWarning } from '../model/policy.ts';
 import type { Finding, PoisonHandling } from '../model/result.ts';
@@ -13,6 +14,7 @@ import type { InputOrder } from './control-run.ts';
 import { ExpectedState, type StateMatch, succeeded } from './expected-state.ts';
 import { FaultSequence } from './faults/faults.ts';
 import type { InjectionContext } from './faults/injection.ts';
+import { sendFollowUp } from './follow-up.ts';
 import { partialCommandQuestions } from './partial-command.ts';
 import {
   buildFinding,
@@ -61,9 +63,13 @@ export interface DriverContext {
   onWatching(): void;
   readonly onLongFault: InjectionContext['onLongFault'];
   /** Returns the recovery wait hooks for the input whose expected state the service missed. */
-  waitingAt(input: number): RecoveryWait;
+  waitingAt(last: LastInput): RecoveryWait;
   /** Returns the final state of the control run with this order, or undefined if it has not run yet. */
   finalStateFor(order: InputOrder): State | undefined;
+  /** Returns the derived input for this place, or null if it does not work without faults. */
+  followUpAt(place: FollowUpPlace): Promise<FollowUp | null>;
+  /** How many earlier runs of the schedule could not apply its fault. */
+  readonly failedAttempts: number;
   /** The control run of a long backlog, once it has finished. */
   readonly pacedControl: PacedControl | null;
 }
@@ -175,7 +181,7 @@ export abstract class ScheduleDriver {
   ): Promise<RecoveryResult> {
     const { harness, context } = this;
     const result = await runRecoveryStages(expectedState, before, {
-      waiting: context.waitingAt(expectedState.input),
+      waiting: context.waitingAt(expectedState),
       waitsBeforeRestart: this.waitsBeforeRestart,
       hasFired: () => this.hasFired,
       lastFaultAt: () => this.faults?.lastHitAt ?? 0,
@@ -190,7 +196,8 @@ export abstract class ScheduleDriver {
     if (!isFinding(result)) return result;
     const failsToStart = result.finding.diagnosis.name === 'stuck' && (await harness.readinessProblem()) !== null;
     if (failsToStart && (await harness.hasExposedTriggers())) throw new CannotVerify({ kind: 'sees-triggers' });
-    return this.refineDiagnosis(result);
+    const { followUp } = expectedState;
+    return this.refineDiagnosis(followUp ? { ...result, followUp } : result);
   }
 
   /** A hook that lets a subclass provide a more specific diagnosis. */
@@ -224,15 +231,23 @@ export abstract class ScheduleDriver {
       if (!this.questions.has(question.entry)) this.questions.set(question.entry, question);
   }
 
+  /** Sends the input that leads to this state, and returns whether it succeeded as it does without faults. */
+  protected async send(expectedState: ExpectedState, { isRepeat = false } = {}): Promise<boolean> {
+    const { harness } = this;
+    const { input, followUp } = expectedState;
+    const reply = await (followUp ? sendFollowUp(harness, followUp, isRepeat) : harness.sendInput(input, { isRepeat }));
+    return succeeded(reply, expectedState);
+  }
+
   /**
    * Retries an idempotent request as a client would, and returns whether it succeeded. Other requests are not retried.
    */
   protected async retryIfIdempotent(expectedState: ExpectedState): Promise<boolean> {
-    const input = this.harness.service.input[expectedState.input];
+    const input = expectedState.followUp?.input ?? this.harness.service.input[expectedState.input];
     if (!input || !mayRepeat(input)) return false;
     for (let attempt = 0; attempt < outageAttempts && this.harness.client.canSend(input); attempt++) {
       await this.awaitService();
-      if (succeeded(await this.harness.sendInput(expectedState.input, { isRepeat: true }), expectedState)) return true;
+      if (await this.send(expectedState, { isRepeat: true })) return true;
     }
     return false;
   }

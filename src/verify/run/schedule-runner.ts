@@ -11,9 +11,9 @@ import { CannotVerify } from '../model/setup-error.ts';
 import { isSend, sideEffectKey } from '../model/side-effect.ts';
 import { selectStressSchedules } from '../stress/selection.ts';
 import { BlockedConfirmations, isBlocked } from '../verdict/blocked-confirmations.ts';
-import { Confirmations } from '../verdict/confirmations.ts';
+import { Confirmations, type KeyedObservation } from '../verdict/confirmations.ts';
 import { RepeatedFindings } from '../verdict/repeated-findings.ts';
-import { type Observation, observe, outcomeWithoutFinding } from '../verdict/run-outcome.ts';
+import { observe, outcomeWithoutFinding } from '../verdict/run-outcome.ts';
 import { orderByWait } from './durations.ts';
 import { planRerun, type RunConditions } from './reruns.ts';
 import type { ExecutionOptions, RunExecutor, TimedRun } from './run-executor.ts';
@@ -41,6 +41,8 @@ export function outOfTimeResult(schedule: Schedule, replay: readonly string[] | 
 }
 
 export interface RunnerListener {
+  /** Returns a key that differs for results that the report would put into different entries. */
+  entryKey(result: ScheduleResult): string;
   onResult(result: ScheduleResult): void;
   onSuspected(result: ScheduleResult): void;
   /** Must abort `resources.signal`. */
@@ -105,10 +107,14 @@ export class ScheduleRunner {
     this.#blockedConfirmations = new BlockedConfirmations((schedule, signal) =>
       executor.run(schedule, { ...this.#conditions.get(schedule), priority: 'alone', signal }),
     );
-    this.#confirmations = new Confirmations(this.#service, async (schedule, priority, signal) => {
-      const run = await executor.run(schedule, { ...this.#conditions.get(schedule), priority, signal });
-      return this.#rerunUntilConclusive(schedule, run, { priority, signal });
-    });
+    this.#confirmations = new Confirmations(
+      this.#service,
+      async (schedule, priority, signal) => {
+        const run = await executor.run(schedule, { ...this.#conditions.get(schedule), priority, signal });
+        return this.#rerunUntilConclusive(schedule, run, { priority, signal });
+      },
+      (schedule, run) => this.#observe(schedule, run),
+    );
   }
 
   /** Resolves when every schedule and recovery schedule has an outcome, or after a failure. `leading` ones start first. */
@@ -155,8 +161,8 @@ export class ScheduleRunner {
       if (firstRun) await this.#conclude(schedule, firstRun);
     };
     const reportRepeat = async () => {
-      const { result, finding } = await this.#repeats.whenOverdue(schedule);
-      this.#reportResult({ ...result, outcome: { kind: 'finding', finding } });
+      const { result, finding, confirmedBy } = await this.#repeats.whenOverdue(schedule);
+      this.#reportResult({ ...result, outcome: { kind: 'finding', finding }, confirmedBy });
     };
     try {
       await Promise.race([conclude(), reportRepeat()]);
@@ -170,12 +176,18 @@ export class ScheduleRunner {
     return this.executor.baseline.resources.service;
   }
 
-  #reportSuspected(schedule: Schedule, run: TimedRun, observation: Observation): void {
+  #observe(schedule: Schedule, run: TimedRun): KeyedObservation | null {
+    const observation = observe(run, this.#service);
+    if (!observation) return null;
+    return { ...observation, entryKey: this.listener.entryKey(toScheduleResult(schedule, run, observation.outcome)) };
+  }
+
+  #reportSuspected(schedule: Schedule, run: TimedRun, observation: KeyedObservation): void {
     if (this.#reportedIds.has(schedule.id)) return;
     const result = toScheduleResult(schedule, run, { kind: 'out-of-time', unconfirmed: observation.finding });
     const isNew = !this.unconfirmed.has(schedule.id);
     this.unconfirmed.set(schedule.id, result);
-    if (run.end !== 'same') this.#repeats.onSuspected(result, observation.finding);
+    if (run.end !== 'same') this.#repeats.onSuspected({ ...observation, result });
     if (isNew) this.listener.onSuspected(result);
     if (this.executor.queue.limits.live > 1) this.#confirmations.startEarly(schedule, observation);
   }
@@ -195,7 +207,7 @@ export class ScheduleRunner {
     }
     const options = {
       onUnconfirmed: (timedRun: TimedRun) => {
-        const observation = timedRun.end === 'same' ? null : observe(timedRun, this.#service);
+        const observation = timedRun.end === 'same' ? null : this.#observe(schedule, timedRun);
         if (observation) this.#reportSuspected(schedule, timedRun, observation);
       },
       onLongWait: () => {
@@ -228,19 +240,17 @@ export class ScheduleRunner {
       this.#repeats.forget(schedule);
     }
     const conclusiveRun = await this.#rerunUntilConclusive(schedule, firstRun, { priority: 'first' });
-    const needsConfirmation =
-      isBlocked(conclusiveRun) &&
-      this.#mayNeedBlockedConfirmation(schedule) &&
-      !(await this.#blockedConfirmations.isShownBySimilar(schedule));
-    const run = needsConfirmation ? await this.#blockedConfirmations.confirm(schedule) : conclusiveRun;
+    const mayBeSlow = isBlocked(conclusiveRun) && this.#mayNeedBlockedConfirmation(schedule);
+    const similarId = mayBeSlow ? await this.#blockedConfirmations.findConfirmedSimilar(schedule) : null;
+    const run = mayBeSlow && !similarId ? await this.#blockedConfirmations.confirm(schedule) : conclusiveRun;
     this.#blockedConfirmations.cancel(schedule);
-    const observation = observe(run, this.#service);
+    const observation = this.#observe(schedule, run);
     if (observation) {
       this.#reportSuspected(schedule, run, observation);
       return this.#confirm(schedule, run, observation);
     }
     const outcome = run.end === 'same' ? outcomeWithoutFinding(run, this.#service) : notTested({ name: 'not-fired' });
-    this.#report(schedule, run, outcome);
+    this.#report(schedule, run, outcome, similarId === schedule.id ? null : similarId);
   }
 
   #mayNeedBlockedConfirmation({ faults: [fault] }: Schedule): boolean {
@@ -274,20 +284,26 @@ export class ScheduleRunner {
     );
   }
 
-  async #confirm(schedule: Schedule, firstRun: TimedRun, observation: Observation): Promise<void> {
-    const secondRun = (await this.#confirmations.confirm(schedule, observation)) ?? firstRun;
-    const reproduced = observe(secondRun, this.#service);
+  async #confirm(schedule: Schedule, firstRun: TimedRun, observation: KeyedObservation): Promise<void> {
+    const confirmation = await this.#confirmations.confirm(schedule, observation);
+    if ('confirmedBy' in confirmation) {
+      this.#confirmedTargets.add(faultTargetKey(schedule));
+      return this.#report(schedule, firstRun, observation.outcome, confirmation.confirmedBy);
+    }
+    const secondRun = confirmation.run;
+    const reproduced = this.#observe(schedule, secondRun);
     if (reproduced) {
       this.#confirmedTargets.add(faultTargetKey(schedule));
-      if (secondRun.end !== 'same') this.#repeats.onConfirmed(reproduced.finding);
+      if (secondRun.end !== 'same') this.#repeats.onConfirmed(schedule, reproduced);
       this.#report(schedule, secondRun, reproduced.outcome);
     } else if (refutesFinding(secondRun))
       this.#report(schedule, firstRun, { kind: 'not-confirmed', finding: observation.finding });
     else this.#report(schedule, firstRun, notTested({ name: 'not-refuted' }));
   }
 
-  #report(schedule: Schedule, run: TimedRun, outcome: Outcome): void {
-    this.#reportResult(toScheduleResult(schedule, run, tolerateIfOptional(schedule, outcome)));
+  #report(schedule: Schedule, run: TimedRun, outcome: Outcome, confirmedBy: string | null = null): void {
+    const result = toScheduleResult(schedule, run, tolerateIfOptional(schedule, outcome));
+    this.#reportResult(confirmedBy ? { ...result, confirmedBy } : result);
   }
 
   #reportResult(result: ScheduleResult): void {

@@ -1,12 +1,20 @@
-import { inputKindKey, mayRepeat } from '../model/inputs.ts';
+import type { FollowUp } from '../model/follow-up.ts';
+import { mayRepeat } from '../model/inputs.ts';
 import { faultedInput } from '../model/schedule.ts';
-import { ExpectedState, type StateMatch, succeeded } from './expected-state.ts';
+import type { State } from '../model/state.ts';
+import { findFinalPlace, findImmediatePlace, follows } from '../plan/follow-up-inputs.ts';
+import { ExpectedState, type StateMatch } from './expected-state.ts';
 import { continueAfterParking } from './parked-work.ts';
-import { buildFinding, isFinding, type UnconfirmedFinding } from './recovery.ts';
+import { buildFinding, isFinding, type RecoveryResult, type UnconfirmedFinding } from './recovery.ts';
 import { ScheduleDriver, SentTooEarly } from './schedule-driver.ts';
 
-/** Sends one input at a time. The service must reach each baseline checkpoint. */
+/**
+ * Sends one input at a time. The service must reach each baseline checkpoint. If no input follows the faulted one, a
+ * derived one does.
+ */
 export class SerialDriver extends ScheduleDriver {
+  #hasSentFollowUpAhead = false;
+
   async run(): Promise<'same' | UnconfirmedFinding> {
     const { harness } = this;
     const { baseline } = this.context;
@@ -16,31 +24,76 @@ export class SerialDriver extends ScheduleDriver {
       const isVaried = this.#isFaulted(index) || this.#isRepeated(index);
       let stateMatch = await this.#sendInput(expectedState);
       if (stateMatch === 'stalled' && this.hasFired && this.#maySendAhead(expectedState)) {
-        index++;
-        expectedState = new ExpectedState(harness, baseline, index);
-        if (!succeeded(await harness.sendInput(index), expectedState)) throw new SentTooEarly();
-        stateMatch = await this.reach(expectedState);
+        const loss = await this.#sendFollowUpAhead(expectedState);
+        if (loss) return loss;
+        if (follows(harness.service, index, index + 1)) {
+          expectedState = new ExpectedState(harness, baseline, ++index);
+          if (!(await this.send(expectedState))) throw new SentTooEarly();
+          stateMatch = await this.reach(expectedState);
+        }
       }
-      const recover = (result: StateMatch) => {
-        if (result === 'stalled')
-          return this.attemptRecovery(expectedState, before, expectedState.mayBeUndone ? [index] : []);
-        return result;
-      };
-      let inputResult = await recover(stateMatch);
+      const inputResult = await this.#recover(expectedState, stateMatch, before);
       if (isFinding(inputResult)) return this.#continueIfParked(inputResult);
       if (this.faults && !this.hasFired) break;
       // The later inputs may depend on a request that had no effect.
       const isLast = inputResult === 'undone' || !this.#canSend(index + 1);
-      if (isLast) inputResult = await recover((await this.watchForLateWork(expectedState)) ?? inputResult);
-      if (isFinding(inputResult)) return inputResult;
+      const followUp = isLast && inputResult === 'handled' ? await this.#findFinalFollowUp(index) : null;
+      if (isLast && !followUp) return this.#finish(expectedState, inputResult, before);
       if (this.hasFired && (isVaried || isLast))
-        await this.checkQuestionsAndOrder(
-          expectedState,
-          (inputResult === 'handled' ? expectedState.after : expectedState.before).state,
-        );
-      if (isLast) break;
+        await this.checkQuestionsAndOrder(expectedState, expectedState.after.state);
+      if (followUp) return this.#finishWithFollowUp(new ExpectedState(harness, baseline, index, followUp));
     }
     return this.reorderingFinding ?? 'same';
+  }
+
+  #recover(expectedState: ExpectedState, match: StateMatch, before: State): Promise<RecoveryResult> | RecoveryResult {
+    if (match !== 'stalled') return match;
+    const { input, mayBeUndone, followUp } = expectedState;
+    return this.attemptRecovery(expectedState, before, mayBeUndone && !followUp ? [input] : []);
+  }
+
+  /** Watches for late work after the last input. */
+  async #finish(expectedState: ExpectedState, match: StateMatch, before: State): Promise<'same' | UnconfirmedFinding> {
+    const result = await this.#recover(expectedState, (await this.watchForLateWork(expectedState)) ?? match, before);
+    if (isFinding(result)) return result;
+    const expected = (result === 'handled' ? expectedState.after : expectedState.before).state;
+    if (this.hasFired) await this.checkQuestionsAndOrder(expectedState, expected);
+    return this.reorderingFinding ?? 'same';
+  }
+
+  async #findFinalFollowUp(index: number): Promise<FollowUp | null> {
+    const place = findFinalPlace(this.schedule, this.harness.service);
+    const followUp = place?.after === index ? await this.context.followUpAt(place) : null;
+    return followUp && this.harness.client.canSend(followUp.input) ? followUp : null;
+  }
+
+  async #finishWithFollowUp(expectedState: ExpectedState): Promise<'same' | UnconfirmedFinding> {
+    const before = expectedState.before.state;
+    const result = await this.#recover(expectedState, await this.#sendInput(expectedState), before);
+    return isFinding(result) ? result : this.#finish(expectedState, result, before);
+  }
+
+  /**
+   * In the rerun of a schedule that needed a restart, checks whether a later record makes the consumer commit past the
+   * unfinished one. Returns null if there is no such record to send.
+   * @throws SentTooEarly if nothing is lost, because the record may have ended the stall that the rerun looks for.
+   */
+  async #sendFollowUpAhead({ input, before }: ExpectedState): Promise<UnconfirmedFinding | null> {
+    const { harness, context } = this;
+    const place = findImmediatePlace(this.schedule, harness.service);
+    const followUp = context.waitsBeforeRestart && place?.source === input ? await context.followUpAt(place) : null;
+    if (!followUp) return null;
+    this.#hasSentFollowUpAhead = true;
+    const expectedState = new ExpectedState(harness, context.baseline, input, followUp);
+    const isStalled = (await this.send(expectedState)) && (await this.reach(expectedState)) === 'stalled';
+    const hasCommittedPast = isStalled && expectedState.lags().length === 0;
+    const result = hasCommittedPast ? await this.attemptRecovery(expectedState, before.state, []) : null;
+    if (result && isFinding(result)) return result;
+    throw new SentTooEarly();
+  }
+
+  protected override get waitsBeforeRestart(): boolean {
+    return this.#hasSentFollowUpAhead ? this.context.definition.waitsBeforeRestart === true : super.waitsBeforeRestart;
   }
 
   async #continueIfParked(result: UnconfirmedFinding): Promise<UnconfirmedFinding> {
@@ -73,12 +126,11 @@ export class SerialDriver extends ScheduleDriver {
     const { harness } = this;
     const { dropsConnections = false, retriesFailedRequest } = this.context.definition;
     const index = expectedState.input;
-    const isFaulted = this.#isFaulted(index);
+    const isFaulted = !expectedState.followUp && this.#isFaulted(index);
     if (isFaulted) await this.arm(expectedState);
     if (this.hasFired && dropsConnections) await this.#awaitListener();
     this.isSending = true;
-    expectedState.mayBeUndone =
-      !succeeded(await harness.sendInput(index), expectedState) && !(await this.retryIfIdempotent(expectedState));
+    expectedState.mayBeUndone = !(await this.send(expectedState)) && !(await this.retryIfIdempotent(expectedState));
     this.isSending = false;
     // If the restart cuts off the reply to the last COMMIT, it triggers a retry, which may hide a dead connection.
     const mustBecomeIdle = dropsConnections && this.#isFaulted(index + 1);
@@ -119,10 +171,7 @@ export class SerialDriver extends ScheduleDriver {
     const retry = async () => {
       await this.awaitService();
       sentAt = harness.now;
-      expectedState.mayBeUndone = !succeeded(
-        await harness.sendInput(expectedState.input, { isRepeat: true }),
-        expectedState,
-      );
+      expectedState.mayBeUndone = !(await this.send(expectedState, { isRepeat: true }));
       const result = await this.reach(expectedState);
       return result === 'undone' ? ((await this.watchForLateWork(expectedState)) ?? result) : result;
     };
@@ -137,19 +186,16 @@ export class SerialDriver extends ScheduleDriver {
   }
 
   /**
-   * Whether to send the next input early, which is allowed only if Kafka keeps the two in order. A skipped record is
+   * Whether an input that follows this one may be sent early, which needs Kafka to keep their events in order. A skipped record is
    * lost only when the consumer commits a later offset, so the next record must arrive before a restart causes
    * redelivery.
    */
   #maySendAhead(expectedState: ExpectedState): boolean {
     const { harness } = this;
-    const [input, nextInput] = harness.service.input.slice(expectedState.input);
+    const input = harness.service.input[expectedState.input];
     const lags = expectedState.lags();
     if (!this.context.maySendAhead || expectedState.mayBeUndone || lags.length === 0) return false;
-    if (!input || !nextInput || inputKindKey(input) !== inputKindKey(nextInput)) return false;
-    const areRecords = input.kind === 'send' && nextInput.kind === 'send';
-    if (areRecords && harness.client.partitionOf(input) !== harness.client.partitionOf(nextInput)) return false;
-    const isInputTopic = (topic: string) => input.kind === 'send' && input.topic === topic;
+    const isInputTopic = (topic: string) => input?.kind === 'send' && input.topic === topic;
     return lags.every(
       ({ topic, isSlot }) => isSlot || isInputTopic(topic) || harness.journal.kafka.partitionCount(topic) === 1,
     );

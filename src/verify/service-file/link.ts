@@ -84,6 +84,9 @@ export class ServiceLinker {
     const unordered = (parsed.topics ?? []).flatMap(({ name, value }) =>
       value.ordered?.value === false ? name.value : [],
     );
+    const unpartitioned = (parsed.topics ?? []).flatMap(({ name, value }) =>
+      value.partitions?.value === 1 ? name.value : [],
+    );
     const expect = parsed.expect?.flatMap(
       (expectation) => linkExpectation(expectation, { reader, databases: this.#databases, hasPostgres, stubs }) ?? [],
     );
@@ -99,6 +102,7 @@ export class ServiceLinker {
       compare: (parsed.compare ?? []).map(({ value }) => value),
       ordered: (parsed.topics ?? []).flatMap(({ name, value }) => (value.ordered?.value ? name.value : [])),
       ...(unordered.length > 0 && { unordered }),
+      ...(unpartitioned.length > 0 && { unpartitioned }),
       ...(expect && { expect }),
       elsewhere: { relay: parsed.relay !== undefined, offsets: parsed.offsets !== undefined },
       allowsMultipleInstances: parsed.instances?.value !== 1,

@@ -45,6 +45,8 @@ export interface Service {
   readonly ordered: readonly string[];
   /** The topics with an explicit `ordered: false`, which the key check skips. */
   readonly unordered?: readonly string[];
+  /** The topics with an explicit `partitions: 1`, which no schedule spreads over more. */
+  readonly unpartitioned?: readonly string[];
   /** Assertions about the final state of the baseline. */
   readonly expect?: readonly Expectation[];
   /**

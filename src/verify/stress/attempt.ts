@@ -150,7 +150,7 @@ export class AttemptRunner {
     const { finding, aged } = candidate;
     if (verdict.kind === 'order-dependent') return { kind: verdict.kind, finding };
     if (this.#mayHaveInterleaved(candidate)) throw new StressUndecided('stress-order');
-    if (aged && (await this.executor.controls.isChangedByAging(finding.input, aged)))
+    if (aged && (await this.executor.controls.isChangedByAging(finding, aged)))
       throw new StressUndecided('stress-timers');
     return { kind: verdict.kind, finding: { ...finding, differences: verdict.differences } };
   }

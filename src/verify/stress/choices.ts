@@ -19,14 +19,13 @@ import { keepSteps } from './plan-parts.ts';
 /** A control run sends one input at a time. It should take about this long, but a plan keeps `minInputs`. */
 const controlLimit = { milliseconds: 25_000, minInputs: 8 };
 
-export function findChoices(planning: PlanningContext, inputs: InputSource, canUseCopies: boolean): StressChoices {
+export function findChoices(planning: PlanningContext, inputs: InputSource): Omit<StressChoices, 'canUseCopies'> {
   const { baseline, faultPoints, deferredWork, canAddInstance } = planning;
   const points = distinctFaultPoints(
     sortFaultPoints(inputs.sources.flatMap((source) => faultPoints.byInput[source] ?? [])),
   );
   return {
     inputs,
-    canUseCopies,
     faultPoints: points,
     deferredFaultPoints: points.filter(({ change }) => isDeferred(deferredWork, change)),
     // A read-only session would stay that way after the faults have stopped, and so would a silent connection.

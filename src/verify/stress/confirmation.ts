@@ -17,7 +17,7 @@ const shrinkLimits = {
 /** How often a shrunk plan runs to confirm it, and how often `--replay` runs it. */
 const runCounts = { confirmation: 3, replay: 5 };
 
-export type CountedAttempt = Attempt & Pick<StressSummary, 'reproduced'>;
+export type CountedAttempt = Attempt & Pick<StressSummary, 'reproduced'> & { readonly confirmedBy?: string };
 
 export const findingOf = ({ verdict }: Attempt): Finding | null => ('finding' in verdict ? verdict.finding : null);
 
@@ -105,7 +105,7 @@ export class StressConfirmation {
     const { checkpoints, end } = baseline.runs[0];
     // The first checkpoint precedes the first input.
     const lastInput = checkpoints.length - 2;
-    const sinks = controls.idleStatesAfter(lastInput, { isLong: true }).then((states) => {
+    const sinks = controls.idleStatesAfter({ input: lastInput }, { isLong: true }).then((states) => {
       const differences = states.flatMap((state) => baseline.checker.compare(end, state));
       return new Set(differences.map(({ sink }) => sinkKey(sink)));
     });

@@ -4,6 +4,7 @@ import { sum } from '../../common/base/sum.ts';
 import type { Baseline } from '../baseline/baseline.ts';
 import type { Harness } from '../harness/harness.ts';
 import type { RecordedSideEffect } from '../harness/journal.ts';
+import { firstInputs } from '../model/inputs.ts';
 import { CannotVerify } from '../model/setup-error.ts';
 import type { State } from '../model/state.ts';
 import { StressUndecided } from '../model/stress.ts';
@@ -11,7 +12,7 @@ import { watchTimes } from '../model/timing.ts';
 import { isBusinessEffect } from '../plan/fault-points.ts';
 import { ExpectedState } from '../run/expected-state.ts';
 import type { RunExecutor } from '../run/run-executor.ts';
-import { sendInOrder } from '../run/without-fault.ts';
+import { sendInOrder, waitUntilIdle } from '../run/without-fault.ts';
 import { type InputSource, inputKey, type StressInput } from './input-source.ts';
 
 export interface ControlResult {
@@ -70,6 +71,33 @@ export class StressControls {
       if (error instanceof StressUndecided || error instanceof CannotVerify) return false;
       throw error;
     }
+  }
+
+  /**
+   * Whether the service ignores the marker that commits a transaction. Some clients deliver it as a record, which is no
+   * bug for a service whose producers use no transactions.
+   */
+  async ignoresMarkers(): Promise<boolean> {
+    const { queue, pool, baseline } = this.executor;
+    const { input: inputs } = baseline.resources.service;
+    const index = inputs.findIndex(({ kind }) => kind === 'send');
+    const record = inputs[index];
+    if (record?.kind !== 'send') return true;
+    const sendInTransaction = async (harness: Harness) => {
+      await sendInOrder(harness, baseline, firstInputs(index));
+      await harness.client.produceTogether([record], async () => {});
+      harness.journal.markActive();
+      await waitUntilIdle(harness, baseline, index, 'between-inputs');
+      const expected = new ExpectedState(harness, baseline, index).after.state;
+      const differences = baseline.checker.compare(expected, await harness.state());
+      return harness.journal.exits.length === 0 && differences.every(({ kind }) => kind !== 'extra');
+    };
+    return queue
+      .withPermit('first', (permit) => pool.runOnce(permit, sendInTransaction))
+      .catch((error: unknown) => {
+        if (error instanceof CannotVerify) return false;
+        throw error;
+      });
   }
 
   async close(): Promise<void> {

@@ -1,7 +1,7 @@
 // Decides which differences of a stress run cannot be the result of the order of its inputs.
 
-import type { Difference, Sink } from '../compare/difference.ts';
-import { recordEntry, rowEntry, sinkKey } from '../compare/entries.ts';
+import type { Difference } from '../compare/difference.ts';
+import { listEntries, sinkKey } from '../compare/entries.ts';
 import type { StateChecker } from '../compare/state-checker.ts';
 import type { State } from '../model/state.ts';
 import { workQueues } from '../run/aging/waiting-times.ts';
@@ -52,19 +52,4 @@ function isStuckWork({ roles }: StateChecker, controls: readonly State[], differ
       );
     }),
   );
-}
-
-/** Whether the service gave up on more messages than in the control run. It may do that after many faults. */
-export function hasMoreDeadLetters(checker: StateChecker, control: State, found: State): boolean {
-  const sinks = checker.compare(control, found).map(({ sink }) => sink);
-  const countDeadLetters = (state: State, sink: Sink) =>
-    listEntries(state, sink).filter((entry) => checker.roles.isDeadLettered(entry, { isWaiting: false })).length;
-  const distinct = new Map(sinks.map((sink) => [sinkKey(sink), sink]));
-  return [...distinct.values()].some((sink) => countDeadLetters(found, sink) > countDeadLetters(control, sink));
-}
-
-function listEntries({ tables, records }: State, { kind, name }: Sink) {
-  if (kind === 'topic') return records.filter(({ topic }) => topic === name).map(recordEntry);
-  const table = tables.find((candidate) => kind === 'table' && candidate.name === name);
-  return table?.rows.map((row) => rowEntry(table, row)) ?? [];
 }

@@ -113,7 +113,13 @@ export class StressRunner {
   }
 
   async #findChoices(): Promise<StressChoices> {
-    return findChoices(this.planning, this.#inputs, await this.#attempts.controls.doCopiesWork());
+    const { controls } = this.#attempts;
+    const choices = findChoices(this.planning, this.#inputs);
+    const [canUseCopies, allowsTransactions] = await Promise.all([
+      controls.doCopiesWork(),
+      choices.allowsTransactions && controls.ignoresMarkers(),
+    ]);
+    return { ...choices, canUseCopies, allowsTransactions };
   }
 
   async #runSeed(
@@ -144,7 +150,11 @@ export class StressRunner {
     if (!wasStopped && !findingOf(earlyAttempt)) return earlyAttempt;
     await this.others.finished;
     const attempt = wasStopped || findTriggers().size > triggers.size ? await run() : earlyAttempt;
-    if (!findingOf(attempt) || (isFailure(attempt) && this.#showsKnownBug(toResult(attempt)))) return attempt;
+    if (!findingOf(attempt)) return attempt;
+    const failure = isFailure(attempt) ? toResult(attempt) : null;
+    if (failure && service.known.some((item) => isCoveredBy(item, failure))) return attempt;
+    const confirmedBy = failure && this.#findSameBug(failure);
+    if (confirmedBy) return { ...attempt, confirmedBy };
     return this.#enqueueConfirmation(confirmation, attempt);
   }
 
@@ -166,16 +176,19 @@ export class StressRunner {
     return confirmationResult;
   }
 
-  /** Such a finding needs no second run, because it is itself one. */
-  #showsKnownBug(result: ScheduleResult): boolean {
-    const foundBugs = this.others.results().flatMap((other) => (isBug(other) ? (toKnownBug([other]) ?? []) : []));
-    return [...this.planning.service.known, ...foundBugs].some((entry) => isCoveredBy(entry, result));
+  /** Returns the id of a confirmed schedule with the same bug. The finding then needs no second run, because it is one. */
+  #findSameBug(result: ScheduleResult): string | undefined {
+    const sameBug = this.others.results().find((other) => {
+      const item = isBug(other) ? toKnownBug([other]) : null;
+      return item && isCoveredBy(item, result);
+    });
+    return sameBug?.confirmedBy ?? sameBug?.schedule.id;
   }
 }
 
 export function toStressResult(
   schedule: StressSchedule,
-  { plan, verdict, firedFaults, hadSecondInstance, start, timeline, warning, reproduced }: CountedAttempt,
+  { plan, verdict, firedFaults, hadSecondInstance, start, timeline, warning, reproduced, confirmedBy }: CountedAttempt,
   { fullPlan, canUseCopies }: { fullPlan: StressPlan; canUseCopies: boolean },
 ): ScheduleResult {
   const summary: StressSummary = {
@@ -198,6 +211,7 @@ export function toStressResult(
     start,
     timeline,
     milliseconds: 0,
+    ...(confirmedBy && { confirmedBy }),
   };
 }
 

@@ -35,13 +35,13 @@ export class BlockedConfirmations<Run extends ScheduleRun> {
     return run;
   }
 
-  /** A bad input needs no run of its own if another schedule of its report entry is confirmed. */
-  async isShownBySimilar(schedule: Schedule): Promise<boolean> {
-    if (!hasBadInput(schedule)) return false;
+  /** A bad input needs no run of its own if another schedule of its report entry is confirmed. Returns its id. */
+  async findConfirmedSimilar(schedule: Schedule): Promise<string | null> {
+    if (!hasBadInput(schedule)) return null;
     // The list may grow during a wait, and the loop then covers the new runs too.
     for (const other of this.#results)
-      if (isSimilar(other.schedule, schedule) && (await other.isConfirmed)) return true;
-    return false;
+      if (isSimilar(other.schedule, schedule) && (await other.isConfirmed)) return other.schedule.id;
+    return null;
   }
 
   cancel(schedule: Schedule): void {

@@ -58,9 +58,11 @@ export function groupIntoBugs(
     explanation: explain(traced.result, summary, service),
   }));
   const lookAlikes = Map.groupBy(groupSymptoms(symptoms), (group) => findAppearanceKey(group) ?? group);
-  const entries = [...lookAlikes.values()]
-    .map((groups) => symptoms.filter((symptom) => groups.some((group) => group.includes(symptom))))
-    .flatMap((group) => splitByItem(group, service.known, summary));
+  const groups = dissolveUnconfirmed(
+    [...lookAlikes.values()].map((alike) => alike.flat()),
+    symptoms,
+  );
+  const entries = groups.flatMap((group) => splitByItem(group, service.known, summary));
   const unaccepted = symptoms.filter((symptom) =>
     entries.some((entry) => !entry.known && entry.symptoms.includes(symptom)),
   );
@@ -84,6 +86,25 @@ export function groupIntoBugs(
     2 * severityOrder.indexOf(severity) + Number(scopeOf(explanation) !== 'service');
   const position = ({ reproductions }: FoundBug) => results.findIndex((result) => reproductions.includes(result));
   return bugs.sort((one, other) => rank(one) - rank(other) || position(one) - position(other));
+}
+
+/** Returns a key that differs if the results have different causes, or start in different operations. */
+export function entryKey(result: ScheduleResult, summary: BaselineSummary, service: Service): string {
+  return `${explain(result, summary, service)?.cause} ${findBugOrigin(result, summary, service)?.operation.key}`;
+}
+
+/**
+ * An entry must describe a confirmed schedule. If a group has none, its schedules join those that confirmed them.
+ * Each returned group has the order of `symptoms`.
+ */
+function dissolveUnconfirmed(groups: readonly (readonly Symptom[])[], symptoms: readonly Symptom[]): Symptom[][] {
+  const groupById = new Map(groups.flatMap((group) => group.map(({ result }) => [result.schedule.id, group] as const)));
+  const unconfirmed = new Set(groups.filter((group) => pickRepresentative(group).result.confirmedBy));
+  const findGroup = (symptom: Symptom) => {
+    const ownGroup = groups.find((group) => group.includes(symptom)) ?? [];
+    return (unconfirmed.has(ownGroup) && groupById.get(symptom.result.confirmedBy ?? '')) || ownGroup;
+  };
+  return [...Map.groupBy(symptoms, findGroup).values()];
 }
 
 /** Returns the `known` items that accept none of the schedules. */
@@ -150,6 +171,7 @@ function pickRepresentative(symptoms: readonly Symptom[]): Symptom {
     return [
       !wouldFail(result),
       outcome.kind === 'out-of-time',
+      result.confirmedBy !== undefined,
       explanation?.bug === undefined,
       explanation === null,
       isLowPriority(schedule),

@@ -6,11 +6,19 @@ import { findingSignature } from '../run/recovery.ts';
 import type { Priority } from '../run/run-queue.ts';
 import type { ScheduleRun } from '../run/run-schedule.ts';
 import type { Service } from '../service-file/service.ts';
-import { type Observation, observe } from './run-outcome.ts';
+import type { Observation } from './run-outcome.ts';
 import { outcomeName, scheduleSeverity } from './severity.ts';
 
 /** Runs the schedule again on a fresh instance. */
 type Rerun<Run> = (schedule: Schedule, priority: Priority, signal: AbortSignal) => Promise<Run>;
+
+export interface KeyedObservation extends Observation {
+  /** Equal for the observations that belong in one entry of the report, if their differences are alike. */
+  readonly entryKey: string;
+}
+
+/** The schedule's own confirmation run, or the id of the schedule whose confirmation stands for it. */
+export type Confirmation<Run> = { readonly run: Run } | { readonly confirmedBy: string };
 
 /** The two groups that a finding belongs to. */
 interface ConfirmationKeys {
@@ -21,22 +29,22 @@ interface ConfirmationKeys {
 }
 
 /**
- * Manages confirmation runs. Only the first schedule with a given difference and trigger is rerun. A later schedule
- * with the same pair is itself a reproduction.
+ * Manages confirmation runs. Only the first schedule with a given difference, trigger and cause is rerun. A later
+ * schedule with the same ones is itself a reproduction, but never represents the bug.
  */
 export class Confirmations<Run extends ScheduleRun> {
   readonly service: Service;
   readonly rerun: Rerun<Run>;
-  /**
-   * For each confirmation key, whether the finding was reproduced. Resolves after earlier confirmations of that key.
-   */
-  readonly #confirmedByKey = new Map<string, Promise<boolean>>();
+  readonly observe: (schedule: Schedule, run: Run) => KeyedObservation | null;
+  /** For each confirmation key, the id of the schedule that reproduced it. Resolves after earlier confirmations of that key. */
+  readonly #confirmedByKey = new Map<string, Promise<string | null>>();
   /** The confirmation keys for which a run was started early. */
   readonly #startedKeys = new Set<string>();
   readonly #earlyRuns = new Map<Schedule, { run: Promise<Run>; isAlone: boolean; controller: AbortController }>();
 
-  constructor(service: Service, rerun: Rerun<Run>) {
+  constructor(service: Service, rerun: Rerun<Run>, observe: Confirmations<Run>['observe']) {
     this.service = service;
+    this.observe = observe;
     this.rerun = rerun;
   }
 
@@ -44,7 +52,7 @@ export class Confirmations<Run extends ScheduleRun> {
    * Starts the confirmation run while the first run is still waiting for recovery, unless an equivalent one has
    * started.
    */
-  startEarly(schedule: Schedule, observation: Observation): void {
+  startEarly(schedule: Schedule, observation: KeyedObservation): void {
     const keys = this.#confirmationKeys(schedule, observation);
     if (!this.#isNew(keys.anyRun) || this.#earlyRuns.has(schedule)) return;
     const isAlone = this.#isNew(keys.alone);
@@ -65,43 +73,45 @@ export class Confirmations<Run extends ScheduleRun> {
     this.#earlyRuns.delete(schedule);
   }
 
-  /**
-   * Returns the confirmation run for a persistent difference, or null if an equivalent finding is already confirmed.
-   */
-  async confirm(schedule: Schedule, observation: Observation): Promise<Run | null> {
+  /** Confirms a persistent difference, unless an equivalent finding is already confirmed. */
+  async confirm(schedule: Schedule, observation: KeyedObservation): Promise<Confirmation<Run>> {
     const keys = this.#confirmationKeys(schedule, observation);
-    const run = this.#runUnlessConfirmed(schedule, keys);
+    const confirmation = this.#runUnlessConfirmed(schedule, keys);
     for (const group of ['alone', 'anyRun'] as const) {
       const earlierConfirmation = this.#confirmedByKey.get(keys[group]);
-      const isConfirmed = async () => {
-        if (await earlierConfirmation) return true;
-        const result = await run.catch(() => null);
-        const repeated = result && observe(result, this.service);
-        return repeated !== null && this.#confirmationKeys(schedule, repeated)[group] === keys[group];
+      const findConfirmedId = async () => {
+        const earlierId = await earlierConfirmation;
+        if (earlierId) return earlierId;
+        const result = await confirmation.catch(() => null);
+        const repeated = result && 'run' in result ? this.observe(schedule, result.run) : null;
+        return repeated && this.#confirmationKeys(schedule, repeated)[group] === keys[group] ? schedule.id : null;
       };
-      this.#confirmedByKey.set(keys[group], isConfirmed());
+      this.#confirmedByKey.set(keys[group], findConfirmedId());
     }
-    return run;
+    return confirmation;
   }
 
-  async #runUnlessConfirmed(schedule: Schedule, keys: ConfirmationKeys): Promise<Run | null> {
-    const [isConfirmedAlone, isConfirmed] = await Promise.all([
+  async #runUnlessConfirmed(schedule: Schedule, keys: ConfirmationKeys): Promise<Confirmation<Run>> {
+    const [isConfirmedAlone, confirmedBy] = await Promise.all([
       this.#confirmedByKey.get(keys.alone),
       this.#confirmedByKey.get(keys.anyRun),
     ]);
-    if (isConfirmedAlone && isConfirmed) return null;
+    if (isConfirmedAlone && confirmedBy) return { confirmedBy };
     const mustBeAlone = !isConfirmedAlone;
     const earlyRun = this.#earlyRuns.get(schedule);
-    if (earlyRun && (earlyRun.isAlone || !mustBeAlone)) return earlyRun.run;
+    if (earlyRun && (earlyRun.isAlone || !mustBeAlone)) return { run: await earlyRun.run };
     this.cancel(schedule);
-    return this.rerun(schedule, mustBeAlone ? 'alone' : 'first', new AbortController().signal);
+    return { run: await this.rerun(schedule, mustBeAlone ? 'alone' : 'first', new AbortController().signal) };
   }
 
-  #confirmationKeys(schedule: Schedule, { outcome, finding }: Observation): ConfirmationKeys {
+  #confirmationKeys(schedule: Schedule, { outcome, finding, entryKey }: KeyedObservation): ConfirmationKeys {
     const result = { outcome, questions: [] };
     const signature = `${outcomeName(result)} ${findingSignature(finding)}`;
     // If the service file lists known bugs, any failure may decide the verdict, so each kind is confirmed separately.
     const isAnyFailureEnough = scheduleSeverity(result) === 'failed' && this.service.known.length === 0;
-    return { alone: isAnyFailureEnough ? 'failure' : signature, anyRun: `${signature} ${scheduleTrigger(schedule)}` };
+    return {
+      alone: isAnyFailureEnough ? 'failure' : signature,
+      anyRun: `${signature} ${scheduleTrigger(schedule)} ${entryKey}`,
+    };
   }
 }

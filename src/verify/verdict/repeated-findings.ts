@@ -7,7 +7,12 @@ import { findingSeverity } from './severity.ts';
 interface Suspicion {
   readonly result: ScheduleResult;
   readonly finding: Finding;
+  readonly entryKey: string;
 }
+
+type Repeat = Suspicion & { readonly confirmedBy: string };
+
+const keyOf = ({ finding, entryKey }: Omit<Suspicion, 'result'>): string => `${findingSignature(finding)} ${entryKey}`;
 
 /**
  * Limits the wait for a schedule that only shows a confirmed failure again to one recovery timeout. It cannot change the
@@ -15,28 +20,29 @@ interface Suspicion {
  */
 export class RepeatedFindings {
   private readonly resources: Pick<SharedResources, 'service' | 'signal'>;
-  readonly #confirmedSignatures = new Set<string>();
+  /** The id of a confirmed schedule for each key. */
+  readonly #confirmedIds = new Map<string, string>();
   readonly #suspicions = new Map<string, Suspicion>();
   readonly #timers = new Map<string, NodeJS.Timeout>();
-  readonly #listeners = new Map<string, (suspicion: Suspicion) => void>();
+  readonly #listeners = new Map<string, (repeat: Repeat) => void>();
 
   constructor(resources: Pick<SharedResources, 'service' | 'signal'>) {
     this.resources = resources;
   }
 
   /** Resolves once the schedule has shown a confirmed failure for the recovery timeout. Otherwise it never settles. */
-  whenOverdue({ id }: Schedule): Promise<Suspicion> {
+  whenOverdue({ id }: Schedule): Promise<Repeat> {
     return new Promise((resolve) => this.#listeners.set(id, resolve));
   }
 
-  onSuspected(result: ScheduleResult, finding: Finding): void {
-    this.#suspicions.set(result.schedule.id, { result, finding });
+  onSuspected(suspicion: Suspicion): void {
+    this.#suspicions.set(suspicion.result.schedule.id, suspicion);
     this.#startTimers();
   }
 
-  onConfirmed(finding: Finding): void {
-    if (findingSeverity(finding) !== 'failed' || this.resources.service.known.length > 0) return;
-    this.#confirmedSignatures.add(findingSignature(finding));
+  onConfirmed({ id }: Schedule, confirmed: Omit<Suspicion, 'result'>): void {
+    if (findingSeverity(confirmed.finding) !== 'failed' || this.resources.service.known.length > 0) return;
+    this.#confirmedIds.set(keyOf(confirmed), id);
     this.#startTimers();
   }
 
@@ -58,8 +64,9 @@ export class RepeatedFindings {
     }
   }
 
-  #findRepeat(id: string): Suspicion | undefined {
+  #findRepeat(id: string): Repeat | null {
     const suspicion = this.#suspicions.get(id);
-    return suspicion && this.#confirmedSignatures.has(findingSignature(suspicion.finding)) ? suspicion : undefined;
+    const confirmedBy = suspicion && this.#confirmedIds.get(keyOf(suspicion));
+    return suspicion && confirmedBy ? { ...suspicion, confirmedBy } : null;
   }
 }

@@ -22,5 +22,5 @@ test('similar bad inputs share one confirmation, which starts while they still w
     return blocked;
   });
   for (const schedule of [tombstone, empty, refusal]) confirmations.startEarly(schedule);
-  expect([started, await confirmations.isShownBySimilar(empty)]).toEqual([['poison-3', 'refusal-1'], true]);
+  expect([started, await confirmations.findConfirmedSimilar(empty)]).toEqual([['poison-3', 'refusal-1'], 'poison-3']);
 });

@@ -24,8 +24,8 @@ test.each<[string, string, KnownBug[], boolean[]]>([
   const repeats = new RepeatedFindings({ service, signal: new AbortController().signal });
   let isOverdue = false;
   void repeats.whenOverdue(result.schedule).then(() => (isOverdue = true));
-  repeats.onSuspected(result, findingOf(name));
-  repeats.onConfirmed(findingOf('lost'));
+  repeats.onSuspected({ result, finding: findingOf(name), entryKey: '' });
+  repeats.onConfirmed({ ...result.schedule, id: '1a' }, { finding: findingOf('lost'), entryKey: '' });
   const seen = [];
   for (const milliseconds of [69_999, 1]) {
     await vi.advanceTimersByTimeAsync(milliseconds);

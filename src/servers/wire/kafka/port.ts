@@ -1,6 +1,6 @@
-import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { ArmedFaults } from '../armed-faults.ts';
+import { listenOnLoopback } from '../own-listeners.ts';
 import { ByteBudget } from './byte-budget.ts';
 import { ClientConnection, type ConnectionHost } from './client-connection.ts';
 import { type Address, type CleanupResult, type Cluster, ConnectionLost } from './cluster.ts';
@@ -62,7 +62,7 @@ export async function openKafkaPort(options: PortOptions): Promise<KafkaPort> {
     if (closing) throw new ConnectionLost();
     const server = createServer({ noDelay: true }, (socket) => accept(socket, nodeId));
     servers.push(server);
-    await once(server.listen(requestedPort, loopback), 'listening');
+    await listenOnLoopback(server, requestedPort);
     if (closing) server.close();
     // The OS ran out of sockets.
     server.on('error', () =>

@@ -1,9 +1,9 @@
-import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { assertDefined } from '../../../common/base/assert.ts';
 import { ServerUnavailable } from '../../postgres/server/unavailable.ts';
 import { ArmedFaults } from '../armed-faults.ts';
+import { listenOnLoopback } from '../own-listeners.ts';
 import { sqlState } from '../postgres-framing/sql-state.ts';
 import { type CommitFaults, matchesRule } from './commit-rule.ts';
 import { keySetting } from './gate-sql.ts';
@@ -123,7 +123,7 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
       .finally(() => activeHandlers.delete(handler));
     activeHandlers.add(handler);
   });
-  await once(listener.listen(options.port, loopback), 'listening');
+  await listenOnLoopback(listener, options.port);
   // The OS ran out of sockets.
   listener.on('error', () => report({ kind: 'refused', rejection: { reason: 'limit', limit: 'connections' } }));
 

@@ -1,7 +1,7 @@
-import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Address } from '../kafka/cluster.ts';
+import { listenOnLoopback } from '../own-listeners.ts';
 import { RegistryApi, type RegistryProblem } from './api.ts';
 import type { SchemaStore } from './store.ts';
 
@@ -46,7 +46,7 @@ export async function openRegistry(
   });
   // Otherwise a client could reuse a connection just as the server closes it, which would be a fault that no schedule has.
   server.keepAliveTimeout = 0;
-  await once(server.listen(port, '127.0.0.1'), 'listening');
+  await listenOnLoopback(server, port);
   return {
     address: { host: '127.0.0.1', port: (server.address() as AddressInfo).port },
     close: () => server.close().closeAllConnections(),

@@ -1,6 +1,6 @@
 // Facts about the fault, and about the operation that it hit.
 
-import { firstFaultPoint, isPoison, isRefusedSend } from '../../model/schedule.ts';
+import { firstFaultPoint, isPoison, isRefusedSend, kafkaErrors } from '../../model/schedule.ts';
 import { isCommit, isSameSideEffect, isSend } from '../../model/side-effect.ts';
 import { referencedTables } from '../../model/statement.ts';
 import { isTimeout, type TimelineEvent } from '../../model/timeline.ts';
@@ -72,7 +72,11 @@ export const faultFacts = {
     return failure && failure.number > 1 && failure;
   },
   delayed: (context) => eventsDuringHold(context) && describeFaulted(context, context.after[0]),
-  temporaryError: (context) => !hasPoison(context) && context.after.some(isError),
+  temporaryError(context) {
+    if (hasPoison(context) || !context.after.some(isError)) return false;
+    const name = kafkaErrors.notRetriable;
+    return context.after.some((event) => 'code' in event && event.code === name) ? { name } : true;
+  },
   serverRestarted: ({ after }) => after.some((event) => event.kind === 'server' && event.what === 'back'),
   streamDropped: ({ after }) => after.some((event) => event.kind === 'server' && event.what === 'silent'),
   fetchFailed: ({ after }) => after.some(({ kind }) => kind === 'fetch-fault'),

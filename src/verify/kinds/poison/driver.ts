@@ -23,7 +23,7 @@ export class PoisonDriver extends OverlapDriver {
         isBusy: () => this.faults?.isBusy ?? false,
         lastHitAt: () => this.faults?.lastHitAt ?? 0,
       },
-      context.waitingAt(expectedState.input),
+      context.waitingAt(expectedState),
     );
     if (!this.faults?.firedCount) return expectedState.lags().length > 0 ? this.abandon() : 'same';
     if ('finding' in result) return result;

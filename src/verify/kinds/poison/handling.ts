@@ -1,14 +1,15 @@
 // Checks what the service does with a poison record (one that it cannot handle) and with the rest of the backlog.
 
 import type { Diagnosis, Difference } from '../../compare/difference.ts';
-import { uniqueInputValues } from '../../model/inputs.ts';
+import { sinkKey } from '../../compare/entries.ts';
+import { carriesInput, sharePartition, uniqueInputValues } from '../../model/inputs.ts';
 import type { PoisonHandling } from '../../model/result.ts';
 import type { OverlapWorkload, PoisonFault } from '../../model/schedule.ts';
 import type { State } from '../../model/state.ts';
 import { referencedTables } from '../../model/statement.ts';
 import { crashLoopExits, timing, watchTimes } from '../../model/timing.ts';
 import { holdsWork, withoutDeadLetters } from '../../run/dead-letters.ts';
-import type { ExpectedState } from '../../run/expected-state.ts';
+import { ExpectedState } from '../../run/expected-state.ts';
 import {
   buildFinding,
   isDuplicatedWork,
@@ -70,10 +71,40 @@ export async function awaitPoisonHandling(
   }
 }
 
-function classifyHandling(
-  { expectedState, workload, poison, expected, before, lastHitAt }: PoisonContext,
-  state: State,
-): PoisonHandling | UnconfirmedFinding {
+/** A poison record may block itself and what follows it, but not the valid records before it. */
+function classifyBlocked(context: PoisonContext, state: State): PoisonHandling | UnconfirmedFinding {
+  const differences = findUnfinishedPredecessors(context, state);
+  if (differences.length === 0) return { name: 'blocks' };
+  const finding = buildFinding(context.expectedState, context.before, state);
+  const diagnosis = { name: 'stuck', how: 'before-poison' } as const;
+  return { finding: { ...finding, diagnosis, differences, mayIgnore: [] }, state, hasWaited: true, mayBeUndone: false };
+}
+
+/** Returns the missing work of the records that precede the poison record in its partition. */
+function findUnfinishedPredecessors({ expectedState, workload, poison, before }: PoisonContext, state: State) {
+  const { harness, baseline } = expectedState;
+  const { checker } = baseline;
+  const predecessors = workload.inputs
+    .filter((input) => input < poison.input && sharePartition(harness.service, input, poison.input))
+    .map((input) => new ExpectedState(harness, baseline, input));
+  const last = predecessors.at(-1);
+  if (!last) return [];
+  const changedSinks = (from: State, to: State) => checker.compare(from, to).map(({ sink }) => sinkKey(sink));
+  const ownSinks = predecessors.flatMap((input) => changedSinks(input.before.state, input.after.state));
+  const writtenSinks = changedSinks(before, state);
+  // Later records may have been processed too, and those of other partitions may be blocked.
+  const isTheirs = ({ sink, kind, item }: Difference) => {
+    if (!writtenSinks.includes(sinkKey(sink))) return ownSinks.includes(sinkKey(sink));
+    const texts = item.map(([, text]) => text);
+    return kind === 'missing' && predecessors.some(({ input }) => carriesInput(texts, harness.service, input));
+  };
+  return checker
+    .compare(last.after.state, state)
+    .filter((difference) => checker.roles.kindOf(difference.sink) !== 'inbox' && isTheirs(difference));
+}
+
+function classifyHandling(context: PoisonContext, state: State): PoisonHandling | UnconfirmedFinding {
+  const { expectedState, workload, poison, expected, before, lastHitAt } = context;
   const { harness, baseline } = expectedState;
   const { checker } = baseline;
   const differences = checker.compare(expected, state);
@@ -112,7 +143,7 @@ function classifyHandling(
   const isRecordPending =
     lastHitAt() > harness.journal.activeAt + expectedState.stallTimeout || harness.journal.kafka.lags().length > 0;
   if (harness.detectCrashLoop() || expectedState.lags().length > 0 || (lacksWork && isRecordPending))
-    return { name: 'blocks' };
+    return classifyBlocked(context, state);
   const storedItems = differences.filter(
     (difference) => difference.kind === 'extra' || (difference.kind === 'changed' && isInInbox(difference)),
   );
@@ -134,7 +165,8 @@ function classifyHandling(
     item.some(([, text]) => encodings.some((value) => text?.includes(value))),
   );
   const hasChangedInboxRow = storedItems.some((difference) => difference.kind === 'changed');
-  if (hasChangedInboxRow || (itemWithOtherInput && isInInbox(itemWithOtherInput))) return { name: 'blocks' };
+  if (hasChangedInboxRow || (itemWithOtherInput && isInInbox(itemWithOtherInput)))
+    return classifyBlocked(context, state);
   const diagnosis: Diagnosis = itemWithOtherInput
     ? { name: 'parked', sink: itemWithOtherInput.sink }
     : { name: 'lost' };

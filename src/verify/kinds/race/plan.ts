@@ -3,7 +3,6 @@
 import { inputKindKey, isRequest, mustKeepOrder } from '../../model/inputs.ts';
 import type { FaultPoint, SideEffectFault } from '../../model/schedule.ts';
 import { sideEffectKey } from '../../model/side-effect.ts';
-import { referencedTables, writesTable } from '../../model/statement.ts';
 import { interleaves, type TransactionFootprint, transactionFootprints } from '../../plan/footprint.ts';
 import type { PlanningContext, ScheduleDraft } from '../../plan/planning.ts';
 
@@ -60,36 +59,6 @@ export function planRaces(planning: PlanningContext): ScheduleDraft<SideEffectFa
     ...repeatRaces.slice(0, raceLimits.pairs),
     ...(hasFollowUp ? [planRace({ held: lastFaultPoint, other: 1 }, 1)] : []),
   ];
-}
-
-/**
- * Repeats a race with one of its writes held before PostgreSQL receives it, so that it holds no row lock yet. That
- * differs from the other order of the inputs only if the held input has already read a table that it will write.
- */
-export function planStaleWrites(planning: PlanningContext): ScheduleDraft<SideEffectFault>[] {
-  return planRaces(planning).flatMap(({ workload, faults }) =>
-    faults.flatMap((fault) => {
-      const shape = findWriteAfterRead(fault.faultPoint, planning);
-      return shape === undefined ? [] : { workload, faults: [{ ...fault, shape }] };
-    }),
-  );
-}
-
-function findWriteAfterRead({ change, input }: FaultPoint, { baseline }: PlanningContext): string | undefined {
-  if (change.kind !== 'commit') return undefined;
-  const [start, ...checkpoints] = baseline.runs[0].checkpoints;
-  const statements = checkpoints[input]?.statements ?? [];
-  const polledTables = baseline.checker.roles.tablesWithRole('outbox', 'unsent-outbox', 'queue');
-  const writes = change.writes.filter(({ table }) => !polledTables.includes(table));
-  const tables = writes.map(({ table }) => table);
-  const isIdlePoll = (shape: string) => start?.statements.some((statement) => statement.shape === shape);
-  const readIndex = statements.findIndex(
-    ({ kind, shape }) => kind === 'read' && !isIdlePoll(shape) && referencedTables(shape, tables).length > 0,
-  );
-  const laterStatements = readIndex < 0 ? [] : statements.slice(readIndex + 1);
-  return laterStatements.find(
-    ({ kind, shape }) => kind === 'write' && writes.some((write) => writesTable(shape, write.kind, write.table)),
-  )?.shape;
 }
 
 /**

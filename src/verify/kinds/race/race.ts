@@ -8,23 +8,23 @@ import type { InjectionContext } from '../../run/faults/injection.ts';
 import { allowTwoPolls, holdSideEffect, isBlocked, trackSideEffects } from '../../run/faults/while-held.ts';
 import type { KindDefinition } from '../definition.ts';
 import { cannotApply, requireAvoidableFaults, requireWorkload } from '../requirements.ts';
-import { HeldWriteInjection } from './held-statement.ts';
-import { planRaces, planStaleWrites } from './plan.ts';
+import { HeldStatementInjection } from './held-statement.ts';
+import { planOvertaking } from './overtaking.ts';
+import { planRaces } from './plan.ts';
 
-/** Holds one input's side effect while the service works on another input. */
+/** Holds one input's side effect or statement while the service works on another input. */
 export const raceKind: KindDefinition<SideEffectFault> = {
-  plan: (planning) =>
-    assignIds('race', [
-      ...planBacklogs(planning).race,
-      ...planRaces(planning),
-      ...planStaleWrites(planning).map(optionalDraft),
-    ]),
+  plan(planning) {
+    const races = planRaces(planning);
+    const overtakings = planOvertaking(races, planning).map(optionalDraft);
+    return assignIds('race', [...planBacklogs(planning).race, ...races, ...overtakings]);
+  },
   isLowPriority: ({ faults }) => faults.some((fault) => 'shape' in fault),
   inject(fault, context) {
     const work = (release: () => void) => overlapInputs(context, release);
     return fault.shape === undefined
       ? holdSideEffect(fault, context, work)
-      : new HeldWriteInjection(context, fault.faultPoint.change, fault.shape, work);
+      : new HeldStatementInjection(context, { ...fault, shape: fault.shape }, work);
   },
   checkEvidence(run) {
     // An input that is sent out of order may be rejected, or cause different writes.

@@ -4,7 +4,7 @@ import { assignIds, optionalDraft } from '../../plan/planning.ts';
 import { BadInputDriver, orderWithoutRefused } from '../../run/bad-input/driver.ts';
 import { PermanentErrorInjection } from '../../run/faults/permanent-error.ts';
 import type { KindDefinition } from '../definition.ts';
-import { requireAvoidableFaults } from '../requirements.ts';
+import { cannotApply, requireAvoidableFaults } from '../requirements.ts';
 import { planPermanentErrors } from './plan.ts';
 
 /** Rejects one input's call or event every time. */
@@ -20,7 +20,8 @@ export const refusalKind: KindDefinition<PermanentErrorFault> = {
       workload.way === 'past-bad-input' && isRefusedSend(fault) && orderWithoutRefused(workload, fault.input);
     return order ? controls.run(order, priority) : null;
   },
-  checkEvidence: (run) => requireAvoidableFaults(run) ?? tested,
+  checkEvidence: (run) =>
+    requireAvoidableFaults(run) ?? (run.observations.hasEvadedRefusal ? cannotApply('refusal-evaded') : tested),
   isLikelyToExposeBug: () => false,
   isLowPriority: () => true,
   mayBlock: true,

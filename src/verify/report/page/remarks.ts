@@ -8,6 +8,7 @@ import { findInputEffects, groupInputs } from '../input-summary.ts';
 import { hintText } from '../opening.ts';
 import { isolationNotes } from '../outside-calls.ts';
 import { setupErrorDetails } from '../setup-error.ts';
+import { findOpenWarnings } from '../verdict.ts';
 import { formatBaselineWarning, lateWarnings, questionLines } from '../warnings.ts';
 import type { PageView } from './page-view.ts';
 import { linesMarkup, signMarkup } from './parts.ts';
@@ -37,7 +38,7 @@ export function warningsMarkup(view: PageView): Content[] {
   const { verification } = view.results;
   const { baselineSummary } = verification;
   const warnings = [
-    ...(baselineSummary?.warnings ?? []).map((warning) => formatBaselineWarning(warning, view)),
+    ...findOpenWarnings(verification).map((warning) => formatBaselineWarning(warning, view)),
     // Without a baseline, no `ignore` or `compare` entry had a chance to match.
     ...lateWarnings(baselineSummary ? verification : { ...verification, unusedEntries: [] }, view),
   ];

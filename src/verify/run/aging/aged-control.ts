@@ -1,18 +1,23 @@
 import type { AgedColumns } from '../../model/aging.ts';
-import { firstInputs } from '../../model/inputs.ts';
+import type { LastInput } from '../../model/follow-up.ts';
 import { ExpectedState } from '../expected-state.ts';
+import { sendUpTo } from '../follow-up.ts';
 import type { InstancePool } from '../instance-pool.ts';
 import type { RunPermit } from '../run-queue.ts';
-import { sendInOrder } from '../without-fault.ts';
 import { collectBaselineValues, findClockTimes, planMoves, withoutAging } from './stored-times.ts';
 import { sweeperTimeouts } from './wait.ts';
 
 /** Ages the same columns after a fault-free run. Returns whether that changes its result. */
-export function runAgedControl(pool: InstancePool, permit: RunPermit, input: number, { columns, checks }: AgedColumns) {
+export function runAgedControl(
+  pool: InstancePool,
+  permit: RunPermit,
+  { input, followUp = null }: LastInput,
+  { columns, checks }: AgedColumns,
+) {
   const { baseline } = pool;
   return pool.runOnce(permit, async (harness): Promise<boolean> => {
     const { journal, servers, service } = harness;
-    await sendInOrder(harness, baseline, firstInputs(input + 1));
+    await sendUpTo(harness, baseline, input, followUp);
     permit.markWaiting();
     const before = await harness.state();
     const baselineValues = collectBaselineValues(baseline.runs[0]);

@@ -11,6 +11,7 @@ import {
   type RefusedSend,
   type Schedule,
 } from '../../model/schedule.ts';
+import { externalTarget } from '../../model/side-effect.ts';
 import type { State } from '../../model/state.ts';
 import { timing, watchTimes } from '../../model/timing.ts';
 import { transactionFootprints } from '../../plan/footprint.ts';
@@ -80,6 +81,10 @@ export class BadInputDriver extends ScheduleDriver {
     if (!isDamaged(await this.#awaitOthers())) await this.#awaitQuiet(quietTime);
     const damage = await this.#findDamage();
     if (damage.duplicates.length > 0) return this.#toFinding('duplicated', damage.duplicates);
+    if (damage.lacking.length === 0 && (await this.#hasGotThrough())) {
+      harness.journal.observations.hasEvadedRefusal = true;
+      return 'same';
+    }
     if (damage.lacking.length === 0) return this.#endWith(await this.#classifyOwnResult());
     const tolerated = this.#tolerateDamage(damage);
     if (tolerated) return this.#endWith(tolerated);
@@ -92,6 +97,17 @@ export class BadInputDriver extends ScheduleDriver {
       return this.#endWith({ name: 'blocks' });
     const lastTolerated = this.#tolerateDamage(lastDamage);
     return lastTolerated ? this.#endWith(lastTolerated) : this.#toFinding('lost', lastDamage.lacking);
+  }
+
+  /** Whether the refused call or event was accepted after all, in a form that we did not recognize. */
+  async #hasGotThrough(): Promise<boolean> {
+    const fault = this.#fault;
+    if (!isRefusedSend(fault) || this.#isUnfinished) return false;
+    const differences = this.context.baseline.checker.compare(
+      this.#expectedState.after.state,
+      await this.harness.state(),
+    );
+    return differences.every(({ sink }) => sink.kind === 'table' || sink.name !== externalTarget(fault.send));
   }
 
   /** Returns null if the work of an independent input is gone without a trace. */
@@ -113,10 +129,8 @@ export class BadInputDriver extends ScheduleDriver {
     const { send } = fault;
     const baselineState = this.#expectedState.after.state;
     const differences = checker.compare(baselineState, state);
-    // A retry in a batch with another input is not refused. And a new call may report the failure.
-    const hasSucceeded = differences.length === 0;
-    const hasNewCall = checker.questions(baselineState, state).some(({ isNewCall }) => isNewCall);
-    if (hasSucceeded || hasNewCall) return { name: 'contains' };
+    // A new call may report the failure.
+    if (checker.questions(baselineState, state).some(({ isNewCall }) => isNewCall)) return { name: 'contains' };
     const name = this.#classifyMissingSend(send, state, differences);
     if (!name) return { name: 'contains' };
     this.toleratedFinding = await this.#toFinding('lost', differences);
@@ -149,7 +163,7 @@ export class BadInputDriver extends ScheduleDriver {
     const timeout = Math.max(timing.stall, service.recoveryTimeout);
     const deadline = journal.observedTime + timeout;
     const expectedEnd = harness.now + timeout;
-    this.context.waitingAt(this.#expectedState.input).onWaitStart(() => expectedEnd);
+    this.context.waitingAt(this.#expectedState).onWaitStart(() => expectedEnd);
     const mayFinish = async () => {
       // Only the last input has a control run, so an earlier one may be right although it differs.
       if (!isLast && !this.#isUnfinished && journal.idleFor >= stallTimeout) return false;

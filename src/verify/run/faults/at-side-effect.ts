@@ -3,14 +3,9 @@ import { errorCategories } from '../../../servers/wire/postgres-proxy/real-error
 import { stubErrors } from '../../harness/stub-server.ts';
 import { requestSideEffects } from '../../harness/watched-cluster.ts';
 import { matchesCall, pathOf } from '../../model/call-paths.ts';
-import type { SideEffect, SideEffectFault } from '../../model/schedule.ts';
+import { kafkaErrors, type SideEffect, type SideEffectFault } from '../../model/schedule.ts';
 import { rowTexts, sideEffectKey, toCommitEffect } from '../../model/side-effect.ts';
 import { Injection, type InjectionContext } from './injection.ts';
-
-/**
- * A non-retriable error, so that it reaches the application. The client library would handle a retriable one itself.
- */
-const kafkaError = 'UNKNOWN_SERVER_ERROR';
 
 export interface SideEffectAction {
   /** What happens to the request or the reply. With `delay` and `late-reply`, `afterHit` must end the hold. */
@@ -85,12 +80,16 @@ export class SideEffectInjection extends Injection {
           withListener({
             operation: change.kind === 'offset-commit' ? 'commit-offset' : change.kind,
             times,
-            fault: this.#wireFault(kafkaError),
+            fault: this.#wireFault(this.#kafkaError),
             shouldInject: (request) =>
               requestSideEffects(request, journal.kafka).some((sideEffect) => this.#matches(sideEffect)),
           }),
         );
     }
+  }
+
+  get #kafkaError() {
+    return this.fault.answer === 'retriable' ? kafkaErrors.retriable : kafkaErrors.notRetriable;
   }
 
   get #callError(): string {
@@ -134,7 +133,7 @@ export class SideEffectInjection extends Injection {
     const change = this.#lastMatched;
     const fault = this.action.wireFault;
     journal.markActive();
-    const code = sqlState ?? (change.kind === 'call' ? this.#callError : kafkaError);
+    const code = sqlState ?? (change.kind === 'call' ? this.#callError : this.#kafkaError);
     if (fault === 'error') journal.add({ kind: 'fault', change, fault, code });
     else if (fault !== 'late-reply') journal.add({ kind: 'fault', change, fault: fault === 'delay' ? 'held' : fault });
     this.onHit(change);

@@ -1,3 +1,4 @@
+import type { LogRecord } from '../../../common/model/record.ts';
 import { serverErrors } from '../../../servers/wire/postgres-proxy/real-errors.ts';
 import { stubErrors } from '../../harness/stub-server.ts';
 import { matchesCall } from '../../model/call-paths.ts';
@@ -19,7 +20,7 @@ const always = Number.POSITIVE_INFINITY;
 export class PermanentErrorInjection extends Injection {
   readonly fault: PermanentErrorFault;
   #errorCount = 0;
-  /** The call or the records of the first refused request. */
+  /** The call or the records of the first request, which belongs to the input because no other is in progress. */
   #firstRequest: readonly SentTexts[] | null = null;
 
   constructor(context: InjectionContext, fault: PermanentErrorFault) {
@@ -50,7 +51,11 @@ export class PermanentErrorInjection extends Injection {
     const rule: Parameters<typeof servers.callFaults.arm>[0] = {
       times: always,
       fault: { kind: 'error', code },
-      shouldInject: (call) => matchesCall(refused.send, call) && this.#holdsInputAlone([callTexts(call)], refused),
+      shouldInject: (call) => {
+        if (!matchesCall(refused.send, call)) return false;
+        this.#firstRequest ??= [callTexts(call)];
+        return this.#isRefused(callTexts(call), refused);
+      },
     };
     servers.onFired.set(rule, () => this.#record({ kind: 'fault', change: refused.send, fault: 'error', code }));
     servers.callFaults.arm(rule);
@@ -59,32 +64,31 @@ export class PermanentErrorInjection extends Injection {
   #refuseRecords(refused: RefusedSend): void {
     const { servers } = this.context.harness;
     const code = 'MESSAGE_TOO_LARGE';
-    const decode = (text: string | null) => servers.registry?.decodeText(text) ?? text;
+    const textsOf = (record: LogRecord) =>
+      recordTexts(record).map((text) => servers.registry?.decodeText(text) ?? text);
+    const isInTopic = ({ topic }: LogRecord) => isSameSideEffect({ kind: 'produce', topic }, refused.send);
+    const refusesRecord = (record: LogRecord) => isInTopic(record) && this.#isRefused(textsOf(record), refused);
     const rule: Parameters<typeof servers.port.faults.arm>[0] = {
       operation: 'produce',
       times: always,
-      fault: { kind: 'error', code },
+      // As a broker does, this refuses the whole batch that holds the record, but not those of other partitions.
+      fault: { kind: 'partition-error', code },
       readsRecords: true,
-      shouldInject: ({ records = [], clientId }) =>
-        !isInput({ clientId }) &&
-        records.length > 0 &&
-        records.every(({ topic }) => isSameSideEffect({ kind: 'produce', topic }, refused.send)) &&
-        this.#holdsInputAlone(
-          records.map((record) => recordTexts(record).map(decode)),
-          refused,
-        ),
+      refusesRecord,
+      shouldInject: ({ records = [], clientId }) => {
+        if (isInput({ clientId }) || !records.some(isInTopic)) return false;
+        this.#firstRequest ??= records.filter(isInTopic).map(textsOf);
+        return records.some(refusesRecord);
+      },
     };
     servers.onFired.set(rule, () => this.#record({ kind: 'fault', change: refused.send, fault: 'error', code }));
     servers.port.faults.arm(rule);
   }
 
-  /** The first request belongs to the input, because no other is in progress. A later one must be a retry of it. */
-  #holdsInputAlone(request: readonly SentTexts[], { hasOwnValues }: RefusedSend): boolean {
-    const { service } = this.context.harness;
-    this.#firstRequest ??= request;
-    const firstRequest = this.#firstRequest;
-    const carriesRefusedInput = (texts: SentTexts) => hasOwnValues && carriesInput(texts, service, this.fault.input);
-    return request.every((texts) => firstRequest.some((first) => isRetry(texts, first, carriesRefusedInput(texts))));
+  /** Whether the call or record is in the first request, or is a retry of one that is. */
+  #isRefused(texts: SentTexts, { hasOwnValues }: RefusedSend): boolean {
+    const mayVary = hasOwnValues && carriesInput(texts, this.context.harness.service, this.fault.input);
+    return this.#firstRequest?.some((first) => isRetry(texts, first, mayVary)) ?? false;
   }
 
   #record(event: UntimedEvent): void {

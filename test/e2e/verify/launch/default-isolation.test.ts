@@ -6,6 +6,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { listenOnLoopback } from '../../../../src/servers/wire/own-listeners.ts';
 import { openServiceLauncher } from '../../../../src/verify/launch/service-launcher.ts';
 import { inFolder, plain, program } from '../../../support/cli.ts';
 import { skipWithoutNamespaces } from '../../../support/namespaces.ts';
@@ -93,7 +94,7 @@ describe('with namespaces', { tags: 'linux', timeout }, () => {
 
   test('a connection identifies its process, and a fallback from ::1 is no outside call', async () => {
     const server = createServer();
-    await once(server.listen(0, '127.0.0.1'), 'listening');
+    await listenOnLoopback(server, 0);
     onTestFinished(() => server.close().closeAllConnections());
     const kafka = { host: '127.0.0.1', port: (server.address() as AddressInfo).port };
     const connect = `const { connect } = require('net');

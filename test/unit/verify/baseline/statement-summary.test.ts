@@ -11,7 +11,7 @@ function runOf(...texts: string[]) {
   const journal = new Journal({ now: () => 0 } as Clock);
   for (const text of texts) {
     const [verb = ''] = text.split(' ');
-    journal.recordExecution({ text, verb, kind: 'write', parameters: [] } as never);
+    journal.recordExecution({ text, verb, kind: 'write', parameters: [] } as never, {});
     journal.recordSideEffect(update);
   }
   const checkpoint = { ...journal.drainStatements(), sideEffects: journal.drainSideEffects() };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withoutDeadLetters } from '../../../../src/verify/kinds/poison/handling.ts';
+import { withoutDeadLetters } from '../../../../src/verify/run/dead-letters.ts';
 import { event, iso, lineOf, type Options, shifting, stamp, state, table, trainChecker, uuid } from './states.ts';
 
 const invalid = JSON.stringify({ eventId: 'evt-1', amount: -50 });

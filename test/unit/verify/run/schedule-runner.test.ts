@@ -83,6 +83,8 @@ interface PreparedRuns {
   readonly known?: readonly KnownBug[];
   readonly intended?: Service['intended'];
   readonly live?: number;
+  /** The cause of each schedule's difference. */
+  readonly entryKeys?: readonly string[];
   readonly faults?: Schedule['faults'];
   readonly recoveries?: RecoveryPlan & { readonly runs: readonly ScheduleRun[] };
 }
@@ -97,6 +99,7 @@ async function outcomesOf({
   known = [],
   intended = [],
   live = 2,
+  entryKeys = [],
   faults = [],
   recoveries,
 }: PreparedRuns): Promise<string[]> {
@@ -119,6 +122,7 @@ async function outcomesOf({
       if (outcome.kind === 'poison') name.push(outcome.poisonHandling.name);
       outcomes.push([`${schedule.id}:`, outcome.kind, ...name].join(' '));
     },
+    entryKey: ({ schedule }) => entryKeys[Number(schedule.id) - 1] ?? '',
     onSuspected() {},
     fail: (error) => void outcomes.push(error instanceof CannotVerify ? error.setupError.kind : String(error)),
   });
@@ -131,6 +135,11 @@ async function outcomesOf({
 }
 
 test.each<[string, PreparedRuns, string[]]>([
+  [
+    'the same difference with another cause gets an entry, so it needs its own confirmation',
+    { usual: [duplicated, duplicated], alone: [duplicated], again: [same], entryKeys: ['no-inbox', 'race'] },
+    ['1: finding duplicated', '2: not-confirmed duplicated'],
+  ],
   [
     'a difference counts once it has shown again',
     { usual: [duplicated], alone: [duplicated] },
@@ -311,7 +320,12 @@ test.each([
       return same;
     },
   } as unknown as RunExecutor;
-  const runner = new ScheduleRunner(executor, { onResult() {}, onSuspected() {}, fail: () => expect.unreachable() });
+  const runner = new ScheduleRunner(executor, {
+    entryKey: () => '',
+    onResult() {},
+    onSuspected() {},
+    fail: () => expect.unreachable(),
+  });
   await runner.run(schedules, undefined, schedules.slice(-3));
   expect([started.slice(0, 3).sort(), started.length]).toEqual([['hold', 'poison', 'statement'], kinds.length]);
 });

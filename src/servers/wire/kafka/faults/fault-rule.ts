@@ -27,6 +27,8 @@ export interface FaultRule extends WireRule<RequestSummary> {
   readonly pastOffset?: number;
   /** Set if `shouldInject` needs the `records` of a produce, which takes time to decode. */
   readonly readsRecords?: true;
+  /** Limits a `partition-error` to the partitions that hold such a record. It needs `readsRecords`. */
+  refusesRecord?(record: LogRecord): boolean;
 }
 
 /** A version-independent description of a request. */

@@ -2,7 +2,7 @@
 
 import type { WireRequest } from '../codec/frames.ts';
 import type { Draft, ReplyBody } from '../codec/messages.ts';
-import { type FaultRule, matchesPartition } from './fault-rule.ts';
+import { type FaultRule, matchesPartition, type RequestSummary } from './fault-rule.ts';
 import type { TopicNames } from './request-summary.ts';
 
 type Produce = WireRequest<'Produce'>;
@@ -11,15 +11,17 @@ export type ProduceReply = Draft<ReplyBody<'Produce'>>;
 /** `failed` has the partitions that match the rule, and `forwarded` has the others. */
 export function splitProduce(
   request: Produce,
-  rule: FaultRule,
+  { rule, request: { records = [] } }: { readonly rule: FaultRule; readonly request: RequestSummary },
   topicName: TopicNames,
 ): { readonly failed: Produce; readonly forwarded: Produce } {
+  const refused = rule.refusesRecord && records.filter(rule.refusesRecord);
+  const fails = (topic: string, partition: number) =>
+    matchesPartition(rule, { topic, partition, offset: null }) &&
+    (refused?.some((record) => record.topic === topic && record.partition === partition) ?? true);
   function select({ isMatching }: { readonly isMatching: boolean }): Produce {
     const topicData = request.body.topicData.flatMap((data) => {
       const topic = data.name || (topicName(data.topicId) ?? '');
-      const partitionData = data.partitionData.filter(
-        ({ index }) => matchesPartition(rule, { topic, partition: index, offset: null }) === isMatching,
-      );
+      const partitionData = data.partitionData.filter(({ index }) => fails(topic, index) === isMatching);
       return partitionData.length > 0 ? [{ ...data, partitionData }] : [];
     });
     return { ...request, body: { ...request.body, topicData } };

@@ -95,7 +95,7 @@ async function inject(request: WireRequest, match: RuleMatch, link: Link): Promi
       reportFault(brokerDidNothing);
       return errorReply(request, fault.code, injectedMessage);
     case 'partition-error': {
-      const { failed, forwarded } = splitProduce(request as WireRequest<'Produce'>, match.rule, link.topicName);
+      const { failed, forwarded } = splitProduce(request as WireRequest<'Produce'>, match, link.topicName);
       const errors = errorReply<'Produce'>(failed, fault.code, injectedMessage);
       if (forwarded.body.topicData.length === 0) {
         reportFault(brokerDidNothing);
