@@ -1,6 +1,6 @@
 import { explain } from '../causes/explain.ts';
 import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
-import { isOverlapWorkload, replayId, type Workload } from '../model/schedule.ts';
+import { isOverlapWorkload, replayId } from '../model/schedule.ts';
 import { isUntested } from '../verdict/severity.ts';
 import { reportedDifferences } from '../verdict/symptoms.ts';
 import { backoffText } from './backoff.ts';
@@ -56,7 +56,7 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   const differences = rankDifferences(result, baselineSummary, view);
   const timelineSummary = summarizeTimeline(result, finding.input, view);
   const explanation = outcome.kind === 'finding' ? explainDiagnosis(finding, view) : words.warnings[outcome.kind];
-  const differencesHeading = comparisonHeading(schedule.workload, finding.input, view);
+  const differencesHeading = comparisonHeading(result, finding.input, view);
   const evidence = collectEvidence(result, baselineSummary, view).filter(
     ({ key }) => key !== 'log' || finding.newLogLines.length > 0,
   );
@@ -73,8 +73,13 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   return [...lines, ...commandLines];
 }
 
-function comparisonHeading(workload: Workload, input: number, { words }: ReportView): string {
+function comparisonHeading(
+  { schedule: { workload }, timeline }: ScheduleResult,
+  input: number,
+  { words }: ReportView,
+): string {
   if (workload.way === 'long-backlog') return words.differsFromPaced;
-  if (workload.way === 'stress') return words.stress.differs;
+  const hasCopies = workload.way === 'stress' || timeline.some((event) => event.kind === 'input' && event.copy);
+  if (hasCopies) return words.stress.differs;
   return isOverlapWorkload(workload) ? words.differsFromOrders : words.differs(input + 1);
 }

@@ -36,8 +36,12 @@ export function githubReporter(wording: Wording, toRepositoryPath = (file: strin
       return [
         ...errors,
         ...new Set(advisories),
-        ...skipped.map(({ name, file, text }) =>
-          formatCommand('warning', { file: toRepositoryPath(file), title: name }, text),
+        ...skipped.map(({ name, file, text, code }) =>
+          formatCommand(
+            code === 'no-occasion' ? 'notice' : 'warning',
+            { file: toRepositoryPath(file), title: name },
+            text,
+          ),
         ),
         ...(pruned
           ? []

@@ -10,10 +10,11 @@ import { consumers } from './consumers.mjs';
 import { dependencies } from './dependencies.mjs';
 import { heldWork } from './held-work.mjs';
 import { jobs } from './jobs.mjs';
+import { ordinaryInputs } from './ordinary-inputs.mjs';
 import { servers } from './servers.mjs';
 
 const [name, twin] = process.argv.slice(2);
-const cases = { ...consumers, ...servers, ...heldWork, ...jobs, ...dependencies };
+const cases = { ...consumers, ...servers, ...heldWork, ...jobs, ...dependencies, ...ordinaryInputs };
 const { batch, record, request, relay } = cases[name](twin === 'fixed');
 
 await pool.query('SELECT 1');
@@ -52,8 +53,8 @@ if (batch || record) {
       record &&
       (({ topic, partition, message }) => record(message, () => commitAfter(topic, partition, message.offset))),
     // `batch` returns how many of the records are done.
-    eachBatch({ batch: { topic, partition, messages }, resolveOffset }) {
-      work = batch(messages, () => isStopping).then(async (done = messages.length) => {
+    eachBatch({ batch: { topic, partition, messages, highWatermark }, resolveOffset }) {
+      work = batch(messages, () => isStopping, highWatermark).then(async (done = messages.length) => {
         if (done === 0) return;
         const { offset } = messages[done - 1];
         await commitAfter(topic, partition, offset);
