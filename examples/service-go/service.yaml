@@ -18,7 +18,7 @@ input:
       json: { id: o1, customer: anna, total: 70 }
       # The id is an idempotency key, so the request is safe to repeat.
       idempotent: true
-  # Two records in one partition test whether the consumer skips a failed record.
+  # Two records in one partition also test a backlog, and a poison record between them.
   - send:
       topic: payments
       key: anna

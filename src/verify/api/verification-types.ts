@@ -59,7 +59,7 @@ export interface VerificationResult {
     readonly durationMs: number;
     readonly findings: readonly { readonly code: string; readonly text: string }[];
   }[];
-  /** As in `--reporter json`: the warnings, and the schedules of known bugs. */
+  /** As in `--reporter json`: the warnings, the schedules of known bugs, and those that cannot apply or are undecided. */
   readonly skipped: readonly { readonly name: string; readonly code: string; readonly text: string }[];
   /** The English report that the command prints. */
   readonly text: string;

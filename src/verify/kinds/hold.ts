@@ -1,9 +1,10 @@
 import { notTested, tested } from '../model/evidence.ts';
 import { carriesInput, sharePartition } from '../model/inputs.ts';
 import { type FaultPoint, isOverlapWorkload, type SideEffectFault } from '../model/schedule.ts';
-import { isSend, rowTexts } from '../model/side-effect.ts';
+import { isSameSideEffect, isSend, rowTexts } from '../model/side-effect.ts';
 import { timing, watchTimes } from '../model/timing.ts';
 import { planAtFurtherPaths, targetsOnePath } from '../plan/call-targets.ts';
+import { isBackground, isBusinessEffect } from '../plan/fault-points.ts';
 import { findHeldWork, holdingDraft } from '../plan/held-work.ts';
 import {
   assignIds,
@@ -108,6 +109,17 @@ function trackOffset(faultPoint: FaultPoint, { harness, workload }: InjectionCon
     });
 }
 
+/**
+ * Whether the service has stored nothing about the record yet, so that committing its offset already gives the work up.
+ * A longer wait would let the client time out and retry, which hides that.
+ */
+function isProtectedOnlyByOffset({ input, change }: FaultPoint, { harness, baseline }: InjectionContext): boolean {
+  const effects = baseline.runs[0].checkpoints[input + 1]?.sideEffects.map(({ effect }) => effect) ?? [];
+  const firstWork = effects.find((effect) => isBusinessEffect(effect) && !isBackground(effect, baseline));
+  const commitsOffset = effects.some(({ kind }) => kind === 'offset-commit');
+  return harness.service.input[input]?.kind === 'send' && commitsOffset && isSameSideEffect(firstWork ?? null, change);
+}
+
 /** Waits until the service commits the offset or confirms the slot position and, for a produce or a call, marks its row. */
 async function awaitAcknowledgement(
   faultPoint: FaultPoint,
@@ -126,7 +138,8 @@ async function awaitAcknowledgement(
     isOverlapWorkload(workload)
       ? carriesInput(listWrittenValues(), service, faultPoint.input)
       : listSideEffects().some(({ kind }) => kind === 'commit');
-  const isUnmarked = () => isSend(faultPoint.change) && !isMarked();
+  const awaitsMark = isSend(faultPoint.change) && !isProtectedOnlyByOffset(faultPoint, context);
+  const isUnmarked = () => awaitsMark && !isMarked();
   const mayAcknowledge = () => isUncommitted() || (isUnmarked() && journal.idleFor < markTimeout);
   const waitResult = await harness.waitWhile(mayAcknowledge, Math.max(timing.hold, markTimeout));
   journal.observations.hold = {

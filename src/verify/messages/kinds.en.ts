@@ -32,7 +32,7 @@ export const kinds: Readonly<Record<Schedule['kind'], KindWording>> = {
     name: 'error',
     column: 'error',
     about:
-      'The server returns an error once, and the side effect is not applied. Only errors that a real server could return at that point are used. The id is the side effect number followed by "d", as in 3d.',
+      'The server returns an error once, and the side effect is not applied. Only errors that a real server could return at that point are used. The id is the side effect number followed by "d", as in 3d. The schedules error-1, error-2 and so on give a produce an error that Kafka clients retry.',
   },
   twice: {
     name: 'duplicate input',
@@ -62,13 +62,13 @@ export const kinds: Readonly<Record<Schedule['kind'], KindWording>> = {
     name: 'backlog',
     column: 'backlog',
     about:
-      'Records accumulate in their topic and arrive in one fetch, and rows accumulate in the outbox or job table. The backlog runs without a fault, and with an error or a kill at the first item and at a middle item. This detects batch processing bugs. The ids are backlog-1, backlog-2 and so on.',
+      'Records accumulate in their topic and arrive in one fetch, and rows accumulate in the outbox or job table. The backlog runs without a fault, and with an error or a kill at the first item and at a middle item. This detects batch processing bugs. If the service consumes its own events, and those of one entity can reach different partitions, one partition also lags behind the others. The ids are backlog-1, backlog-2 and so on.',
   },
   race: {
     name: 'race',
     column: 'race',
     about:
-      'One input is paused before its COMMIT, or between a read and a write, while another input is processed as far as possible and the relay polls. This detects lost updates, check-then-act races, and a relay that skips a row that commits late. The ids are race-1, race-2 and so on.',
+      'One input is paused before its COMMIT, or between two statements, while another input is processed as far as possible and the relay polls. This detects lost updates, check-then-act races, and a relay that skips a row that commits late. The ids are race-1, race-2 and so on.',
   },
   slow: {
     name: 'slow dependency',
@@ -128,7 +128,7 @@ export const kinds: Readonly<Record<Schedule['kind'], KindWording>> = {
     name: 'poison record',
     column: 'poison record',
     about:
-      'A backlog contains a poison record: one that is malformed or that PostgreSQL always rejects. The report says whether the record blocks the partition, is dropped or is dead-lettered. Any impact on another record is a failure. Further schedules add a tombstone and the value {}, which the service may ignore. The ids are poison-1, poison-2 and so on.',
+      'A backlog contains a poison record: one that is malformed or that PostgreSQL always rejects. The report says whether the record blocks the partition, is dropped or is dead-lettered. Losing or duplicating another record, or blocking an earlier one, is a failure. Further schedules add a tombstone and the value {}, which the service may ignore. The ids are poison-1, poison-2 and so on.',
   },
   recovery: {
     name: 'fault during recovery',

@@ -3,9 +3,9 @@
 // Bugs that must show although no input was chosen for them, and the correct services that resemble them.
 
 import { describe, expect, test } from 'vitest';
-import { laggingTopicOf } from '../../../src/verify/model/schedule.ts';
+import { firstFaultPoint, laggingTopicOf } from '../../../src/verify/model/schedule.ts';
 import type { Input, Service } from '../../../src/verify/service-file/service.ts';
-import { verdictsOf } from '../../support/verify/shop.ts';
+import { shop, verdictsOf } from '../../support/verify/shop.ts';
 import { timeout, useOwnServer } from './own-server.ts';
 import { pairedService, patient, records, requests } from './service-pairs.ts';
 
@@ -38,6 +38,20 @@ describe('with ordinary inputs', { tags: 'slow', timeout }, () => {
   ])('%s ends %s, and asks for a record only if the derived one does nothing', async (name, verdict, hints) => {
     const verification = await verify(pairedService(name, oneRecord, patient), { replay: ['1d'] });
     expect([verdictsOf(verification), verification.baselineSummary?.hints]).toEqual([{ [verdict]: '1d' }, hints]);
+  });
+
+  test.concurrent.each([
+    ['impatient-pool', ['finding', 'finding']],
+    ['impatient-pool fixed', ['same', 'same']],
+  ])('%s, killed once it commits past a held call, ends %o', async (name, outcomes) => {
+    const { env, stubs } = shop('call-');
+    const { results } = await verify(pairedService(name, records, { ...patient, env, stubs }), {
+      scheduleFilter: (schedule) =>
+        schedule.kind === 'hold' &&
+        schedule.workload.way !== 'serial' &&
+        firstFaultPoint(schedule)?.change.kind === 'call',
+    });
+    expect(results.map(({ outcome }) => outcome.kind)).toEqual(outcomes);
   });
 
   test.concurrent.each([

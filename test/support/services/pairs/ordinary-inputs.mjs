@@ -100,6 +100,22 @@ export const ordinaryInputs = {
       await commit();
     },
   }),
+  // Commits the offset of whichever record finishes first. A call that times out is retried, which would hide that.
+  'impatient-pool': (isFixed) => ({
+    async record({ value }, commit) {
+      const payment = JSON.parse(value);
+      const charge = () =>
+        fetch(`${process.env.PAYMENTS_URL}/charges`, {
+          method: 'POST',
+          headers: { 'idempotency-key': payment.id },
+          body: value,
+          signal: AbortSignal.timeout(2500),
+        });
+      const done = retrying(() => charge().then(() => book(payment))).then(commit);
+      if (isFixed) await done;
+      else done.catch(logError);
+    },
+  }),
   'no-key': (isFixed) => pricing({ guard: isFixed ? 'WHERE shown_prices.event_id < $2' : '' }),
   'own-partitioner': () => pricing({ toRecord: () => ({ partition: 0 }) }),
   // One bad record fails its whole batch, forever.
