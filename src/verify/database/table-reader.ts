@@ -36,6 +36,22 @@ const schemasQuery = `SELECT ${tableNameSql('c')} COLLATE "C", CASE c.relkind WH
   FROM pg_class c LEFT JOIN pg_constraint k ON k.conrelid = c.oid AND k.contype = 'p'
   WHERE ${isUserTableSql} AND NOT c.relispartition ORDER BY 1`;
 
+/** The catalogs that `schemasQuery` reads, each with the column that is at least 16384 for a user's object. */
+const oidColumnByCatalog = {
+  pg_class: 'oid',
+  pg_attribute: 'attrelid',
+  pg_constraint: 'oid',
+  pg_attrdef: 'oid',
+  pg_index: 'indexrelid',
+  pg_type: 'oid',
+  pg_namespace: 'oid',
+};
+
+/** Changes whenever the schema does, because an updated catalog row has a new transaction id. It is much faster. */
+const versionQuery = `SELECT count(*) || ' ' || coalesce(sum(xmin::text::bigint), 0) FROM (${Object.entries(oidColumnByCatalog)
+  .map(([catalog, column]) => `SELECT xmin FROM ${catalog} WHERE ${column} >= 16384`)
+  .join(' UNION ALL ')}) AS catalog_rows`;
+
 interface TableSchema {
   readonly name: string;
   readonly source: string;
@@ -46,6 +62,8 @@ interface TableSchema {
 /** Reads all tables in one round trip, by assuming that the schema has not changed since the last read. */
 export class TableReader {
   #schemas: readonly TableSchema[] = [];
+  /** The result of `versionQuery` for those schemas, or null if the next read must check them. */
+  #version: string | null = null;
   #preparedConnection: ServerConnection | null = null;
 
   /**
@@ -53,7 +71,7 @@ export class TableReader {
    * @throws CannotVerify 'too-many-rows'
    */
   async read(connection: ServerConnection, address: ServerAddress): Promise<Table[] | null> {
-    if (this.#preparedConnection !== connection) await connection.runInternal(`PREPARE shapes AS ${schemasQuery}`);
+    if (this.#preparedConnection !== connection) await connection.runInternal(`PREPARE version AS ${versionQuery}`);
     this.#preparedConnection = connection;
     const cachedSchemas = this.#schemas;
     // Lock before taking the snapshot. Otherwise a table truncated after the snapshot would look empty.
@@ -61,24 +79,28 @@ export class TableReader {
       cachedSchemas.length > 0
         ? `LOCK ${cachedSchemas.map(({ source }) => source).join(', ')} IN ACCESS SHARE MODE`
         : '';
-    const statements = [
-      'BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY',
-      lock,
-      'EXECUTE shapes',
-      ...cachedSchemas.map(buildSelect),
-    ];
+    const checksSchemas = this.#version === null;
+    const queries = ['EXECUTE version', ...cachedSchemas.map(buildSelect), ...(checksSchemas ? [schemasQuery] : [])];
+    const statements = ['BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY', lock, ...queries];
     const { results, failure } = await connection.script(`${statements.join('; ')}; COMMIT`);
     if (failure) {
       await connection.runInternal('ROLLBACK');
       throwUnlessTransient(failure, address);
       this.#schemas = [];
+      this.#version = null;
       return null;
     }
     const withoutCommit = results.slice(0, -1);
-    const queryCount = 1 + cachedSchemas.length;
-    const [schemas, ...contents] = withoutCommit.slice(-queryCount);
-    this.#schemas = (schemas?.rows ?? []).map(parseTableSchema);
-    if (JSON.stringify(this.#schemas) !== JSON.stringify(cachedSchemas)) return null;
+    const [versionResult, ...contents] = withoutCommit.slice(-queries.length);
+    const version = versionResult?.rows[0]?.[0] ?? null;
+    if (checksSchemas) {
+      this.#schemas = (contents.pop()?.rows ?? []).map(parseTableSchema);
+      this.#version = version;
+      if (JSON.stringify(this.#schemas) !== JSON.stringify(cachedSchemas)) return null;
+    } else if (version !== this.#version) {
+      this.#version = null;
+      return null;
+    }
     return cachedSchemas.map(({ name, columns }, index) => {
       const rows = contents[index]?.rows ?? [];
       if (rows.length > maxRows) throw new CannotVerify({ kind: 'too-many-rows', table: name, limit: maxRows });

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { assertDefined } from '../../common/base/assert.ts';
 import type { StateChecker } from '../compare/state-checker.ts';
 import { PeriodicRows } from '../model/periodic-rows.ts';
@@ -179,6 +180,12 @@ export class Harness {
     const tables = withoutRows(journal.periodicRows.filterTables(decodedTables), journal.leftovers);
     const { calls, deleted, period } = journal;
     const contents = { tables, records: [...journal.kafka.records], calls: [...calls], deleted: [...deleted] };
+    // Most reads find nothing new, and comparing a state costs much more than this check.
+    const cached = this.#cachedState;
+    if (cached && this.#isWatching && isDeepStrictEqual(cached.state, { ...contents, period })) {
+      this.#cachedState = { ...cached, version, at: this.now };
+      return cached.state;
+    }
     const fingerprint = this.checker.fingerprint({ ...contents, period });
     if (fingerprint !== this.#cachedState?.fingerprint) journal.markActive();
     // No commit is reported for a table without our trigger.

@@ -41,7 +41,7 @@ export class ExpectedState {
   /** For overlapping inputs, the final states of their other orders, which are also correct. */
   alternativeStates: readonly State[] = [];
   #isAlsoCorrect: (state: State) => boolean = () => false;
-  #lastComparison: { readonly state: State; readonly match: StateMatch } | null = null;
+  #lastComparison: { readonly state: State; readonly mayBeUndone: boolean; readonly match: StateMatch } | null = null;
 
   /** `input` is `beforeFirstInput` for the state before the first input. A `followUp` is sent after the input. */
   constructor(harness: Harness, baseline: Baseline, input: number, followUp: FollowUp | null = null) {
@@ -84,17 +84,18 @@ export class ExpectedState {
   /** Compares only the state. Unlike {@link reach}, it checks neither offsets nor readiness. */
   async match(): Promise<StateMatch> {
     const state = await this.harness.state();
-    if (this.#lastComparison?.state !== state) {
+    const { mayBeUndone } = this;
+    if (this.#lastComparison?.state !== state || this.#lastComparison.mayBeUndone !== mayBeUndone) {
       const matchesState = (expected: State) =>
         expected.tables.every(({ name }) => state.tables.some((table) => table.name === name)) &&
         this.baseline.checker.compare(expected, state).length === 0;
       const isCorrect = [this.after.state, ...this.alternativeStates].some(matchesState) || this.#isAlsoCorrect(state);
-      let match: 'handled' | 'undone' | 'stalled' = 'stalled';
+      let match: StateMatch = 'stalled';
       if (isCorrect) match = 'handled';
-      else if (matchesState(this.before.state)) match = 'undone';
-      this.#lastComparison = { state, match };
+      else if (mayBeUndone && matchesState(this.before.state)) match = 'undone';
+      this.#lastComparison = { state, mayBeUndone, match };
     }
-    return this.#lastComparison.match === 'undone' && !this.mayBeUndone ? 'stalled' : this.#lastComparison.match;
+    return this.#lastComparison.match;
   }
 
   /**

@@ -67,7 +67,7 @@ describe('a production-style service', { tags: 'slow' }, () => {
         const inputs = timeline.flatMap((event) => (event.kind === 'input' ? event.index : []));
         return `${schedule.id} ${outcome.kind} ${inputs.join('')}`;
       });
-      expect(fed).toEqual(['1a same 0', '4a same 01', '6c same 01', 'backlog-1 same 01', 'backlog-3 same 01']);
+      expect(fed).toEqual(['1a same 0', '4a same 011', '6c same 011', 'backlog-1 same 01', 'backlog-3 same 01']);
     });
 
     test('with a command that fails completely', async () =>

@@ -35,7 +35,8 @@ describe('on a reused instance', { tags: 'slow' }, () => {
   describe.concurrent('a service', { timeout }, () => {
     test('that is correct passes, even after a kill and a second instance', async () => {
       const ids = '1a 1c 3d twice two-copies-1 backlog-1';
-      expect(await result(shop('right', { recoveryTimeout: 3000 }), ids)).toEqual({ same: ids, reuses: 5 });
+      // The control run of the input that follows `3d` needs a fresh instance, which takes the only place.
+      expect(await result(shop('right', { recoveryTimeout: 3000 }), ids)).toEqual({ same: ids, reuses: 4 });
     });
 
     // `twice` runs first, and leaves its instance with a committed offset.
