@@ -40,8 +40,8 @@ export class ExpectedState {
   mayBeUndone = false;
   /** For overlapping inputs, the final states of their other orders, which are also correct. */
   alternativeStates: readonly State[] = [];
-  #isAlsoCorrect: (state: State) => boolean = () => false;
-  #lastComparison: { readonly state: State; readonly mayBeUndone: boolean; readonly match: StateMatch } | null = null;
+  #isAlsoCorrect: ((state: State) => boolean) | null = null;
+  #lastComparison: { readonly state: State; readonly mayBeUndone: boolean; readonly match: StateMatch; readonly at: number } | null = null;
 
   /** `input` is `beforeFirstInput` for the state before the first input. A `followUp` is sent after the input. */
   constructor(harness: Harness, baseline: Baseline, input: number, followUp: FollowUp | null = null) {
@@ -85,17 +85,19 @@ export class ExpectedState {
   async match(): Promise<StateMatch> {
     const state = await this.harness.state();
     const { mayBeUndone } = this;
-    if (this.#lastComparison?.state !== state || this.#lastComparison.mayBeUndone !== mayBeUndone) {
+    const last = this.#lastComparison;
+    // What a driver also accepts may depend on more than the state.
+    const isOutdated = this.#isAlsoCorrect !== null && this.harness.now - (last?.at ?? 0) >= timing.reread;
+    if (last?.state === state && last.mayBeUndone === mayBeUndone && !isOutdated) return last.match;
       const matchesState = (expected: State) =>
         expected.tables.every(({ name }) => state.tables.some((table) => table.name === name)) &&
         this.baseline.checker.compare(expected, state).length === 0;
-      const isCorrect = [this.after.state, ...this.alternativeStates].some(matchesState) || this.#isAlsoCorrect(state);
+      const isCorrect = [this.after.state, ...this.alternativeStates].some(matchesState) || this.#isAlsoCorrect?.(state);
       let match: StateMatch = 'stalled';
       if (isCorrect) match = 'handled';
       else if (mayBeUndone && matchesState(this.before.state)) match = 'undone';
-      this.#lastComparison = { state, mayBeUndone, match };
-    }
-    return this.#lastComparison.match;
+      this.#lastComparison = { state, mayBeUndone, match, at: this.harness.now };
+    return match;
   }
 
   /**
