@@ -48,7 +48,9 @@ const oidColumnByCatalog = {
 };
 
 /** Changes whenever the schema does, because an updated catalog row has a new transaction id. It is much faster. */
-const versionQuery = `SELECT count(*) || ' ' || coalesce(sum(xmin::text::bigint), 0) FROM (${Object.entries(oidColumnByCatalog)
+const versionQuery = `SELECT count(*) || ' ' || coalesce(sum(xmin::text::bigint), 0) FROM (${Object.entries(
+  oidColumnByCatalog,
+)
   .map(([catalog, column]) => `SELECT xmin FROM ${catalog} WHERE ${column} >= 16384`)
   .join(' UNION ALL ')}) AS catalog_rows`;
 

@@ -41,7 +41,12 @@ export class ExpectedState {
   /** For overlapping inputs, the final states of their other orders, which are also correct. */
   alternativeStates: readonly State[] = [];
   #isAlsoCorrect: ((state: State) => boolean) | null = null;
-  #lastComparison: { readonly state: State; readonly mayBeUndone: boolean; readonly match: StateMatch; readonly at: number } | null = null;
+  #lastComparison: {
+    readonly state: State;
+    readonly mayBeUndone: boolean;
+    readonly match: StateMatch;
+    readonly at: number;
+  } | null = null;
 
   /** `input` is `beforeFirstInput` for the state before the first input. A `followUp` is sent after the input. */
   constructor(harness: Harness, baseline: Baseline, input: number, followUp: FollowUp | null = null) {
@@ -89,14 +94,14 @@ export class ExpectedState {
     // What a driver also accepts may depend on more than the state.
     const isOutdated = this.#isAlsoCorrect !== null && this.harness.now - (last?.at ?? 0) >= timing.reread;
     if (last?.state === state && last.mayBeUndone === mayBeUndone && !isOutdated) return last.match;
-      const matchesState = (expected: State) =>
-        expected.tables.every(({ name }) => state.tables.some((table) => table.name === name)) &&
-        this.baseline.checker.compare(expected, state).length === 0;
-      const isCorrect = [this.after.state, ...this.alternativeStates].some(matchesState) || this.#isAlsoCorrect?.(state);
-      let match: StateMatch = 'stalled';
-      if (isCorrect) match = 'handled';
-      else if (mayBeUndone && matchesState(this.before.state)) match = 'undone';
-      this.#lastComparison = { state, mayBeUndone, match, at: this.harness.now };
+    const matchesState = (expected: State) =>
+      expected.tables.every(({ name }) => state.tables.some((table) => table.name === name)) &&
+      this.baseline.checker.compare(expected, state).length === 0;
+    const isCorrect = [this.after.state, ...this.alternativeStates].some(matchesState) || this.#isAlsoCorrect?.(state);
+    let match: StateMatch = 'stalled';
+    if (isCorrect) match = 'handled';
+    else if (mayBeUndone && matchesState(this.before.state)) match = 'undone';
+    this.#lastComparison = { state, mayBeUndone, match, at: this.harness.now };
     return match;
   }
 

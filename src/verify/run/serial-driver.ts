@@ -39,8 +39,7 @@ export class SerialDriver extends ScheduleDriver {
       const isLast = inputResult === 'undone' || !this.#canSend(index + 1);
       const followUp = isLast && inputResult === 'handled' ? await this.#findFinalFollowUp(index) : null;
       if (isLast && !followUp) return this.#finish(expectedState, inputResult, before);
-      if (this.hasFired && isVaried)
-        await this.checkQuestionsAndOrder(expectedState, expectedState.after.state);
+      if (this.hasFired && isVaried) await this.checkQuestionsAndOrder(expectedState, expectedState.after.state);
       if (followUp) return this.#finishWithFollowUp(new ExpectedState(harness, baseline, index, followUp));
     }
     return this.reorderingFinding ?? 'same';
