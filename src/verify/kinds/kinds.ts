@@ -13,13 +13,13 @@ import { longBacklogKind } from './long-backlog/long-backlog.ts';
 import { lostReplyKind } from './lost-reply.ts';
 import { lostRequestKind } from './lost-request.ts';
 import { outageKind } from './outage.ts';
+import { permanentErrorKind } from './permanent-error/permanent-error.ts';
 import { poisonKind } from './poison/poison.ts';
 import { processKind } from './process.ts';
 import { raceKind } from './race/race.ts';
 import { rateLimitKind } from './rate-limit.ts';
 import { rebalanceKind } from './rebalance.ts';
 import { recoveryKind } from './recovery/recovery.ts';
-import { refusalKind } from './refusal/refusal.ts';
 import { restartKind } from './restart.ts';
 import { retentionKind } from './retention.ts';
 import { slowKind } from './slow.ts';
@@ -52,7 +52,7 @@ export const kindDefinitions: Readonly<Record<Schedule['kind'], KindDefinition>>
   'long-backlog': longBacklogKind,
   'rate-limit': rateLimitKind,
   'late-reply': lateReplyKind,
-  refusal: refusalKind,
+  refusal: permanentErrorKind,
   'late-copy': lateCopyKind,
   downtime: downtimeKind,
   stress: stressKind,

@@ -28,7 +28,7 @@ export interface Observations {
   /** Set if the consumer stopped visibly after a failed fetch or retention. `process` is null if none exited. */
   consumerStop?: { readonly process: string | null; readonly log?: readonly string[] };
   /** Set if a refused call or event was accepted in another form. */
-  hasEvadedRefusal?: true;
+  hasEvadedError?: true;
   /** With `overtaken`, a later event was read while the partition of an earlier one lagged. */
   laggingPartition?: 'overtaken' | 'not-spread' | 'not-stale' | 'dependent' | 'synchronous';
   /** Set if the topic's cleanup policy rules out retention. */

@@ -12,7 +12,8 @@ import { type CopyableInput, inferIds, replaceIds } from './input-ids.ts';
 
 /** Whether `later` is a record in the same partition as `earlier`, or a request of the same kind. */
 export function follows(service: Service, earlier: number, later: number): boolean {
-  const [one, other] = [service.input[earlier], service.input[later]];
+  const one = service.input[earlier];
+  const other = service.input[later];
   if (!one || !other || inputKindKey(one) !== inputKindKey(other)) return false;
   return one.kind !== 'send' || sharePartition(service, earlier, later);
 }

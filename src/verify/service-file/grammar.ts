@@ -94,7 +94,10 @@ const input = mapping({
 });
 
 const topic = mapping({
-  partitions: key('The number of partitions. The default is 1.', integer(1, limits.partitions)),
+  partitions: key(
+    'The number of partitions. The default is 1. With an explicit 1, no schedule adds more.',
+    integer(1, limits.partitions),
+  ),
   ordered: key(
     'Set to "true" to report out-of-order events with the same key as a failure instead of a warning. Set to "false" to skip the key check.',
     trueOrFalse,

@@ -10,7 +10,8 @@ import type { State } from '../../model/state.ts';
 export function findStaleDifferences(baseline: Baseline, inputs: readonly number[], found: State): Difference[] {
   const { checker, runs, mayShift } = baseline;
   const checkpoints = inputs.flatMap((input) => runs[0].checkpoints[input + 1] ?? []);
-  const [earlier, final] = [checkpoints.at(-2)?.state, checkpoints.at(-1)?.state];
+  const earlier = checkpoints.at(-2)?.state;
+  const final = checkpoints.at(-1)?.state;
   if (!final) return [];
   const laterChanges = earlier ? checker.compare(final, earlier) : [];
   const earlierDifferences = earlier ? checker.compare(earlier, found) : [];

@@ -82,7 +82,7 @@ export class BadInputDriver extends ScheduleDriver {
     const damage = await this.#findDamage();
     if (damage.duplicates.length > 0) return this.#toFinding('duplicated', damage.duplicates);
     if (damage.lacking.length === 0 && (await this.#hasGotThrough())) {
-      harness.journal.observations.hasEvadedRefusal = true;
+      harness.journal.observations.hasEvadedError = true;
       return 'same';
     }
     if (damage.lacking.length === 0) return this.#endWith(await this.#classifyOwnResult());

@@ -8,7 +8,7 @@ import { cannotApply, requireAvoidableFaults } from '../requirements.ts';
 import { planPermanentErrors } from './plan.ts';
 
 /** Rejects one input's call or event every time. */
-export const refusalKind: KindDefinition<PermanentErrorFault> = {
+export const permanentErrorKind: KindDefinition<PermanentErrorFault> = {
   plan: (planning) => assignIds('refusal', planPermanentErrors(planning).map(optionalDraft)),
   inject: (fault, context) => new PermanentErrorInjection(context, fault),
   createDriver: (harness, schedule, context) =>
@@ -21,7 +21,7 @@ export const refusalKind: KindDefinition<PermanentErrorFault> = {
     return order ? controls.run(order, priority) : null;
   },
   checkEvidence: (run) =>
-    requireAvoidableFaults(run) ?? (run.observations.hasEvadedRefusal ? cannotApply('refusal-evaded') : tested),
+    requireAvoidableFaults(run) ?? (run.observations.hasEvadedError ? cannotApply('refusal-evaded') : tested),
   isLikelyToExposeBug: () => false,
   isLowPriority: () => true,
   mayBlock: true,
