@@ -69,7 +69,8 @@ export async function waitForCheckpoint(harness: Harness, input: number, wait: C
     if (isIdle && !(await harness.readinessProblem())) {
       const milliseconds = Math.max(0, journal.activeAt - startedAt);
       return {
-        state,
+        // The checker tells checkpoints apart by identity, even if an input changed nothing.
+        state: { ...state },
         sideEffects: journal.drainSideEffects(),
         ...journal.drainStatements(),
         transactions: journal.transactions.drain(),

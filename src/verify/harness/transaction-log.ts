@@ -16,7 +16,8 @@ export class TransactionLog {
       this.#openBySession.delete(session);
       return;
     }
-    const transaction = this.#openBySession.getOrInsert(session, []);
+    const transaction = this.#openBySession.get(session) ?? [];
+    this.#openBySession.set(session, transaction);
     if (transaction.length < limits.statements) transaction.push({ shape, kind });
     const isFirstWrite = kind === 'write' && writesBefore === 0;
     if (isFirstWrite && this.#transactions.length < limits.transactions) this.#transactions.push(transaction);

@@ -95,12 +95,10 @@ const inputCountsByService = new WeakMap<Service, ReadonlyMap<string, readonly u
 
 /** Whether exactly one input has this value. */
 export function identifiesInput(service: Service, value: string): boolean {
-  const groupValues = () =>
-    Map.groupBy(
-      service.input.flatMap((input) => [...new Set(inputValues(input))]),
-      (text) => text,
-    );
-  return inputCountsByService.getOrInsertComputed(service, groupValues).get(value)?.length === 1;
+  const listValues = (input: Input) => [...new Set(inputValues(input))];
+  const counts = inputCountsByService.get(service) ?? Map.groupBy(service.input.flatMap(listValues), (text) => text);
+  inputCountsByService.set(service, counts);
+  return counts.get(value)?.length === 1;
 }
 
 /** Whether the texts, which may be JSON, contain a value that only this input has. A number could be a coincidence. */

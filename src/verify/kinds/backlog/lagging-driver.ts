@@ -143,7 +143,9 @@ export class LaggingPartitionDriver extends ScheduleDriver {
     const differences = findStaleDifferences(this.context.baseline, this.#inputs, candidate.state);
     if (showsHarm(candidate) || differences.length === 0) return candidate;
     const diagnosis = { name: 'reordered', isForbidden: true, isStale: true } as const;
-    return { ...candidate, finding: { ...candidate.finding, diagnosis, differences, mayIgnore: [] } };
+    // Every event has been processed, so no work is pending.
+    const { pending: _, unreclaimed: __, ...finding } = candidate.finding;
+    return { ...candidate, finding: { ...finding, diagnosis, differences, mayIgnore: [] } };
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Difference } from '../../compare/difference.ts';
 import { type AgingProblem, columnNames, type StoredTime, type TimeMove } from '../../model/aging.ts';
 import type { State } from '../../model/state.ts';
+import { timing } from '../../model/timing.ts';
 import type { ExpectedState } from '../expected-state.ts';
 import { findExpiryChecks, isCheckStillExpected } from './expiry-checks.ts';
 import { collectBaselineValues, parseTimes, planMoves, withoutAging } from './stored-times.ts';
@@ -28,6 +29,7 @@ export class Aging {
   readonly #baselineValues: ReadonlySet<string | null>;
   #waitingTimes: readonly WaitingTime[] = [];
   #inspectedState: State | null = null;
+  #inspectedAt = 0;
 
   constructor(expectedState: ExpectedState, lastFaultAt: () => number) {
     this.expectedState = expectedState;
@@ -88,8 +90,10 @@ export class Aging {
     const { harness, baseline } = this.expectedState;
     const { journal } = harness;
     const current = await harness.state();
-    if (current === this.#inspectedState) return;
+    // A sweeper's first query reveals what a row waits for, although it changes no state.
+    if (current === this.#inspectedState && harness.now - this.#inspectedAt < timing.reread) return;
     this.#inspectedState = current;
+    this.#inspectedAt = harness.now;
     const state = withoutAging(current, this.agedTimes);
     const { roles } = baseline.checker;
     const baselineValues = this.#baselineValues;
