@@ -1,9 +1,9 @@
 // The public API. What only some callers need is loaded on demand, to keep the import fast.
 
-import type { ExplorationResult, ExploreOptions } from './explore/api/exploration-types.ts';
-import { checkAndRun } from './simulator/api/run-scenario.ts';
-import type { ScenarioOptions, ScenarioResult, ScenarioSource } from './simulator/api/scenario-types.ts';
-import type { ValidateOptions, ValidationResult } from './simulator/api/validation-types.ts';
+import type { ExplorationResult, ExploreOptions } from './library/explore/exploration-types.ts';
+import { checkAndRun } from './library/scenario/run-scenario.ts';
+import type { ScenarioOptions, ScenarioResult, ScenarioSource } from './library/scenario/scenario-types.ts';
+import type { ValidateOptions, ValidationResult } from './library/scenario/validation-types.ts';
 import type { VerificationResult, VerifyOptions } from './verify/api/verification-types.ts';
 
 export { ScenarioError, ServiceError } from './common/api/errors.ts';
@@ -93,7 +93,7 @@ export async function exploreScenario(
   scenario: ScenarioSource,
   options: ExploreOptions = {},
 ): Promise<ExplorationResult> {
-  const { checkAndExplore } = await import('./explore/api/explore-scenario.ts');
+  const { checkAndExplore } = await import('./library/explore/explore-scenario.ts');
   return checkAndExplore(scenario, options);
 }
 
@@ -107,7 +107,7 @@ export async function validateScenario(
   scenario: ScenarioSource,
   options: ValidateOptions = {},
 ): Promise<ValidationResult> {
-  const { checkAndValidate } = await import('./simulator/api/validate-scenario.ts');
+  const { checkAndValidate } = await import('./library/scenario/validate-scenario.ts');
   return checkAndValidate(scenario, options);
 }
 

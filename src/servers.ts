@@ -1,6 +1,6 @@
 // The entry point `inbox-sim/servers`.
 
-import { createKafkaServer } from './serve/api/kafka-server.ts';
+import { createKafkaServer } from './library/servers/kafka-server.ts';
 import type { KafkaOptions, KafkaServer, PostgresOptions, PostgresServer } from './serve/server-types.ts';
 
 export type {
@@ -33,6 +33,6 @@ export function startKafka(options: KafkaOptions = {}): Promise<KafkaServer> {
  */
 export async function startPostgres(options: PostgresOptions = {}): Promise<PostgresServer> {
   // A test that needs only Kafka does not load the PostgreSQL driver.
-  const { createPostgresServer } = await import('./serve/api/postgres-server.ts');
+  const { createPostgresServer } = await import('./library/servers/postgres-server.ts');
   return createPostgresServer(options);
 }

@@ -36,7 +36,7 @@ export async function writeNodeBundle(): Promise<void> {
     'src/cli/main.ts',
     'src/index.ts',
     'src/servers.ts',
-    'src/explore/api/workers/subtest-worker.ts',
+    'src/library/explore/workers/subtest-worker.ts',
   ];
   // Each `import()` becomes a chunk, so a command loads only its own code.
   const { metafile } = await build({ ...commonOptions, entryPoints, splitting: true });

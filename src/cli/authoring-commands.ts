@@ -1,9 +1,9 @@
 import { type Command, Option } from 'commander';
-import { addSchema, addValidate } from '../simulator/commands/add-file-commands.ts';
-import { cliMessages } from './messages/cli-messages.ts';
+import { cliMessages } from '../terminal/messages/cli-messages.ts';
+import { languageOption } from '../terminal/shared-options.ts';
+import { addSchema, addValidate } from './add-file-commands.ts';
 import type { NewFlags } from './new/new.ts';
 import { TEMPLATES } from './new/templates/template.ts';
-import { languageOption } from './shared-options.ts';
 
 /** Defines `validate`, `new` and `schema`. */
 export function addAuthoringCommands(program: Command, setExitCode: (code: number) => void): void {

@@ -1,4 +1,4 @@
-import { watchInterrupts } from './interrupt.ts';
+import { watchInterrupts } from '../terminal/interrupt.ts';
 import { runCommand } from './run-command.ts';
 
 /** Waits until the pending writes are done or the pipe is closed. */

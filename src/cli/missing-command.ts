@@ -6,8 +6,8 @@ import { quoteArgument } from '../common/text/shell.ts';
 import { escapeControlChars } from '../common/text/visible.ts';
 import { findSimilarNames } from '../common/yaml/nearest.ts';
 import { catalog } from '../simulator/catalog/catalog.ts';
-import { isYaml } from './files/yaml-name.ts';
-import { cliMessages } from './messages/cli-messages.ts';
+import { isYaml } from '../terminal/files/yaml-name.ts';
+import { cliMessages } from '../terminal/messages/cli-messages.ts';
 
 /** Suggests the full command if the first argument is a lesson id or a file. Returns null otherwise. */
 export async function suggestMissingCommand([target = '', ...rest]: readonly string[]): Promise<string | null> {
@@ -42,7 +42,7 @@ async function customLessonIds(options: readonly string[]): Promise<string[]> {
   const path = args.find((_, index) => args[index - 1] === '--course');
   if (path === undefined) return [];
   const { loadCourseOrFail } = await import('../course/course-file/load-course.ts');
-  const { detectDiagnosticLayout } = await import('./terminal/terminal.ts');
+  const { detectDiagnosticLayout } = await import('../terminal/terminal.ts');
   const course = unlessUsageError(() => loadCourseOrFail(path, detectDiagnosticLayout(process.stderr, process.env)));
   return [...(course?.lessonPaths.keys() ?? [])];
 }

@@ -1,7 +1,6 @@
 import { Command } from 'commander';
 import { launchCommand, withLauncher } from '../common/api/launcher.ts';
 import { setLanguage } from '../common/messages/language.ts';
-import { addMenu } from '../course/commands/add-menu.ts';
 import { type CheckFlags, defineCheck } from '../course/commands/check/check-flags.ts';
 import {
   addCourseOption,
@@ -13,21 +12,22 @@ import {
 } from '../course/commands/course-flags.ts';
 import { defineOpen, defineSite, type OpenFlags, type SiteFlags } from '../course/commands/pages/page-flags.ts';
 import { addExplain } from '../explain/commands/add-explain.ts';
-import { addExplore } from '../explore/commands/add-explore.ts';
-import { defineServe, type ServeFlags } from '../serve/commands/serve-flags.ts';
-import { addShow } from '../simulator/commands/add-file-commands.ts';
 import { addCompare } from '../simulator/commands/compare/add-compare.ts';
-import type { PlayFlags } from '../simulator/commands/play/play.ts';
-import { definePlay } from '../simulator/commands/play/play-flags.ts';
-import { addRun } from '../simulator/commands/run/add-run.ts';
-import { addTest } from '../simulator/commands/test/add-test.ts';
+import { exitCodesHelp, setUpHelp } from '../terminal/help.ts';
+import { cliMessages } from '../terminal/messages/cli-messages.ts';
+import { writeStderr } from '../terminal/stderr.ts';
+import { resolveLanguage } from '../terminal/terminal.ts';
+import { version } from '../terminal/version.ts';
 import { defineVerify, type VerifyFlags } from '../verify/commands/verify-flags.ts';
+import { addShow } from './add-file-commands.ts';
 import { addAuthoringCommands } from './authoring-commands.ts';
-import { exitCodesHelp, setUpHelp } from './help.ts';
-import { cliMessages } from './messages/cli-messages.ts';
-import { writeStderr } from './stderr.ts';
-import { resolveLanguage } from './terminal/terminal.ts';
-import { version } from './version.ts';
+import { addExplore } from './explore/add-explore.ts';
+import { addMenu } from './menu/add-menu.ts';
+import type { PlayFlags } from './play/play.ts';
+import { definePlay } from './play/play-flags.ts';
+import { addRun } from './run/add-run.ts';
+import { defineServe, type ServeFlags } from './serve/serve-flags.ts';
+import { addTest } from './test/add-test.ts';
 
 /** Defines all commands and options. Each command imports its code on demand, so that help stays fast. */
 export function createCommandLine(setExitCode: (code: number) => void): Command {
@@ -71,7 +71,7 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
     setExitCode(await (await import('../verify/commands/verify.ts')).verify(args, flags)),
   );
   defineServe(program).action(async (scenario: string | undefined, flags: ServeFlags) =>
-    setExitCode(await (await import('../serve/commands/serve.ts')).serve(scenario, flags)),
+    setExitCode(await (await import('./serve/serve.ts')).serve(scenario, flags)),
   );
   addExplore(program, setExitCode);
   addTest(program, setExitCode);
@@ -94,6 +94,6 @@ function addLearningCommands(program: Command, setExitCode: (code: number) => vo
   addExplain(program, setExitCode);
   addCompare(program, setExitCode);
   definePlay(program).action(async (scenario: string | undefined, flags: PlayFlags) =>
-    setExitCode(await (await import('../simulator/commands/play/play.ts')).play(scenario, flags)),
+    setExitCode(await (await import('./play/play.ts')).play(scenario, flags)),
   );
 }

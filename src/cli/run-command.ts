@@ -3,13 +3,13 @@ import { setLanguage } from '../common/messages/language.ts';
 import { ModuleStopped, SetupAborted, UsageError } from '../common/model/errors.ts';
 import { LANGUAGES } from '../common/model/text.ts';
 import { setCustomCourse } from '../simulator/catalog/current-course.ts';
-import { endCommand } from './command-end.ts';
-import { exitCodes } from './exit-codes.ts';
-import { helpLanguage } from './help.ts';
-import { resetInterrupts } from './interrupt.ts';
+import { endCommand } from '../terminal/command-end.ts';
+import { exitCodes } from '../terminal/exit-codes.ts';
+import { helpLanguage } from '../terminal/help.ts';
+import { resetInterrupts } from '../terminal/interrupt.ts';
+import { writeStderr } from '../terminal/stderr.ts';
+import { bugText } from '../terminal/version.ts';
 import { createCommandLine } from './program.ts';
-import { writeStderr } from './stderr.ts';
-import { bugText } from './version.ts';
 
 const menuOptionPattern = /^--(?:no-progress|plain|(?:lang|course)(?:=.*)?)$/;
 

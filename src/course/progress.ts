@@ -1,5 +1,6 @@
 // A student's progress in one course. The CLI and the browser page store it in the same format.
 
+import { isObject } from '../common/base/is-object.ts';
 import type { CourseQuestion } from '../simulator/catalog/questions.ts';
 
 export interface CourseProgress {
@@ -65,10 +66,6 @@ function isCheckScore(stored: unknown): stored is CheckScore {
   const passed = Number(stored.passed);
   const total = Number(stored.total);
   return total > 0 && passed >= 0 && passed <= total;
-}
-
-export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 export function withDone<Progress extends CourseProgress>(progress: Progress, lesson: string): Progress {

@@ -1,6 +1,7 @@
 // The results file that a student submits. The browser page also writes it, so this module must not use `platform`.
 
-import { type CourseProgress, isObject, toProgress } from './progress.ts';
+import { isObject } from '../common/base/is-object.ts';
+import { type CourseProgress, toProgress } from './progress.ts';
 
 const format = 'inbox-sim/results';
 

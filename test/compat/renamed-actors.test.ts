@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
+import { readStep } from '../../src/cli/play/typed-step.ts';
 import { packRun } from '../../src/page/playground/state/link.ts';
 import { toCatalogEntry } from '../../src/simulator/catalog/catalog-entry.ts';
-import { readStep } from '../../src/simulator/commands/play/typed-step.ts';
 import { loadScenario } from '../../src/simulator/scenario/load.ts';
 import { bundledScenario, bundledScenarios } from '../support/bundled.ts';
 import { openServer } from '../support/server.ts';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { openProgressFile } from '../../src/cli/progress.ts';
+import { openProgressFile } from '../../src/course/commands/progress-store.ts';
 import type { PgliteServer } from '../../src/servers/postgres/pglite/pglite-server.ts';
 import { relativeFileReader } from '../../src/simulator/load/scenario-files.ts';
 import { renderJson } from '../../src/simulator/report/json-trace.ts';

@@ -1,3 +1,4 @@
+import { isObject } from '../../src/common/base/is-object.ts';
 import { toEscapedJson } from '../../src/common/text/escaped-json.ts';
 
 /**

@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { UsageError } from '../../src/common/model/errors.ts';
-import { searchSchedules } from '../../src/explore/api/search-schedules.ts';
 import type { Exploration } from '../../src/explore/exploration.ts';
 import { exploreWordings } from '../../src/explore/messages/explore-wordings.ts';
 import { verdictText } from '../../src/explore/report/summary.ts';
 import { evaluateExploration } from '../../src/explore/report/verdict.ts';
 import { baseToExplore } from '../../src/explore/search-scenario.ts';
 import { isGuaranteed, violatedInvariants } from '../../src/explore/violations.ts';
+import { searchSchedules } from '../../src/library/explore/search-schedules.ts';
 import type { DatabaseServer } from '../../src/servers/postgres/database.ts';
 import { runBranch } from '../../src/simulator/engine/run.ts';
 import { ScenarioFailed } from '../../src/simulator/engine/scenario-failed.ts';

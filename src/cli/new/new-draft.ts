@@ -5,9 +5,9 @@ import { UsageError } from '../../common/model/errors.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
 import { pathArgument, suggestCommand } from '../../simulator/api/suggest-command.ts';
 import { createFileReader, readText } from '../../simulator/load/scenario-files.ts';
+import { cliMessages } from '../../terminal/messages/cli-messages.ts';
 import { ComposeError } from '../../verify/service-file/draft/compose-yaml.ts';
 import { draftService } from '../../verify/service-file/draft/draft.ts';
-import { cliMessages } from '../messages/cli-messages.ts';
 import { type ExampleFlags, relativeToShell } from './new-example.ts';
 import { createFiles, pathExists } from './new-files.ts';
 

@@ -6,7 +6,7 @@ import { UsageError } from '../../common/model/errors.ts';
 import { quoteHandlerCommand } from '../../common/text/shell.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
 import { suggestCommand } from '../../simulator/api/suggest-command.ts';
-import { cliMessages } from '../messages/cli-messages.ts';
+import { cliMessages } from '../../terminal/messages/cli-messages.ts';
 import { examples, goModuleFiles } from './examples.ts';
 import { createFiles, pathExists } from './new-files.ts';
 import { homeworkFile } from './templates/homework.ts';

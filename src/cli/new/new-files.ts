@@ -1,6 +1,6 @@
 import { closeSync, lstatSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { withWriteError } from '../output.ts';
+import { withWriteError } from '../../terminal/output.ts';
 
 export interface NewFile {
   readonly path: string;

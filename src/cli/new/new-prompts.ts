@@ -1,7 +1,7 @@
 import { courseMessages } from '../../course/messages/course-messages.ts';
-import { cliMessages } from '../messages/cli-messages.ts';
-import { PromptCancelled } from '../terminal/prompt-cancelled.ts';
-import { createPrompter } from '../terminal/prompter.ts';
+import { PromptCancelled } from '../../terminal/interactive/prompt-cancelled.ts';
+import { createPrompter } from '../../terminal/interactive/prompter.ts';
+import { cliMessages } from '../../terminal/messages/cli-messages.ts';
 import { TEMPLATES, type TemplateName } from './templates/template.ts';
 
 /** Prompts for the missing values. Returns null if the user cancels. */

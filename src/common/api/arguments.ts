@@ -1,5 +1,6 @@
 // Checks the arguments of the public API, which may come from untyped JavaScript.
 
+import { isObject } from '../base/is-object.ts';
 import { escapeControlChars } from '../text/visible.ts';
 import { findSimilarNames } from '../yaml/nearest.ts';
 
@@ -10,10 +11,6 @@ export type OptionChecks<Options> = Readonly<Record<keyof Options, Check>>;
 
 const maxListedKeys = 5;
 const postgresUrlStart = /^\s*postgres(?:ql)?:\/\//;
-
-export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
 
 /** Rejects objects such as a Map, a URL or a promise. They have no keys, so they would pass for an empty object. */
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

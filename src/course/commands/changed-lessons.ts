@@ -1,10 +1,10 @@
 // Tells a student in the terminal that the author has changed a question that they answered.
 
-import { writeStderr } from '../../cli/stderr.ts';
 import { currentLanguage } from '../../common/messages/language.ts';
 import { toOneLine } from '../../common/model/text.ts';
 import { suggestCommand } from '../../simulator/api/suggest-command.ts';
 import type { CatalogEntry } from '../../simulator/catalog/course.ts';
+import { writeStderr } from '../../terminal/stderr.ts';
 import { pathWordings } from '../messages/path-wordings.ts';
 import { type CourseProgress, listOutdatedAnswers } from '../progress.ts';
 

@@ -1,7 +1,7 @@
-import { openProgressFile } from '../../cli/progress.ts';
-import { isInCi } from '../../cli/terminal/terminal.ts';
 import { LANGUAGES } from '../../common/model/text.ts';
+import { isInCi } from '../../terminal/terminal.ts';
 import { isMenuChild } from './menu-child.ts';
+import { openProgressFile } from './progress-store.ts';
 
 /** Saves `--lang` for later commands in interactive use, just like a language chosen in the menu. */
 export function rememberLanguage(flags: { readonly lang?: string | undefined; readonly progress?: boolean }): void {

@@ -2,11 +2,11 @@
 
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { isYaml } from '../../cli/files/yaml-name.ts';
 import { decodeText } from '../../common/base/encoding.ts';
 import { fileErrorText } from '../../common/messages/common-messages.ts';
 import { courseEntries, isChallenge } from '../../simulator/catalog/course.ts';
 import { currentCourse } from '../../simulator/catalog/current-course.ts';
+import { isYaml } from '../../terminal/files/yaml-name.ts';
 import { findChallengeId } from '../challenge/solution-format.ts';
 import { solutionMessages } from '../challenge/solution-texts.ts';
 import { type GradeReport, parseGradeReports } from '../gradebook/grade-reports.ts';

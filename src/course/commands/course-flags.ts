@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { type Command, Option } from 'commander';
-import type { ForceFlag } from '../../cli/files/named-output.ts';
-import { withoutSignalHandlers } from '../../cli/interrupt.ts';
-import { cliMessages } from '../../cli/messages/cli-messages.ts';
-import { forceOption, languageOption, separatorOption } from '../../cli/shared-options.ts';
-import { writeStderr } from '../../cli/stderr.ts';
-import { detectDiagnosticLayout } from '../../cli/terminal/terminal.ts';
 import type { Separator } from '../../common/text/csv.ts';
 import { setCustomCourse } from '../../simulator/catalog/current-course.ts';
+import type { ForceFlag } from '../../simulator/commands/files/named-output.ts';
+import { withoutSignalHandlers } from '../../terminal/interrupt.ts';
+import { cliMessages } from '../../terminal/messages/cli-messages.ts';
+import { forceOption, languageOption } from '../../terminal/shared-options.ts';
+import { writeStderr } from '../../terminal/stderr.ts';
+import { detectDiagnosticLayout } from '../../terminal/terminal.ts';
 import { courseCommandMessages } from '../messages/course-command-messages.ts';
 import { courseMessages } from '../messages/course-messages.ts';
 
@@ -96,4 +96,8 @@ export function defineResults(program: Command): Command {
     .option('--out <file>', cliMessages().help.shared.out)
     .addOption(forceOption())
     .addOption(languageOption());
+}
+
+export function separatorOption(): Option {
+  return new Option('--separator <name>', courseMessages().help.separator).choices(['comma', 'semicolon']);
 }

@@ -2,9 +2,9 @@
 
 import { lstatSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ForceFlag } from '../../cli/files/named-output.ts';
-import { hasChecksum, withChecksum } from '../../cli/files/saved-mark.ts';
-import { fileOutput, withWriteError } from '../../cli/output.ts';
+import type { ForceFlag } from '../../simulator/commands/files/named-output.ts';
+import { hasChecksum, withChecksum } from '../../terminal/files/saved-mark.ts';
+import { fileOutput, withWriteError } from '../../terminal/output.ts';
 
 /** Do not reword this: later releases use it to recognize files from earlier ones. */
 const checksumLabel = '\n-- inbox-sim ';

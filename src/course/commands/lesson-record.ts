@@ -1,11 +1,11 @@
-import { changeProgress, openProgressFile, progressIn } from '../../cli/progress.ts';
-import { isInCi } from '../../cli/terminal/terminal.ts';
 import { courseEntries, courseLessons } from '../../simulator/catalog/course.ts';
 import { currentCourse } from '../../simulator/catalog/current-course.ts';
 import { type AuthoredQuestion, questionSignature } from '../../simulator/catalog/questions.ts';
-import type { RunFlags } from '../../simulator/commands/run/run-flags.ts';
+import type { RunFlags } from '../../simulator/commands/run-flags.ts';
+import { isInCi } from '../../terminal/terminal.ts';
 import { withAnswer, withDone, withWin } from '../progress.ts';
 import { reportChangedLessons } from './changed-lessons.ts';
+import { changeProgress, openProgressFile, progressIn } from './progress-store.ts';
 
 /** Saves a student's progress in one lesson. */
 export interface LessonProgress {

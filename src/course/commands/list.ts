@@ -1,7 +1,3 @@
-import { exitCodes } from '../../cli/exit-codes.ts';
-import { standardOutput } from '../../cli/output.ts';
-import { openProgressFile, progressIn } from '../../cli/progress.ts';
-import { detectDisplay } from '../../cli/terminal/terminal.ts';
 import { launchCommand } from '../../common/api/launcher.ts';
 import { currentLanguage } from '../../common/messages/language.ts';
 import { UsageError } from '../../common/model/errors.ts';
@@ -9,6 +5,9 @@ import { escapeControlChars } from '../../common/text/visible.ts';
 import { suggestCommand } from '../../simulator/api/suggest-command.ts';
 import { type Chapter, type Course, courseLessons } from '../../simulator/catalog/course.ts';
 import { currentCourse } from '../../simulator/catalog/current-course.ts';
+import { exitCodes } from '../../terminal/exit-codes.ts';
+import { standardOutput } from '../../terminal/output.ts';
+import { detectDisplay } from '../../terminal/terminal.ts';
 import { courseMessages } from '../messages/course-messages.ts';
 import type { CourseProgress } from '../progress.ts';
 import {
@@ -23,6 +22,7 @@ import type { ListOptions } from '../report/list-layout.ts';
 import { renderPath, renderRecap } from '../report/path-list.ts';
 import { reportChangedLessons } from './changed-lessons.ts';
 import type { CourseFlags, ListFlags } from './course-flags.ts';
+import { openProgressFile, progressIn } from './progress-store.ts';
 
 /** `path` is the learning path, and `deeper` is the further reading: the chapters that follow it. */
 type CourseSection = Chapter | 'path' | 'recap' | 'deeper' | 'homework';

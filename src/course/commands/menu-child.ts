@@ -1,8 +1,8 @@
 // The menu runs each command in a child process, and marks that process with an environment variable.
 
 import { spawn } from 'node:child_process';
-import { exitCodes } from '../../cli/exit-codes.ts';
-import { ignoreCtrlCDuring } from '../../cli/interrupt.ts';
+import { exitCodes } from '../../terminal/exit-codes.ts';
+import { ignoreCtrlCDuring } from '../../terminal/interrupt.ts';
 
 /** The rows that a report leaves free for the menu's question about what comes next. */
 export const rowsForNextStep = 7;

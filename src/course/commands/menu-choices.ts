@@ -1,6 +1,5 @@
 // The menu labels for a course's lessons, challenges and chapters.
 
-import type { Choice } from '../../cli/terminal/prompter.ts';
 import { type Language, type LocalText, toOneLine } from '../../common/model/text.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
 import {
@@ -10,6 +9,7 @@ import {
   chapterChallenges,
   isChallenge,
 } from '../../simulator/catalog/course.ts';
+import type { Choice } from '../../terminal/interactive/prompter.ts';
 import { pathWordings } from '../messages/path-wordings.ts';
 import type { CourseProgress } from '../progress.ts';
 import { hasChangedQuestion } from './changed-lessons.ts';

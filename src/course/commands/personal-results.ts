@@ -1,17 +1,16 @@
-import { exitCodes } from '../../cli/exit-codes.ts';
-import { openNamedOutput } from '../../cli/files/named-output.ts';
-import { standardOutput } from '../../cli/output.ts';
-import { openProgressFile, progressIn } from '../../cli/progress.ts';
-import { PromptCancelled } from '../../cli/terminal/prompt-cancelled.ts';
-import type { Prompter } from '../../cli/terminal/prompter.ts';
-import { detectDisplay, isInCi } from '../../cli/terminal/terminal.ts';
 import { currentLanguage } from '../../common/messages/language.ts';
 import { UsageError } from '../../common/model/errors.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
 import { suggestCommand } from '../../simulator/api/suggest-command.ts';
 import { type Course, courseChallenges } from '../../simulator/catalog/course.ts';
 import { currentCourse } from '../../simulator/catalog/current-course.ts';
+import { openNamedOutput } from '../../simulator/commands/files/named-output.ts';
 import { courseInputPaths } from '../../simulator/commands/scenario-inputs.ts';
+import { exitCodes } from '../../terminal/exit-codes.ts';
+import { PromptCancelled } from '../../terminal/interactive/prompt-cancelled.ts';
+import type { Prompter } from '../../terminal/interactive/prompter.ts';
+import { standardOutput } from '../../terminal/output.ts';
+import { detectDisplay, isInCi } from '../../terminal/terminal.ts';
 import { scoreCourse, supersedes } from '../gradebook/class-results.ts';
 import { isEmpty, renderOwnResults } from '../gradebook/tables.ts';
 import { courseMessages } from '../messages/course-messages.ts';
@@ -19,6 +18,7 @@ import type { CourseProgress } from '../progress.ts';
 import { cleanName, renderResultsFile } from '../results-file.ts';
 import { readClassFile } from './class-file.ts';
 import type { ResultsFlags } from './course-flags.ts';
+import { openProgressFile, progressIn } from './progress-store.ts';
 
 /**
  * Shows the user's progress in the terminal version of the course, and with `--save` writes it to a file. Returns the
@@ -87,7 +87,7 @@ async function resolveStudentName({ name = '' }: ResultsFlags): Promise<string |
   if (cleanName(name) !== '') return name;
   if (!(process.stdin.isTTY && process.stdout.isTTY) || isInCi(process.env))
     throw new UsageError(courseMessages().results.needsName);
-  const { createPrompter } = await import('../../cli/terminal/prompter.ts');
+  const { createPrompter } = await import('../../terminal/interactive/prompter.ts');
   try {
     return await askName(createPrompter(false));
   } catch (error) {

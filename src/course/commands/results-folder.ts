@@ -1,6 +1,6 @@
 import { dirname, extname } from 'node:path';
-import { expandWindowsWildcards } from '../../cli/files/wildcards.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
+import { expandWindowsWildcards } from '../../terminal/files/wildcards.ts';
 import type { ClassFiles, SubmittedSolution } from '../gradebook/class-files.ts';
 import type { Submission } from '../gradebook/class-results.ts';
 import type { GradeReport } from '../gradebook/grade-reports.ts';

@@ -1,10 +1,10 @@
 import { readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { checkNameEncoding } from '../../cli/files/file-names.ts';
-import { comparePaths } from '../../cli/files/path-order.ts';
 import { commonMessages, fileErrorText } from '../../common/messages/common-messages.ts';
 import { UsageError } from '../../common/model/errors.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
+import { checkNameEncoding } from '../../terminal/files/file-names.ts';
+import { comparePaths } from '../../terminal/files/path-order.ts';
 import { courseLimits } from '../limits.ts';
 import { courseMessages } from '../messages/course-messages.ts';
 

@@ -2,6 +2,7 @@ import { platform } from '#platform';
 import { currentLanguage } from '../../common/messages/language.ts';
 import type { Diagnostic } from '../../common/model/diagnostic.ts';
 import { UsageError } from '../../common/model/errors.ts';
+import type { DiagnosticLayout } from '../../common/text/diagnostic-layout.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
 import { normalizeSource } from '../../common/yaml/normalize-source.ts';
 import { catalog } from '../../simulator/catalog/catalog.ts';
@@ -15,7 +16,6 @@ import {
   relativeFileReader,
   type ScenarioFile,
 } from '../../simulator/load/scenario-files.ts';
-import type { DiagnosticLayout } from '../../simulator/report/errors/diagnostics.ts';
 import { renderValidation } from '../../simulator/report/errors/validation.ts';
 import { detectFileKind } from '../../simulator/scenario/expand/definitions.ts';
 import { courseMessages } from '../messages/course-messages.ts';

@@ -1,8 +1,8 @@
 // Reads the JSON reports of `run --solution` and `check`. They may have been edited or cut, so every key is validated.
 
+import { isObject } from '../../common/base/is-object.ts';
 import { detectLanguage, LANGUAGES, type Language } from '../../common/model/text.ts';
 import { describeSolutionError } from '../challenge/solution-texts.ts';
-import { isObject } from '../progress.ts';
 
 /** The results of a submission, best first. An undecided submission may be correct, so it ranks above a lost one. */
 export const GRADE_RESULTS = ['won', 'undecided', 'lost', 'error'] as const;

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { languageOption } from '../../cli/shared-options.ts';
+import { languageOption } from '../../terminal/shared-options.ts';
 import { explainMessages } from '../messages/explain-messages.ts';
 import type { ExplainFlags } from './explain.ts';
 

@@ -1,11 +1,11 @@
-import { standardOutput } from '../../cli/output.ts';
-import { detectDisplay, findChosenLanguage, resolveLanguage } from '../../cli/terminal/terminal.ts';
 import { withLauncher } from '../../common/api/launcher.ts';
 import { UsageError } from '../../common/model/errors.ts';
 import { detectLanguage, type Language } from '../../common/model/text.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
 import { findSimilarNames } from '../../common/yaml/nearest.ts';
 import { catalog } from '../../simulator/catalog/catalog.ts';
+import { standardOutput } from '../../terminal/output.ts';
+import { detectDisplay, findChosenLanguage, resolveLanguage } from '../../terminal/terminal.ts';
 import { renderFoundLessons, renderTermList, renderTerms } from '../explain.ts';
 import { searchLessons } from '../lesson-search.ts';
 import { bundledLessonTexts } from '../lesson-texts.ts';

@@ -2,14 +2,9 @@
 
 import { InvalidArgumentError, Option } from 'commander';
 import { currentLanguage } from '../../common/messages/language.ts';
+import type { ModuleFlags } from '../../simulator/commands/module-flags.ts';
 import type { NamedEntry } from '../scope/named-entries.ts';
 import type { ModuleCommand } from './run-with-modules.ts';
-
-export interface ModuleFlags {
-  /** The path of each module, as the user typed it. */
-  readonly module?: readonly string[] | undefined;
-  readonly entry?: readonly NamedEntry[] | undefined;
-}
 
 export function moduleOption(): Option {
   const help = {

@@ -1,8 +1,5 @@
 import { url as inspectorUrl } from 'node:inspector';
 import { Worker } from 'node:worker_threads';
-import { exitCodes } from '../../cli/exit-codes.ts';
-import { restoreSignalHandlers, withoutSignalHandlers } from '../../cli/interrupt.ts';
-import { writeStderr } from '../../cli/stderr.ts';
 import { limits } from '../../common/base/limits.ts';
 import { formatDuration } from '../../common/base/time.ts';
 import { currentLanguage } from '../../common/messages/language.ts';
@@ -13,6 +10,9 @@ import { lacksCode, parseFile } from '../../simulator/load/load.ts';
 import { readScenario } from '../../simulator/load/scenario-files.ts';
 import { describeCrashWarning, listCrashWarnings } from '../../simulator/report/findings/crash-warnings.ts';
 import { explainModuleFailure } from '../../simulator/run/error-texts.ts';
+import { exitCodes } from '../../terminal/exit-codes.ts';
+import { restoreSignalHandlers, withoutSignalHandlers } from '../../terminal/interrupt.ts';
+import { writeStderr } from '../../terminal/stderr.ts';
 import type { Programs } from '../program-types.ts';
 import { divertLogs } from '../sandbox/log-patches.ts';
 import { patchBuiltInModules, turnCounter } from '../sandbox/turn.ts';

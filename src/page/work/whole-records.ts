@@ -1,6 +1,7 @@
 // Releases up to 0.13.0 stored a course's progress in one record, and each challenge in another. They are never rewritten.
 
-import { isObject, toProgress } from '../../course/progress.ts';
+import { isObject } from '../../common/base/is-object.ts';
+import { toProgress } from '../../course/progress.ts';
 import type { FieldStorage } from './field-storage.ts';
 
 const progressKey = (course: string) => `inbox-sim:progress:${course}`;

@@ -1,8 +1,8 @@
-import { withoutSignalHandlers } from '../../cli/interrupt.ts';
-import { writeStderr } from '../../cli/stderr.ts';
-import { detectDiagnosticLayout } from '../../cli/terminal/terminal.ts';
 import type { Diagnostic } from '../../common/model/diagnostic.ts';
 import type { Language } from '../../common/model/text.ts';
+import { withoutSignalHandlers } from '../../terminal/interrupt.ts';
+import { writeStderr } from '../../terminal/stderr.ts';
+import { detectDiagnosticLayout } from '../../terminal/terminal.ts';
 import { type LoadedScenario, loadFile, type WarningOptions } from '../load/load.ts';
 import type { ScenarioFile } from '../load/scenario-files.ts';
 import type { ProgramFlags } from './external-handler/program-options.ts';

@@ -1,7 +1,7 @@
-import { openNamedOutput } from '../../cli/files/named-output.ts';
-import { type Output, standardOutput } from '../../cli/output.ts';
-import { PromptCancelled } from '../../cli/terminal/prompt-cancelled.ts';
+import { PromptCancelled } from '../../terminal/interactive/prompt-cancelled.ts';
+import { type Output, standardOutput } from '../../terminal/output.ts';
 import { explainError } from '../run/error-texts.ts';
+import { openNamedOutput } from './files/named-output.ts';
 import type { ScenarioCommand, ScenarioFlags } from './scenario-command.ts';
 
 /**

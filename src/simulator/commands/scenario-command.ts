@@ -1,9 +1,9 @@
-import { startEngine } from '../../cli/engine.ts';
-import type { ForceFlag } from '../../cli/files/named-output.ts';
-import { resolveLanguage } from '../../cli/terminal/terminal.ts';
 import type { Language } from '../../common/model/text.ts';
 import type { EngineOptions, PostgresEngine } from '../../servers/engine.ts';
+import { startEngine } from '../../terminal/engine.ts';
+import { resolveLanguage } from '../../terminal/terminal.ts';
 import { readScenario, type ScenarioFile } from '../load/scenario-files.ts';
+import type { ForceFlag } from './files/named-output.ts';
 
 export interface ScenarioFlags extends EngineOptions, ForceFlag {
   readonly lang?: string;

@@ -1,12 +1,12 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
-import { expandWindowsWildcards } from '../../cli/files/wildcards.ts';
-import { isYaml } from '../../cli/files/yaml-name.ts';
-import { cliMessages } from '../../cli/messages/cli-messages.ts';
 import { UsageError } from '../../common/model/errors.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
 import { findSimilarNames } from '../../common/yaml/nearest.ts';
+import { expandWindowsWildcards } from '../../terminal/files/wildcards.ts';
+import { isYaml } from '../../terminal/files/yaml-name.ts';
+import { cliMessages } from '../../terminal/messages/cli-messages.ts';
 import { catalog } from '../catalog/catalog.ts';
 import { testCases } from '../catalog/check-lessons.ts';
 import { courseEntries } from '../catalog/course.ts';

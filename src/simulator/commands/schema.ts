@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { platform } from '#platform';
-import { standardOutput } from '../../cli/output.ts';
+import { standardOutput } from '../../terminal/output.ts';
 
 /** Writes the JSON Schema of scenarios, service files or courses. The build generates them from their grammars. */
 export async function schema(kind: 'scenario' | 'service' | 'course'): Promise<number> {

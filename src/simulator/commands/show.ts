@@ -1,6 +1,6 @@
-import { withoutSignalHandlers } from '../../cli/interrupt.ts';
-import { standardOutput } from '../../cli/output.ts';
-import { detectDisplay, resolveLanguage } from '../../cli/terminal/terminal.ts';
+import { withoutSignalHandlers } from '../../terminal/interrupt.ts';
+import { standardOutput } from '../../terminal/output.ts';
+import { detectDisplay, resolveLanguage } from '../../terminal/terminal.ts';
 import { readScenario } from '../load/scenario-files.ts';
 import { renderScript } from '../report/listing/script.ts';
 import { loadAndWarn } from './load.ts';

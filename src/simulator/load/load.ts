@@ -1,11 +1,12 @@
 import { type Diagnostic, isEffectWarning, isWarning } from '../../common/model/diagnostic.ts';
 import { UsageError } from '../../common/model/errors.ts';
 import type { Language, LocalText } from '../../common/model/text.ts';
+import type { DiagnosticLayout } from '../../common/text/diagnostic-layout.ts';
 import { quoteArgument } from '../../common/text/shell.ts';
 import { normalizeSource } from '../../common/yaml/normalize-source.ts';
 import { diagnoseBlocks } from '../diagnosis/scenario.ts';
 import { simulatorMessages } from '../messages/simulator-messages.ts';
-import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../report/errors/diagnostics.ts';
+import { diagnosticWordings, renderDiagnostics } from '../report/errors/diagnostics.ts';
 import { detectFileKind } from '../scenario/expand/definitions.ts';
 import { explainErrors, loadScenario } from '../scenario/load.ts';
 import type { Scenario } from '../scenario/scenario.ts';

@@ -145,7 +145,6 @@ export const runReport = {
     step: 'step through it one operation at a time',
   },
   pager: {
-    keys: 'Enter next · b back · a all · q quit',
     running: (step: number) => `running step ${step} …`,
   },
   unknownBranch: (requested: string, knownNames: string) =>

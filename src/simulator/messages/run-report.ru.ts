@@ -142,7 +142,6 @@ export const runReport = {
     step: 'пройти по одной операции',
   },
   pager: {
-    keys: 'Enter дальше · b назад · a всё · q выйти',
     running: (step) => `идёт шаг ${step} …`,
   },
   unknownBranch: (requested, knownNames) =>

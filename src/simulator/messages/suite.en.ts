@@ -1,5 +1,5 @@
 import { sum } from '../../common/base/sum.ts';
-import { CASE_STATUSES, type CaseStatus } from '../suite/case-status.ts';
+import { CASE_STATUSES, type CaseStatus } from '../../common/model/case-status.ts';
 
 export type StatusCounts = Readonly<Record<CaseStatus, number>>;
 

@@ -1,4 +1,4 @@
-import { CASE_STATUSES } from '../suite/case-status.ts';
+import { CASE_STATUSES } from '../../common/model/case-status.ts';
 import type * as en from './suite.en.ts';
 
 const status = {

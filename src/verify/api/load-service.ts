@@ -3,16 +3,13 @@ import { limits } from '../../common/base/limits.ts';
 import { currentLanguage } from '../../common/messages/language.ts';
 import { type Diagnostic, isWarning } from '../../common/model/diagnostic.ts';
 import { UsageError } from '../../common/model/errors.ts';
+import type { DiagnosticLayout } from '../../common/text/diagnostic-layout.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
 import { normalizeSource } from '../../common/yaml/normalize-source.ts';
 import { catalog } from '../../simulator/catalog/catalog.ts';
 import { composeFileError } from '../../simulator/load/load.ts';
 import { createFileReader, readScenario, type ScenarioFile } from '../../simulator/load/scenario-files.ts';
-import {
-  type DiagnosticLayout,
-  diagnosticWordings,
-  renderDiagnostics,
-} from '../../simulator/report/errors/diagnostics.ts';
+import { diagnosticWordings, renderDiagnostics } from '../../simulator/report/errors/diagnostics.ts';
 import { detectFileKind } from '../../simulator/scenario/expand/definitions.ts';
 import { en } from '../messages/service-file.en.ts';
 import { ru } from '../messages/service-file.ru.ts';

@@ -1,6 +1,6 @@
-import { writeStderr } from '../../cli/stderr.ts';
-import { PromptCancelled } from '../../cli/terminal/prompt-cancelled.ts';
 import { UsageError } from '../../common/model/errors.ts';
+import { PromptCancelled } from '../../terminal/interactive/prompt-cancelled.ts';
+import { writeStderr } from '../../terminal/stderr.ts';
 import { couldIsolate, describeDataRisks } from '../api/data-guard.ts';
 import type { DataRisk } from '../launch/data-risks.ts';
 import { safetyWordings } from '../messages/safety-wordings.ts';
@@ -15,7 +15,7 @@ export async function confirmDataRisks(risks: readonly DataRisk[], view: ReportV
   const lines = [...describeDataRisks(risks, view), ...(couldIsolate(view) ? view.prose(words.orIsolate, 0) : [])];
   writeStderr(`${lines.join('\n')}\n`);
   if (!process.stdin.isTTY || !process.stdout.isTTY) throw new UsageError(words.needsYes);
-  const { createPrompter } = await import('../../cli/terminal/prompter.ts');
+  const { createPrompter } = await import('../../terminal/interactive/prompter.ts');
   const answer = await createPrompter(false)
     .input(words.question)
     .catch((error: unknown) => {

@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { statePath, writeState } from '../../cli/files/state-folder.ts';
+import { statePath, writeState } from '../../terminal/files/state-folder.ts';
 import { parentScheduleId } from '../kinds/recovery/plan.ts';
 import type { Schedule } from '../model/schedule.ts';
 import type { ReportedVerification } from '../report/verdict.ts';

@@ -1,15 +1,14 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { parseInteger } from '../../cli/flag-parsers.ts';
-import { exitCodesHelp } from '../../cli/help.ts';
-import { cliMessages } from '../../cli/messages/cli-messages.ts';
-import { forceOption, keepWritesOption, languageOption } from '../../cli/shared-options.ts';
 import { launchCommand } from '../../common/api/launcher.ts';
 import { formatDuration, parseDuration } from '../../common/base/time.ts';
-import { parseAddress } from '../../serve/commands/serve-flags.ts';
 import { serveMessages } from '../../serve/messages/serve-messages.ts';
-import { parseReporter, type TestFlags } from '../../simulator/commands/test/test-flags.ts';
+import { parseReporter, type TestFlags } from '../../simulator/commands/suite/test-flags.ts';
 import { simulatorMessages } from '../../simulator/messages/simulator-messages.ts';
 import { SUITE_REPORTERS } from '../../simulator/report/reporters/reporter.ts';
+import { parseAddress, parseInteger } from '../../terminal/flag-parsers.ts';
+import { exitCodesHelp } from '../../terminal/help.ts';
+import { cliMessages } from '../../terminal/messages/cli-messages.ts';
+import { forceOption, keepWritesOption, languageOption } from '../../terminal/shared-options.ts';
 import { defaultBudget, type VerifySettings, verifyLimits } from '../api/settings.ts';
 import { verifyMessages } from '../messages/verify-messages.ts';
 

@@ -1,12 +1,12 @@
 import { resolve } from 'node:path';
-import { openNamedOutput } from '../../cli/files/named-output.ts';
-import { cliMessages } from '../../cli/messages/cli-messages.ts';
-import { type Output, standardOutput } from '../../cli/output.ts';
-import { detectDisplay } from '../../cli/terminal/terminal.ts';
 import { UsageError } from '../../common/model/errors.ts';
 import type { Language } from '../../common/model/text.ts';
 import { escapeCiCommands } from '../../common/text/visible.ts';
-import { openSuiteOutputs } from '../../simulator/commands/test/suite-outputs.ts';
+import { openNamedOutput } from '../../simulator/commands/files/named-output.ts';
+import { openSuiteOutputs } from '../../simulator/commands/suite/suite-outputs.ts';
+import { cliMessages } from '../../terminal/messages/cli-messages.ts';
+import { type Output, standardOutput } from '../../terminal/output.ts';
+import { detectDisplay } from '../../terminal/terminal.ts';
 import { createSecretMask, withSecretsMasked } from '../api/secret-mask.ts';
 import { findCommandPaths } from '../launch/command-paths.ts';
 import { toSuiteSummary } from '../report/cases.ts';

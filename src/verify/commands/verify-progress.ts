@@ -1,6 +1,6 @@
-import { writeStderr } from '../../cli/stderr.ts';
-import { StatusLine } from '../../cli/terminal/status-line.ts';
 import { durationText } from '../../common/text/duration.ts';
+import { StatusLine } from '../../terminal/interactive/status-line.ts';
+import { writeStderr } from '../../terminal/stderr.ts';
 import type { Progress } from '../model/result.ts';
 import { scheduleText } from '../report/phrases.ts';
 import type { ReportView } from '../report/view.ts';

@@ -3,7 +3,7 @@
 import { cpSync } from 'node:fs';
 import { expect } from 'vitest';
 import { gradedLessons, testCases } from '../../../src/simulator/catalog/check-lessons.ts';
-import { RUN_FORMATS } from '../../../src/simulator/commands/run/run-flags.ts';
+import { RUN_FORMATS } from '../../../src/simulator/commands/run-flags.ts';
 import { pathOf } from '../../compat/stored.ts';
 import type { useBrowser } from '../../support/browser/browser.ts';
 import { loseReply } from '../../support/browser/small-site.ts';

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { writeStderr } from '../../../src/cli/stderr.ts';
 import { launchCommand } from '../../../src/common/api/launcher.ts';
+import { writeStderr } from '../../../src/terminal/stderr.ts';
 
 function print(text: string, isTTY = true): string[] {
   const write = vi.fn();

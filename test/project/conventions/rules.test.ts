@@ -122,7 +122,7 @@ describe('the product rule', () => {
     expect(found(productRule, files)).toEqual([
       `src/verify/a.ts:1: verify may not import src/simulator/trace/t.ts; ${advice}`,
       `src/helpers/a.ts:1: helpers may not import src/servers/a.ts; ${advice}`,
-      `src/explore/a.ts:1: the logic of explore may not import src/explore/api/a.ts; ${advice}`,
+      `src/explore/a.ts:1: the logic of explore may not import src/library/explore/a.ts; ${advice}`,
       `src/verify/api/a.ts:1: the api of verify may not import src/cli/a.ts; ${advice}`,
     ]);
   });

@@ -59,10 +59,28 @@ function isIn(path: string, folder: string): boolean {
 
 const layers = ['logic', 'api', 'commands'] as const;
 
-/** The API and the commands put products together, so they may use any of them. */
+/** The top-level folders of `src`, from the bottom. No import points upwards. */
+export const folderOrder: readonly string[] = [
+  'common',
+  'servers',
+  'terminal',
+  'simulator',
+  'explore',
+  'javascript',
+  'course',
+  'serve',
+  'verify',
+  'explain',
+  'page',
+  'library',
+  'cli',
+  'build',
+];
+
+/** The API and the commands put products together, so they may use any lower one. */
 function findLayer(path: string): (typeof layers)[number] {
-  if (isIn(path, 'cli') || isIn(path, '*/commands')) return 'commands';
-  const isEntryPoint = !path.includes('/') || isIn(path, 'build');
+  if (['cli', 'terminal', '*/commands'].some((folder) => isIn(path, folder))) return 'commands';
+  const isEntryPoint = !path.includes('/') || isIn(path, 'build') || isIn(path, 'library');
   return isEntryPoint || (isIn(path, '*/api') && !isIn(path, 'common')) ? 'api' : 'logic';
 }
 
@@ -107,6 +125,8 @@ export const productRule = createImportRule((path, imported) => {
   const product = productOf(path);
   const layer = findLayer(path);
   if (layers.indexOf(findLayer(imported)) > layers.indexOf(layer)) return `the ${layer} of ${product}`;
+  const isEntryPoint = !folderOrder.includes(product);
+  if (!isEntryPoint && folderOrder.indexOf(productOf(imported)) > folderOrder.indexOf(product)) return product;
   const allowed = ['common', product, ...(usedProducts[product] ?? []), ...(extraUses[folderOf(path)] ?? [])];
   return layer !== 'logic' || allowed.includes(productOf(imported)) ? null : product;
 });
@@ -240,7 +260,7 @@ export const translationRule: Rule = (sources) =>
 /** The folders that may import each package. No folder may import a package that is missing here. */
 const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['servers/postgres'],
-  pg: ['servers/postgres', 'servers/wire', 'javascript', 'servers/local-postgres', 'serve'],
+  pg: ['servers/postgres', 'servers/wire', 'javascript', 'servers/local-postgres', 'serve', 'library/servers'],
   acorn: ['javascript'],
   ajv: ['simulator/json-trace'],
   avsc: ['servers/wire'],
@@ -249,14 +269,14 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   hysnappy: ['servers/wire'],
   lz4js: ['servers/wire'],
   yaml: ['common/yaml', 'simulator/scenario', 'verify/service-file'],
-  'fastest-levenshtein': ['common/yaml', 'cli', '*/commands'],
-  commander: ['cli', '*/commands'],
-  chokidar: ['cli', '*/commands'],
-  'ci-info': ['cli'],
-  tinyglobby: ['cli', '*/commands', 'build'],
-  '@inquirer/core': ['cli', '*/commands'],
-  '@inquirer/prompts': ['cli', '*/commands'],
-  chalk: ['cli', 'common/text'],
+  'fastest-levenshtein': ['common/yaml', 'cli', 'terminal', '*/commands'],
+  commander: ['cli', 'terminal', '*/commands'],
+  chokidar: ['cli', 'terminal', '*/commands'],
+  'ci-info': ['terminal'],
+  tinyglobby: ['cli', 'terminal', '*/commands', 'build'],
+  '@inquirer/core': ['cli', 'terminal', '*/commands'],
+  '@inquirer/prompts': ['cli', 'terminal', '*/commands'],
+  chalk: ['terminal', 'common/text'],
   'cli-table3': ['common/text'],
   'string-width': ['common/platform', 'page'],
   preact: ['page'],

@@ -1,10 +1,10 @@
 // Writes docs/reference/cli.md and its translation from the command definitions, with the texts of `--help`.
 
 import type { Command } from 'commander';
-import { cliMessages } from '../../../src/cli/messages/cli-messages.ts';
 import { createCommandLine } from '../../../src/cli/program.ts';
 import { currentLanguage, setLanguage } from '../../../src/common/messages/language.ts';
 import type { Language } from '../../../src/common/model/text.ts';
+import { cliMessages } from '../../../src/terminal/messages/cli-messages.ts';
 import { code, markdownTable, type Row } from './markdown.ts';
 
 interface CommandHelp {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ruleForKey } from '../../../src/serve/commands/legend.ts';
+import { ruleForKey } from '../../../src/cli/serve/legend.ts';
 import { serve } from '../../../src/serve/messages/serve.en.ts';
 import { ruleText } from '../../../src/serve/report/rule-text.ts';
 import { parseRule } from '../../../src/serve/rule-parser.ts';

@@ -10,12 +10,12 @@ import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
-import { startEngine } from '../../../src/cli/engine.ts';
 import { playgroundAssets } from '../../../src/course/commands/pages/playground-assets.ts';
 import { serveSite } from '../../../src/course/commands/pages/site-server.ts';
 import { currentCourseSite } from '../../../src/course/site/course-site.ts';
 import type { Site } from '../../../src/course/site/site.ts';
 import type { TraceDocument } from '../../../src/simulator/json-trace/document.ts';
+import { startEngine } from '../../../src/terminal/engine.ts';
 import { bin } from '../../support/built.ts';
 import { cli, ended } from '../../support/cli.ts';
 

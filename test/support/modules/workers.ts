@@ -2,9 +2,9 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { vi } from 'vitest';
-import { SubtestScheduler } from '../../../src/explore/api/workers/subtest-scheduler.ts';
 import { SubtestLog } from '../../../src/explore/conditions/subtest-log.ts';
 import { ReactionLog } from '../../../src/javascript/instance/input-history.ts';
+import { SubtestScheduler } from '../../../src/library/explore/workers/subtest-scheduler.ts';
 
 async function waitForWorkers(scheduler: SubtestScheduler): Promise<void> {
   scheduler.poll();

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { changeProgress, openProgressFile, progressIn } from '../../../src/cli/progress.ts';
+import { changeProgress, openProgressFile, progressIn } from '../../../src/course/commands/progress-store.ts';
 import { type CourseProgress, toProgress, withCheck, withDone, withWin } from '../../../src/course/progress.ts';
 import { parseResultsFile, renderResultsFile } from '../../../src/course/results-file.ts';
 

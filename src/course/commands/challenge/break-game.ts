@@ -1,7 +1,7 @@
-import type { Choice } from '../../../cli/terminal/prompter.ts';
 import { type EditedRun, withEdit } from '../../../explore/stepping/edited-run.ts';
 import type { OperationDone } from '../../../simulator/trace/event.ts';
 import { eventsOf } from '../../../simulator/trace/steps.ts';
+import type { Choice } from '../../../terminal/interactive/prompter.ts';
 import { gradeMoves } from '../../challenge/grade-moves.ts';
 import {
   type BreakChallenge,

@@ -1,9 +1,3 @@
-import { exitCodes } from '../../../cli/exit-codes.ts';
-import { LineInput } from '../../../cli/terminal/line-input.ts';
-import { pagerPrompt } from '../../../cli/terminal/pager.ts';
-import { PromptCancelled, unlessDismissed } from '../../../cli/terminal/prompt-cancelled.ts';
-import { createPrompter, pipedPrompter } from '../../../cli/terminal/prompter.ts';
-import { detectDisplay, isInCi } from '../../../cli/terminal/terminal.ts';
 import { assertDefined } from '../../../common/base/assert.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
 import { pathArgument, suggestCommand } from '../../../simulator/api/suggest-command.ts';
@@ -11,10 +5,16 @@ import { findPathSuccessor } from '../../../simulator/catalog/course.ts';
 import { nextInCourse } from '../../../simulator/catalog/course-suggestions.ts';
 import { currentCourse } from '../../../simulator/catalog/current-course.ts';
 import { withReportOutput } from '../../../simulator/commands/report-output.ts';
-import type { RunFlags } from '../../../simulator/commands/run/run-flags.ts';
+import type { RunFlags } from '../../../simulator/commands/run-flags.ts';
 import type { ScenarioCommand } from '../../../simulator/commands/scenario-command.ts';
 import type { LoadedScenario } from '../../../simulator/load/load.ts';
 import { Formatter } from '../../../simulator/report/formatter.ts';
+import { exitCodes } from '../../../terminal/exit-codes.ts';
+import { LineInput } from '../../../terminal/interactive/line-input.ts';
+import { pagerPrompt } from '../../../terminal/interactive/pager.ts';
+import { PromptCancelled, unlessDismissed } from '../../../terminal/interactive/prompt-cancelled.ts';
+import { createPrompter, pipedPrompter } from '../../../terminal/interactive/prompter.ts';
+import { detectDisplay, isInCi } from '../../../terminal/terminal.ts';
 import { recordWin } from '../lesson-record.ts';
 import { isMenuChild } from '../menu-child.ts';
 import { nextLabel } from '../menu-choices.ts';
@@ -30,7 +30,11 @@ type Command = ScenarioCommand<RunFlags>;
 /**
  * Implements `run` for a challenge. Returns the exit code, which is inconclusive if the student quits without winning.
  */
-export async function playChallenge(command: Command, loaded: LoadedScenario): Promise<number> {
+export async function playChallenge(
+  command: Command,
+  loaded: LoadedScenario,
+  openMenu: (next: ReturnType<typeof findPathSuccessor>) => Promise<number>,
+): Promise<number> {
   const { flags, lang } = command;
   const { stdin, stdout, env } = process;
   const next = findPathSuccessor(currentCourse(), command.file.target);
@@ -77,8 +81,7 @@ export async function playChallenge(command: Command, loaded: LoadedScenario): P
   });
   if (isMenuChild()) return goesOn ? code : exitCodes.inconclusive;
   if (!goesOn) return code;
-  const { menu } = await import('../menu.ts');
-  return menu({ ...flags, progress: flags.progress !== false }, next);
+  return openMenu(next);
 }
 
 /** Returns whether the student goes on along the learning path. @throws PromptCancelled */

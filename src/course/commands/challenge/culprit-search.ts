@@ -1,8 +1,8 @@
-import { ownsProcess } from '../../../cli/interrupt.ts';
-import { hasStatusLine, StatusLine } from '../../../cli/terminal/status-line.ts';
 import { reduceOptimization } from '../../../common/platform/node/compiler-flags.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
 import { pathArgument } from '../../../simulator/api/suggest-command.ts';
+import { hasStatusLine, StatusLine } from '../../../terminal/interactive/status-line.ts';
+import { ownsProcess } from '../../../terminal/interrupt.ts';
 import { canFindCulprit, findAdvice } from '../../challenge/culprit/search.ts';
 import type { PartTexts } from '../../challenge/edited-challenge.ts';
 import { culpritTexts, type LossAdvice, type Numbering } from '../../messages/challenge-culprit.ts';

@@ -3,12 +3,12 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { readState, type StateData, type StoredState, statePath } from '../../../cli/files/state-folder.ts';
+import { isObject } from '../../../common/base/is-object.ts';
 import { courseEntries } from '../../../simulator/catalog/course.ts';
 import { currentCourse } from '../../../simulator/catalog/current-course.ts';
 import type { LoadedScenario } from '../../../simulator/load/load.ts';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.ts';
-import { isObject } from '../../progress.ts';
+import { readState, type StateData, type StoredState, statePath } from '../../../terminal/files/state-folder.ts';
 
 export interface DraftFile extends StoredState {
   /** Where changes are saved. Null if there is no state folder. */

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
-import { tryStateChange, writeState } from '../../../cli/files/state-folder.ts';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.ts';
+import { tryStateChange, writeState } from '../../../terminal/files/state-folder.ts';
 import type { PartTexts } from '../../challenge/edited-challenge.ts';
 import type { DraftFile } from './draft-file.ts';
 

@@ -1,6 +1,6 @@
-import type { Choice } from '../../../cli/terminal/prompter.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.ts';
+import type { Choice } from '../../../terminal/interactive/prompter.ts';
 import { discardsEdits } from '../../challenge/discarded-edits.ts';
 import type { PartTexts } from '../../challenge/edited-challenge.ts';
 import { formatFixSolution } from '../../challenge/solution-format.ts';

@@ -1,6 +1,6 @@
-import { unlessDismissed } from '../../../cli/terminal/prompt-cancelled.ts';
 import type { DatabaseServer } from '../../../servers/postgres/database.ts';
 import type { LoadedScenario } from '../../../simulator/load/load.ts';
+import { unlessDismissed } from '../../../terminal/interactive/prompt-cancelled.ts';
 import type { GradingOptions } from '../../challenge/grading-record.ts';
 import type { Action, Screen } from './screen.ts';
 

@@ -1,4 +1,4 @@
-import { hasStatusLine, StatusLine } from '../../../cli/terminal/status-line.ts';
+import { hasStatusLine, StatusLine } from '../../../terminal/interactive/status-line.ts';
 import { type DiagnosedResult, gradeAndDiagnose } from '../../challenge/diagnose-verdict.ts';
 import type { PartTexts } from '../../challenge/edited-challenge.ts';
 import type { GameContext } from './game.ts';

@@ -1,5 +1,5 @@
-import type { Choice } from '../../../cli/terminal/prompter.ts';
 import type { Challenge } from '../../../simulator/scenario/challenge.ts';
+import type { Choice } from '../../../terminal/interactive/prompter.ts';
 import { culpritTexts } from '../../messages/challenge-culprit.ts';
 import type { Action, Screen } from './screen.ts';
 

@@ -1,10 +1,10 @@
-import type { Output } from '../../../cli/output.ts';
-import { Pager } from '../../../cli/terminal/pager.ts';
-import { PromptDismissed } from '../../../cli/terminal/prompt-cancelled.ts';
-import { type Choice, menuLines, type TextPrompter } from '../../../cli/terminal/prompter.ts';
 import { truncateToWidth } from '../../../common/text/layout.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
 import { block, type Formatter } from '../../../simulator/report/formatter.ts';
+import { Pager } from '../../../terminal/interactive/pager.ts';
+import { PromptDismissed } from '../../../terminal/interactive/prompt-cancelled.ts';
+import { type Choice, menuLines, type TextPrompter } from '../../../terminal/interactive/prompter.ts';
+import type { Output } from '../../../terminal/output.ts';
 import type { ChallengeWording } from '../../messages/challenge.en.ts';
 import { challengeWordings } from '../../messages/challenge-wordings.ts';
 import { highlight } from '../../report/challenge/highlight.ts';

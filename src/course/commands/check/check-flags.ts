@@ -1,7 +1,4 @@
 import type { Command } from 'commander';
-import { parseInteger } from '../../../cli/flag-parsers.ts';
-import { exitCodesHelp } from '../../../cli/help.ts';
-import { addEngineOptions, forceOption, keepWritesOption, languageOption } from '../../../cli/shared-options.ts';
 import { limits } from '../../../common/base/limits.ts';
 import type { LimitOptions } from '../../../servers/postgres/limit-options.ts';
 import {
@@ -10,9 +7,12 @@ import {
   noIsolateOption,
   programTimeoutOption,
 } from '../../../simulator/commands/external-handler/program-options.ts';
-import { parseReporter, parseWorkers, type TestFlags } from '../../../simulator/commands/test/test-flags.ts';
+import { parseReporter, parseWorkers, type TestFlags } from '../../../simulator/commands/suite/test-flags.ts';
 import { simulatorMessages } from '../../../simulator/messages/simulator-messages.ts';
 import { SUITE_REPORTERS } from '../../../simulator/report/reporters/reporter.ts';
+import { parseInteger } from '../../../terminal/flag-parsers.ts';
+import { exitCodesHelp } from '../../../terminal/help.ts';
+import { addEngineOptions, forceOption, keepWritesOption, languageOption } from '../../../terminal/shared-options.ts';
 import { courseCommandMessages } from '../../messages/course-command-messages.ts';
 import { courseMessages } from '../../messages/course-messages.ts';
 

@@ -1,6 +1,3 @@
-import { exitCodeByStatus } from '../../../cli/exit-codes.ts';
-import { interruptSignal } from '../../../cli/interrupt.ts';
-import { StatusLine } from '../../../cli/terminal/status-line.ts';
 import { unlessAborted } from '../../../common/api/abort.ts';
 import { assertDefined } from '../../../common/base/assert.ts';
 import { UsageError } from '../../../common/model/errors.ts';
@@ -17,8 +14,8 @@ import { gradedLessons, testCases } from '../../../simulator/catalog/check-lesso
 import { childProgram } from '../../../simulator/commands/external-handler/child-program.ts';
 import { loadAndWarn } from '../../../simulator/commands/load.ts';
 import { scenarioInputPaths } from '../../../simulator/commands/scenario-inputs.ts';
-import { openSuiteOutputs } from '../../../simulator/commands/test/suite-outputs.ts';
-import { classifyError } from '../../../simulator/commands/test/test-suite.ts';
+import { classifyError } from '../../../simulator/commands/suite/classify-error.ts';
+import { openSuiteOutputs } from '../../../simulator/commands/suite/suite-outputs.ts';
 import { UnsupportedAtStartupError } from '../../../simulator/engine/external-handler/driver-sessions.ts';
 import { StepRefused } from '../../../simulator/engine/step-runner.ts';
 import type { LoadedScenario } from '../../../simulator/load/load.ts';
@@ -29,6 +26,9 @@ import { replacedProgram } from '../../../simulator/scenario/external-handlers.t
 import { whyImpossible } from '../../../simulator/scenario/grammar/fault.ts';
 import { runInOrder } from '../../../simulator/suite/in-order.ts';
 import { endAllSessions, usesServerWideState } from '../../../simulator/suite/server-wide.ts';
+import { exitCodeByStatus } from '../../../terminal/exit-codes.ts';
+import { StatusLine } from '../../../terminal/interactive/status-line.ts';
+import { interruptSignal } from '../../../terminal/interrupt.ts';
 import { checkHandler, type HandlerCheckOptions } from '../../challenge/check-handler.ts';
 import { isUnchanged, type Variation, variationToSchedule } from '../../check/variations.ts';
 import { courseCommandMessages } from '../../messages/course-command-messages.ts';

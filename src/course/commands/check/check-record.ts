@@ -1,11 +1,11 @@
-import { changeProgress, openProgressFile } from '../../../cli/progress.ts';
-import { writeStderr } from '../../../cli/stderr.ts';
-import { isInCi } from '../../../cli/terminal/terminal.ts';
 import { suggestCommand } from '../../../simulator/api/suggest-command.ts';
 import { currentCourse } from '../../../simulator/catalog/current-course.ts';
 import type { CaseResult } from '../../../simulator/report/reporters/result.ts';
+import { writeStderr } from '../../../terminal/stderr.ts';
+import { isInCi } from '../../../terminal/terminal.ts';
 import { courseMessages } from '../../messages/course-messages.ts';
 import { withCheck } from '../../progress.ts';
+import { changeProgress, openProgressFile } from '../progress-store.ts';
 import type { CheckFlags } from './check-flags.ts';
 
 /** Saves the result of a full `check` in the student's progress. */

@@ -1,8 +1,4 @@
 import { existsSync, statSync } from 'node:fs';
-import { startEngines } from '../../../cli/engine.ts';
-import { expandWindowsWildcards } from '../../../cli/files/wildcards.ts';
-import { isYaml } from '../../../cli/files/yaml-name.ts';
-import { resolveLanguage } from '../../../cli/terminal/terminal.ts';
 import { UsageError } from '../../../common/model/errors.ts';
 import { adaptExample, quoteArgument, quoteHandlerCommand } from '../../../common/text/shell.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
@@ -12,6 +8,10 @@ import { catalog } from '../../../simulator/catalog/catalog.ts';
 import { gradedLessons, testCases } from '../../../simulator/catalog/check-lessons.ts';
 import { customCourse, resolveLesson } from '../../../simulator/catalog/current-course.ts';
 import { expandTargets } from '../../../simulator/commands/scenario-paths.ts';
+import { startEngines } from '../../../terminal/engine.ts';
+import { expandWindowsWildcards } from '../../../terminal/files/wildcards.ts';
+import { isYaml } from '../../../terminal/files/yaml-name.ts';
+import { resolveLanguage } from '../../../terminal/terminal.ts';
 import { courseCommandMessages } from '../../messages/course-command-messages.ts';
 import type { CheckFlags } from './check-flags.ts';
 

@@ -1,4 +1,3 @@
-import { writeStderr } from '../../../cli/stderr.ts';
 import { currentLanguage } from '../../../common/messages/language.ts';
 import { UsageError } from '../../../common/model/errors.ts';
 import { gradedLessons } from '../../../simulator/catalog/check-lessons.ts';
@@ -7,6 +6,7 @@ import type { CustomCourse } from '../../../simulator/catalog/current-course.ts'
 import { loadFile } from '../../../simulator/load/load.ts';
 import { readScenario } from '../../../simulator/load/scenario-files.ts';
 import { replacedProgram } from '../../../simulator/scenario/external-handlers.ts';
+import { writeStderr } from '../../../terminal/stderr.ts';
 import { courseMessages } from '../../messages/course-messages.ts';
 
 /**

@@ -1,7 +1,7 @@
-import { cliMessages } from '../../../cli/messages/cli-messages.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
 import type { Finding } from '../../../simulator/report/reporters/result.ts';
 import { eventsOf } from '../../../simulator/trace/steps.ts';
+import { cliMessages } from '../../../terminal/messages/cli-messages.ts';
 import type { LessonGrade } from '../../check/grade.ts';
 
 /**

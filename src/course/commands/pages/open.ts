@@ -1,7 +1,4 @@
 import { once } from 'node:events';
-import { startEngine } from '../../../cli/engine.ts';
-import { exitCodes } from '../../../cli/exit-codes.ts';
-import { writeStderr } from '../../../cli/stderr.ts';
 import { currentLanguage } from '../../../common/messages/language.ts';
 import { UsageError } from '../../../common/model/errors.ts';
 import { courseEntries } from '../../../simulator/catalog/course.ts';
@@ -11,6 +8,9 @@ import { withCommand } from '../../../simulator/commands/scenario-command.ts';
 import { checkVariant } from '../../../simulator/load/variants.ts';
 import { renderNotes, renderRunWarnings } from '../../../simulator/run/run-branches.ts';
 import { declaredVariants, runVariants } from '../../../simulator/run/run-variants.ts';
+import { startEngine } from '../../../terminal/engine.ts';
+import { exitCodes } from '../../../terminal/exit-codes.ts';
+import { writeStderr } from '../../../terminal/stderr.ts';
 import { courseCommandMessages } from '../../messages/course-command-messages.ts';
 import { lessonUrl } from '../../site/course-markup.ts';
 import { currentCourseSite, toPlaygroundScenario } from '../../site/course-site.ts';

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
-import type { ForceFlag } from '../../../cli/files/named-output.ts';
-import { parseInteger } from '../../../cli/flag-parsers.ts';
-import { addEngineOptions, languageOption } from '../../../cli/shared-options.ts';
 import type { EngineOptions } from '../../../servers/engine.ts';
+import type { ForceFlag } from '../../../simulator/commands/files/named-output.ts';
+import { parseInteger } from '../../../terminal/flag-parsers.ts';
+import { addEngineOptions, languageOption } from '../../../terminal/shared-options.ts';
 import { courseCommandMessages } from '../../messages/course-command-messages.ts';
 
 export interface OpenFlags extends EngineOptions {

@@ -1,11 +1,11 @@
 import { lstatSync, mkdirSync, readdirSync, readFileSync, rmdirSync, unlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { ForceFlag } from '../../../cli/files/named-output.ts';
-import { isReadOnly } from '../../../cli/files/protection.ts';
-import { cliMessages } from '../../../cli/messages/cli-messages.ts';
-import { fileOutput, withWriteError } from '../../../cli/output.ts';
 import { UsageError } from '../../../common/model/errors.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
+import type { ForceFlag } from '../../../simulator/commands/files/named-output.ts';
+import { isReadOnly } from '../../../simulator/commands/files/protection.ts';
+import { cliMessages } from '../../../terminal/messages/cli-messages.ts';
+import { fileOutput, withWriteError } from '../../../terminal/output.ts';
 import { courseCommandMessages } from '../../messages/course-command-messages.ts';
 import { tarballFileName } from '../../site/install-section.ts';
 import type { Content, Site } from '../../site/site.ts';

@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type OutgoingHttpHeaders, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname } from 'node:path';
-import { writeStderr } from '../../../cli/stderr.ts';
-import { bugText } from '../../../cli/version.ts';
 import { fileErrorText } from '../../../common/messages/common-messages.ts';
 import { SetupAborted, UsageError } from '../../../common/model/errors.ts';
+import { writeStderr } from '../../../terminal/stderr.ts';
+import { bugText } from '../../../terminal/version.ts';
 import { courseCommandMessages } from '../../messages/course-command-messages.ts';
 import { type Content, indexAddress, type Site } from '../../site/site.ts';
 

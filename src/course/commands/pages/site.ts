@@ -1,12 +1,12 @@
 import { join } from 'node:path';
-import { startEngine } from '../../../cli/engine.ts';
-import { exitCodes } from '../../../cli/exit-codes.ts';
-import { standardOutput } from '../../../cli/output.ts';
-import { writeStderr } from '../../../cli/stderr.ts';
 import { currentLanguage } from '../../../common/messages/language.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
 import { courseLessons } from '../../../simulator/catalog/course.ts';
 import { currentCourse } from '../../../simulator/catalog/current-course.ts';
+import { startEngine } from '../../../terminal/engine.ts';
+import { exitCodes } from '../../../terminal/exit-codes.ts';
+import { standardOutput } from '../../../terminal/output.ts';
+import { writeStderr } from '../../../terminal/stderr.ts';
 import { courseCommandMessages } from '../../messages/course-command-messages.ts';
 import { currentCourseSite } from '../../site/course-site.ts';
 import { indexAddress } from '../../site/site.ts';

@@ -1,6 +1,6 @@
-import { LineInput } from '../../../cli/terminal/line-input.ts';
-import { createPrompter } from '../../../cli/terminal/prompter.ts';
-import { isInCi } from '../../../cli/terminal/terminal.ts';
+import { LineInput } from '../../../terminal/interactive/line-input.ts';
+import { createPrompter } from '../../../terminal/interactive/prompter.ts';
+import { isInCi } from '../../../terminal/terminal.ts';
 
 /** Supplies quiz answers, from a terminal prompt or from the lines of stdin. */
 export interface AnswerSource {

@@ -1,8 +1,3 @@
-import { exitCodes } from '../../../cli/exit-codes.ts';
-import type { Output } from '../../../cli/output.ts';
-import { writeStderr } from '../../../cli/stderr.ts';
-import { Pager } from '../../../cli/terminal/pager.ts';
-import { PromptCancelled } from '../../../cli/terminal/prompt-cancelled.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
 import type { Run } from '../../../simulator/engine/run.ts';
 import { block } from '../../../simulator/report/formatter.ts';
@@ -10,6 +5,11 @@ import { buildLookahead } from '../../../simulator/report/narration/violation.ts
 import type { RunReport } from '../../../simulator/report/run-report/run-report.ts';
 import type { TraceEvent } from '../../../simulator/trace/event.ts';
 import { WorldState } from '../../../simulator/trace/world-state.ts';
+import { exitCodes } from '../../../terminal/exit-codes.ts';
+import { Pager } from '../../../terminal/interactive/pager.ts';
+import { PromptCancelled } from '../../../terminal/interactive/prompt-cancelled.ts';
+import type { Output } from '../../../terminal/output.ts';
+import { writeStderr } from '../../../terminal/stderr.ts';
 import { buildQuiz, feedbackLines, type QuizQuestion } from '../../quiz/quiz.ts';
 import type { LessonProgress } from '../lesson-record.ts';
 import { type AnswerSource, openAnswerSource } from './answer-source.ts';

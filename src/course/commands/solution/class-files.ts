@@ -1,12 +1,12 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { isFolder } from '../../../cli/files/file-names.ts';
-import { expandWildcards } from '../../../cli/files/wildcards.ts';
-import { isYaml } from '../../../cli/files/yaml-name.ts';
-import { cliMessages } from '../../../cli/messages/cli-messages.ts';
 import { UsageError } from '../../../common/model/errors.ts';
 import type { Language, LocalText } from '../../../common/model/text.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
+import { isFolder } from '../../../terminal/files/file-names.ts';
+import { expandWildcards } from '../../../terminal/files/wildcards.ts';
+import { isYaml } from '../../../terminal/files/yaml-name.ts';
+import { cliMessages } from '../../../terminal/messages/cli-messages.ts';
 import { solutionMessages } from '../../challenge/solution-texts.ts';
 import { readClassFile } from '../class-file.ts';
 import { listSubmittedFiles } from '../submitted-files.ts';

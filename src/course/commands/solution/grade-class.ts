@@ -2,20 +2,20 @@
 
 import { lstatSync } from 'node:fs';
 import { extname } from 'node:path';
-import { exitCodes } from '../../../cli/exit-codes.ts';
-import { interruptSignal, withoutSignalHandlers } from '../../../cli/interrupt.ts';
-import { fileOutput, type Output, resolveDestination } from '../../../cli/output.ts';
-import { writeStderr } from '../../../cli/stderr.ts';
 import { UsageError } from '../../../common/model/errors.ts';
 import type { Language } from '../../../common/model/text.ts';
 import { defaultSeparators } from '../../../common/text/csv.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
 import { pathArgument, suggestCommand } from '../../../simulator/api/suggest-command.ts';
 import { withReportOutput } from '../../../simulator/commands/report-output.ts';
-import type { RunFlags } from '../../../simulator/commands/run/run-flags.ts';
+import type { RunFlags } from '../../../simulator/commands/run-flags.ts';
 import type { ScenarioCommand } from '../../../simulator/commands/scenario-command.ts';
 import { scenarioInputPaths } from '../../../simulator/commands/scenario-inputs.ts';
 import type { LoadedScenario } from '../../../simulator/load/load.ts';
+import { exitCodes } from '../../../terminal/exit-codes.ts';
+import { interruptSignal, withoutSignalHandlers } from '../../../terminal/interrupt.ts';
+import { fileOutput, type Output, resolveDestination } from '../../../terminal/output.ts';
+import { writeStderr } from '../../../terminal/stderr.ts';
 import { solutionMessages } from '../../challenge/solution-texts.ts';
 import { courseMessages } from '../../messages/course-messages.ts';
 import { resolveCourseLanguage } from '../course-language.ts';

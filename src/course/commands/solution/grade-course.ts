@@ -2,9 +2,6 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, normalize } from 'node:path';
-import { checkNameEncoding, isFolder } from '../../../cli/files/file-names.ts';
-import { withoutSignalHandlers } from '../../../cli/interrupt.ts';
-import { cliMessages } from '../../../cli/messages/cli-messages.ts';
 import { limits } from '../../../common/base/limits.ts';
 import { currentLanguage } from '../../../common/messages/language.ts';
 import { UsageError } from '../../../common/model/errors.ts';
@@ -13,10 +10,13 @@ import { escapeControlChars } from '../../../common/text/visible.ts';
 import { catalog } from '../../../simulator/catalog/catalog.ts';
 import { currentCourse, customCourse } from '../../../simulator/catalog/current-course.ts';
 import { loadQuietly } from '../../../simulator/commands/load.ts';
-import type { RunFlags } from '../../../simulator/commands/run/run-flags.ts';
+import type { RunFlags } from '../../../simulator/commands/run-flags.ts';
 import { withCommand } from '../../../simulator/commands/scenario-command.ts';
 import type { LoadedScenario } from '../../../simulator/load/load.ts';
 import { readScenario } from '../../../simulator/load/scenario-files.ts';
+import { checkNameEncoding, isFolder } from '../../../terminal/files/file-names.ts';
+import { withoutSignalHandlers } from '../../../terminal/interrupt.ts';
+import { cliMessages } from '../../../terminal/messages/cli-messages.ts';
 import { solutionMessages } from '../../challenge/solution-texts.ts';
 import { splitPath } from '../../gradebook/moodle-participant.ts';
 import { findNamedChallenges } from '../../gradebook/path-names.ts';

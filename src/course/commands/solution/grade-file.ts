@@ -1,13 +1,13 @@
-import type { Output } from '../../../cli/output.ts';
-import { createPrompter } from '../../../cli/terminal/prompter.ts';
-import { detectDisplay } from '../../../cli/terminal/terminal.ts';
 import { assertDefined } from '../../../common/base/assert.ts';
 import { limits } from '../../../common/base/limits.ts';
 import { suggestCommand } from '../../../simulator/api/suggest-command.ts';
-import type { RunFlags } from '../../../simulator/commands/run/run-flags.ts';
+import type { RunFlags } from '../../../simulator/commands/run-flags.ts';
 import type { ScenarioCommand } from '../../../simulator/commands/scenario-command.ts';
 import type { LoadedScenario } from '../../../simulator/load/load.ts';
 import { Formatter } from '../../../simulator/report/formatter.ts';
+import { createPrompter } from '../../../terminal/interactive/prompter.ts';
+import type { Output } from '../../../terminal/output.ts';
+import { detectDisplay } from '../../../terminal/terminal.ts';
 import { emptySolution } from '../../challenge/solution-file.ts';
 import { openExtraServer } from '../challenge/extra-servers.ts';
 import type { GameContext } from '../challenge/game.ts';

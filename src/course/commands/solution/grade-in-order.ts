@@ -1,9 +1,6 @@
 // Grades many solutions, one after another, on one PostgreSQL.
 
 import { platform } from '#platform';
-import { interruptSignal, onInterrupt } from '../../../cli/interrupt.ts';
-import { hasStatusLine, StatusLine } from '../../../cli/terminal/status-line.ts';
-import { bugText } from '../../../cli/version.ts';
 import { unlessAborted } from '../../../common/api/abort.ts';
 import { limits } from '../../../common/base/limits.ts';
 import { formatDuration } from '../../../common/base/time.ts';
@@ -11,9 +8,12 @@ import { SetupAborted, UsageError } from '../../../common/model/errors.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
 import { LimitExceeded } from '../../../servers/postgres/database.ts';
 import { exceeds } from '../../../servers/postgres/watchdog.ts';
-import type { RunFlags } from '../../../simulator/commands/run/run-flags.ts';
+import type { RunFlags } from '../../../simulator/commands/run-flags.ts';
 import type { ScenarioCommand } from '../../../simulator/commands/scenario-command.ts';
 import { explainError } from '../../../simulator/run/error-texts.ts';
+import { hasStatusLine, StatusLine } from '../../../terminal/interactive/status-line.ts';
+import { interruptSignal, onInterrupt } from '../../../terminal/interrupt.ts';
+import { bugText } from '../../../terminal/version.ts';
 import { type DiagnosedResult, gradeAndDiagnose } from '../../challenge/diagnose-verdict.ts';
 import type { PartTexts } from '../../challenge/edited-challenge.ts';
 import { solutionMessages } from '../../challenge/solution-texts.ts';

@@ -1,4 +1,4 @@
-import { isObject } from '../../../course/progress.ts';
+import { isObject } from '../../../common/base/is-object.ts';
 import { isReadable, replaceValue } from '../../work/unreadable-values.ts';
 
 export interface Draft {

@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
-import { exitCodesHelp } from '../../../cli/help.ts';
-import { cliMessages } from '../../../cli/messages/cli-messages.ts';
-import { addEngineOptions, forceOption, keepWritesOption, languageOption } from '../../../cli/shared-options.ts';
+import { exitCodesHelp } from '../../../terminal/help.ts';
+import { cliMessages } from '../../../terminal/messages/cli-messages.ts';
+import { addEngineOptions, forceOption, keepWritesOption, languageOption } from '../../../terminal/shared-options.ts';
 import { simulatorMessages } from '../../messages/simulator-messages.ts';
 import {
   envOption,

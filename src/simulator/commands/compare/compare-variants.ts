@@ -1,9 +1,9 @@
-import { exitCodes } from '../../../cli/exit-codes.ts';
-import { withoutSignalHandlers } from '../../../cli/interrupt.ts';
-import { page, pagerPrompt } from '../../../cli/terminal/pager.ts';
-import { detectDisplay } from '../../../cli/terminal/terminal.ts';
 import { UsageError } from '../../../common/model/errors.ts';
 import { externalHandlerVariantName } from '../../../common/model/external-handler.ts';
+import { exitCodes } from '../../../terminal/exit-codes.ts';
+import { page, pagerPrompt } from '../../../terminal/interactive/pager.ts';
+import { withoutSignalHandlers } from '../../../terminal/interrupt.ts';
+import { detectDisplay } from '../../../terminal/terminal.ts';
 import type { LoadedScenario } from '../../load/load.ts';
 import { findScenarioVariant, findVariantPair } from '../../load/variants.ts';
 import { simulatorMessages } from '../../messages/simulator-messages.ts';

@@ -1,6 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { StatusLine } from '../../../cli/terminal/status-line.ts';
 import { limits } from '../../../common/base/limits.ts';
 import { formatDuration } from '../../../common/base/time.ts';
 import { isJavaNotice } from '../../../common/launch/environment.ts';
@@ -18,6 +17,7 @@ import type {
 } from '../../../common/model/external-handler.ts';
 import { intendedAnswer } from '../../../common/model/intended-answer.ts';
 import { serveWire } from '../../../servers/wire/postgres/wire-server.ts';
+import { StatusLine } from '../../../terminal/interactive/status-line.ts';
 import { simulatorMessages } from '../../messages/simulator-messages.ts';
 import { contractVariables, maskConnection, parseAnswer, serializeRecord } from './contract.ts';
 import { getHandlerLauncher, type HandlerLauncher } from './handler-launcher.ts';

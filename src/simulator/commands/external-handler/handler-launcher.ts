@@ -2,10 +2,6 @@
 // files until the command ends, and so a build runs once.
 
 import { resolve } from 'node:path';
-import { onCommandEnd } from '../../../cli/command-end.ts';
-import { writeStderr } from '../../../cli/stderr.ts';
-import { clearLine } from '../../../cli/terminal/pager.ts';
-import { hasStatusLine } from '../../../cli/terminal/status-line.ts';
 import { CannotIsolate } from '../../../common/launch/isolation/programs.ts';
 import { Launcher } from '../../../common/launch/launcher.ts';
 import { findNamedPaths } from '../../../common/launch/named-paths.ts';
@@ -14,6 +10,10 @@ import { formatPaths } from '../../../common/launch/shown-paths.ts';
 import { describeTargets, isolationMessages } from '../../../common/messages/isolation-messages.ts';
 import { currentLanguage } from '../../../common/messages/language.ts';
 import { mergeOutsideCalls, type OutsideCalls } from '../../../common/model/outside-calls.ts';
+import { onCommandEnd } from '../../../terminal/command-end.ts';
+import { clearLine } from '../../../terminal/interactive/pager.ts';
+import { hasStatusLine } from '../../../terminal/interactive/status-line.ts';
+import { writeStderr } from '../../../terminal/stderr.ts';
 import { simulatorMessages } from '../../messages/simulator-messages.ts';
 import type { PassedVariables } from './passed-variables.ts';
 

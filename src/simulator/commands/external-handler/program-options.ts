@@ -1,13 +1,13 @@
 // Keep the imports of this file light: help loads it.
 
 import { InvalidArgumentError, Option } from 'commander';
-import { parseTimeout } from '../../../cli/flag-parsers.ts';
 import { limits } from '../../../common/base/limits.ts';
 import { formatDuration } from '../../../common/base/time.ts';
 import { UsageError } from '../../../common/model/errors.ts';
 import { adaptExample } from '../../../common/text/shell.ts';
-import type { ModuleFlags } from '../../../javascript/commands/module-option.ts';
+import { parseTimeout } from '../../../terminal/flag-parsers.ts';
 import { simulatorMessages } from '../../messages/simulator-messages.ts';
+import type { ModuleFlags } from '../module-flags.ts';
 
 /** How to run an external handler. */
 export interface HandlerFlags {

@@ -2,6 +2,7 @@ import { limits } from '../../../common/base/limits.ts';
 import { withCorrection } from '../../../common/model/correction.ts';
 import { type Diagnostic, isWarning, type Span } from '../../../common/model/diagnostic.ts';
 import type { Language } from '../../../common/model/text.ts';
+import type { DiagnosticLayout } from '../../../common/text/diagnostic-layout.ts';
 import { wrapHanging } from '../../../common/text/layout.ts';
 import { blankUnsafe, escapeControlChars } from '../../../common/text/visible.ts';
 import { type DiagnosticWording, en } from '../../messages/diagnostics.en.ts';
@@ -10,12 +11,6 @@ import { locateDiagnostic } from './diagnostic-location.ts';
 import { LineIndex } from './line-index.ts';
 
 export const diagnosticWordings: Readonly<Record<Language, DiagnosticWording>> = { en, ru };
-
-export interface DiagnosticLayout {
-  readonly columns: number;
-  /** Whether to wrap messages at `columns`. True on a terminal; other tools need each message on one line. */
-  readonly wraps: boolean;
-}
 
 const defaultLayout: DiagnosticLayout = { columns: limits.frameColumns, wraps: false };
 

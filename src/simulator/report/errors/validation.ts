@@ -1,13 +1,8 @@
 import { type Diagnostic, isWarning } from '../../../common/model/diagnostic.ts';
 import type { Language } from '../../../common/model/text.ts';
+import type { DiagnosticLayout } from '../../../common/text/diagnostic-layout.ts';
 import { includedPrefix } from './diagnostic-location.ts';
-import {
-  type DiagnosticLayout,
-  diagnosticBlocks,
-  diagnosticSentence,
-  diagnosticWordings,
-  primaryDiagnostic,
-} from './diagnostics.ts';
+import { diagnosticBlocks, diagnosticSentence, diagnosticWordings, primaryDiagnostic } from './diagnostics.ts';
 import { LineIndex } from './line-index.ts';
 
 /** The result of `validate` for one file. */

@@ -1,10 +1,10 @@
 import { limits } from '../../../common/base/limits.ts';
+import type { CaseStatus } from '../../../common/model/case-status.ts';
+import type { DiagnosticLayout } from '../../../common/text/diagnostic-layout.ts';
 import { wrapDiffLine, wrapHanging, wrapParagraph } from '../../../common/text/layout.ts';
 import { createPalette, type Palette } from '../../../common/text/paint.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
 import type { Wording } from '../../messages/wordings.ts';
-import type { CaseStatus } from '../../suite/case-status.ts';
-import type { DiagnosticLayout } from '../errors/diagnostics.ts';
 import { type Cause, groupByCause } from '../findings/causes.ts';
 import type { TextOptions } from '../formatter.ts';
 import { isHunkLabel } from '../snapshot-diff/snapshot-diff.ts';

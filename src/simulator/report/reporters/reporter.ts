@@ -1,4 +1,4 @@
-import { CASE_STATUSES, type CaseStatus } from '../../suite/case-status.ts';
+import { CASE_STATUSES, type CaseStatus } from '../../../common/model/case-status.ts';
 import type { CaseResult, Finding } from './result.ts';
 
 /** Reports a suite as it runs. Each method returns the next text to print. */

@@ -1,4 +1,5 @@
 import { limits } from '../../../common/base/limits.ts';
+import type { CaseStatus } from '../../../common/model/case-status.ts';
 import type { Language } from '../../../common/model/text.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
 import { overallVerdict, type Run } from '../../engine/run.ts';
@@ -6,7 +7,6 @@ import { type Wording, wordings } from '../../messages/wordings.ts';
 import { listExternalHandlers } from '../../scenario/external-handlers.ts';
 import { scenarioLine } from '../../stored/snapshot/snapshot.ts';
 import { storedWords } from '../../stored/words/en.ts';
-import type { CaseStatus } from '../../suite/case-status.ts';
 import type { SuiteCase } from '../../suite/cases.ts';
 import type { ExecutedCase } from '../../suite/execute-case.ts';
 import type { SnapshotResult } from '../../suite/snapshot.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { moduleTemplate } from '../../../../src/cli/new/templates/module.ts';
-import { version } from '../../../../src/cli/version.ts';
+import { version } from '../../../../src/terminal/version.ts';
 import { cli, inFolder } from '../../../support/cli.ts';
 
 test('new --template module writes a project that installs inbox-sim from its own tarball', { tags: 'posix' }, () =>

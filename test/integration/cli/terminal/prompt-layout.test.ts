@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { wrapPromptText, wrapSuffix } from '../../../../src/cli/terminal/prompt-layout.ts';
+import { wrapPromptText, wrapSuffix } from '../../../../src/terminal/interactive/prompt-layout.ts';
 import { inFolder } from '../../../support/cli.ts';
 import { SimulatedTerminal } from '../../../support/terminal.ts';
 import { writeFiles } from '../../../support/write-files.ts';

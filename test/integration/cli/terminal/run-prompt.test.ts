@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { printAboveMenu } from '../../../../src/cli/terminal/run-prompt.ts';
 import { challengeWordings } from '../../../../src/course/messages/challenge-wordings.ts';
+import { printAboveMenu } from '../../../../src/terminal/interactive/run-prompt.ts';
 import { inFolder } from '../../../support/cli.ts';
 import { Student } from '../../../support/student.ts';
 

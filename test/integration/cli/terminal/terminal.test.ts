@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { detectDisplay, resolveLanguage } from '../../../../src/cli/terminal/terminal.ts';
 import { UsageError } from '../../../../src/common/model/errors.ts';
+import { detectDisplay, resolveLanguage } from '../../../../src/terminal/terminal.ts';
 
 /** The part of a stream that the decision needs. */
 function stream(part: { isTTY?: boolean; columns?: number; depth?: number }): NodeJS.WriteStream {

@@ -2,8 +2,8 @@ import fs, { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { isReadOnly } from '../../../../src/cli/files/protection.ts';
-import { fileOutput } from '../../../../src/cli/output.ts';
+import { isReadOnly } from '../../../../src/simulator/commands/files/protection.ts';
+import { fileOutput } from '../../../../src/terminal/output.ts';
 import { inFolder } from '../../../support/cli.ts';
 import { usePlatform } from './use-platform.ts';
 

@@ -1,8 +1,8 @@
 import { gunzipSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
-import { openProgressFile } from '../../../../src/cli/progress.ts';
 import { recordWin } from '../../../../src/course/commands/lesson-record.ts';
 import { playgroundAssets } from '../../../../src/course/commands/pages/playground-assets.ts';
+import { openProgressFile } from '../../../../src/course/commands/progress-store.ts';
 import { toScenarioFile } from '../../../../src/course/playground/source.ts';
 import { bundledText } from '../../../support/bundled.ts';
 import { cli, inFolder } from '../../../support/cli.ts';

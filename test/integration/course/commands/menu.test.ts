@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { openProgressFile } from '../../../../src/cli/progress.ts';
+import { openProgressFile } from '../../../../src/course/commands/progress-store.ts';
 import { searchLessons } from '../../../../src/explain/lesson-search.ts';
 import { courseLessonTexts } from '../../../../src/explain/lesson-texts.ts';
 import { courseLessons } from '../../../../src/simulator/catalog/course.ts';

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { showStepProgress } from '../../../../src/simulator/commands/run/run-progress.ts';
+import { showStepProgress } from '../../../../src/cli/run/run-progress.ts';
 import { bin } from '../../../support/built.ts';
 import { ended, inFolder } from '../../../support/cli.ts';
 

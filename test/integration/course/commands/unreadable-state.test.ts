@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { openProgressFile } from '../../../../src/cli/progress.ts';
+import { openProgressFile } from '../../../../src/course/commands/progress-store.ts';
 import { challengeWordings } from '../../../../src/course/messages/challenge-wordings.ts';
 import { cli, inFolder } from '../../../support/cli.ts';
 import { ownCourseFiles } from '../../../support/course.ts';

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { writeState } from '../../../../src/cli/files/state-folder.ts';
 import { challengeWordings } from '../../../../src/course/messages/challenge-wordings.ts';
+import { writeState } from '../../../../src/terminal/files/state-folder.ts';
 import { bin } from '../../../support/built.ts';
 import { cli, inFolder } from '../../../support/cli.ts';
 import { Student, textPrompt } from '../../../support/student.ts';

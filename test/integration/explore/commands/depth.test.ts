@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { searchSchedules } from '../../../../src/explore/api/search-schedules.ts';
 import { type Budget, defaultBudget } from '../../../../src/explore/explore-defaults.ts';
 import { evaluateExploration } from '../../../../src/explore/report/verdict.ts';
 import { type ExploreOptions, exploreScenario, type Handler } from '../../../../src/index.ts';
+import { searchSchedules } from '../../../../src/library/explore/search-schedules.ts';
 import { cli, inFolder } from '../../../support/cli.ts';
 import { toBase } from '../../../support/conditions/check.ts';
 import {

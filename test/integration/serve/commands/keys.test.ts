@@ -1,10 +1,10 @@
 import { tmpdir } from 'node:os';
 import { spawn } from '@lydell/node-pty';
 import { expect, onTestFinished, test } from 'vitest';
+import { Legend } from '../../../../src/cli/serve/legend.ts';
 import { LANGUAGES } from '../../../../src/common/model/text.ts';
 import { widthOf } from '../../../../src/common/text/layout.ts';
 import { createPalette } from '../../../../src/common/text/paint.ts';
-import { Legend } from '../../../../src/serve/commands/legend.ts';
 import { serveWordings } from '../../../../src/serve/report/port-narrator.ts';
 import { addressIn, clientOf, linesOf } from '../../../support/kafka/served.ts';
 import { OnTerminal } from '../../../support/pty.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { backlogBytes, LineFeed } from '../../../../src/serve/commands/line-feed.ts';
+import { backlogBytes, LineFeed } from '../../../../src/cli/serve/line-feed.ts';
 import { serve } from '../../../../src/serve/messages/serve.en.ts';
 import type { ServeLine } from '../../../../src/serve/report/serve-line.ts';
 

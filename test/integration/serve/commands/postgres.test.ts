@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import pg from 'pg';
 import { expect, test } from 'vitest';
-import { ruleForKey } from '../../../../src/serve/commands/legend.ts';
+import { ruleForKey } from '../../../../src/cli/serve/legend.ts';
 import { ruleText } from '../../../../src/serve/report/rule-text.ts';
 import { cli, inFolder } from '../../../support/cli.ts';
 import { sharedServer } from '../../../support/embedded-server.ts';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadSuite } from '../../../../src/simulator/commands/test/suite-files.ts';
+import { loadSuite } from '../../../../src/cli/test/suite-files.ts';
 import { diagnosticBlocks } from '../../../../src/simulator/report/errors/diagnostics.ts';
 import { stepText } from '../../../../src/simulator/report/listing/step-text.ts';
 import { loadScenario } from '../../../../src/simulator/scenario/load.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { validateFile } from '../../../../src/simulator/api/validate-file.ts';
+import { validateFile } from '../../../../src/library/scenario/validate-file.ts';
 import { fileDocument } from '../../../../src/simulator/report/errors/validation.ts';
 
 function validate(schema: string, fact = 'seats'): string[] {

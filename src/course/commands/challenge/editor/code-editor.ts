@@ -1,9 +1,9 @@
 import type { Key } from 'node:readline';
-import { type Frame, FullScreen } from '../../../../cli/terminal/full-screen.ts';
-import { takeHeldPaste } from '../../../../cli/terminal/key-reader.ts';
 import { limits } from '../../../../common/base/limits.ts';
 import { packItems } from '../../../../common/text/layout.ts';
 import type { ChallengePart } from '../../../../simulator/scenario/challenge.ts';
+import { type Frame, FullScreen } from '../../../../terminal/interactive/full-screen.ts';
+import { takeHeldPaste } from '../../../../terminal/interactive/key-reader.ts';
 import { normalizeTypography } from '../../../challenge/edited-challenge.ts';
 import { partTitle, splitLines } from '../../../report/challenge/parts.ts';
 import type { GameContext } from '../game.ts';

@@ -1,4 +1,4 @@
-import { unlessDismissed } from '../../../../cli/terminal/prompt-cancelled.ts';
+import { unlessDismissed } from '../../../../terminal/interactive/prompt-cancelled.ts';
 import { normalizeTypography } from '../../../challenge/edited-challenge.ts';
 import { describeVocabulary } from '../../../challenge/fields.ts';
 import { meaningLines, reminderLines } from '../../../report/challenge/keywords.ts';

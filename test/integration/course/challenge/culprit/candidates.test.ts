@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { detectDisplay } from '../../../../../src/cli/terminal/terminal.ts';
 import { limits } from '../../../../../src/common/base/limits.ts';
 import { listCandidates } from '../../../../../src/course/challenge/culprit/candidates.ts';
 import { canFindCulprit } from '../../../../../src/course/challenge/culprit/search.ts';
@@ -11,6 +10,7 @@ import { adviceLines } from '../../../../../src/course/report/challenge/culprit.
 import { loadFile } from '../../../../../src/simulator/load/load.ts';
 import { readScenario } from '../../../../../src/simulator/load/scenario-files.ts';
 import { Formatter } from '../../../../../src/simulator/report/formatter.ts';
+import { detectDisplay } from '../../../../../src/terminal/terminal.ts';
 import { billing, charge, usual } from '../solutions.ts';
 
 const { scenario, file } = loadFile(readScenario('save-boris'), 'en');

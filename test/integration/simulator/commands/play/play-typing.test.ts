@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { buildExamples } from '../../../../../src/simulator/commands/play/typed-hints.ts';
-import { readStep } from '../../../../../src/simulator/commands/play/typed-step.ts';
+import { buildExamples } from '../../../../../src/cli/play/typed-hints.ts';
+import { readStep } from '../../../../../src/cli/play/typed-step.ts';
 import { cli, inFolder } from '../../../../support/cli.ts';
 import { loadValidScenario, smallWorld } from '../../../../support/play.ts';
 

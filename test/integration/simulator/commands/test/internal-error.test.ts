@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { exitCodeByStatus } from '../../../../../src/cli/exit-codes.ts';
+import { loadSuite } from '../../../../../src/cli/test/suite-files.ts';
+import { runEntries } from '../../../../../src/cli/test/test-suite.ts';
 import { Bug } from '../../../../../src/common/base/assert.ts';
 import type { PgliteServer } from '../../../../../src/servers/postgres/pglite/pglite-server.ts';
-import { loadSuite } from '../../../../../src/simulator/commands/test/suite-files.ts';
-import type { TestFlags } from '../../../../../src/simulator/commands/test/test-flags.ts';
-import { runEntries } from '../../../../../src/simulator/commands/test/test-suite.ts';
+import type { TestFlags } from '../../../../../src/simulator/commands/suite/test-flags.ts';
 import { worstStatus } from '../../../../../src/simulator/report/reporters/reporter.ts';
+import { exitCodeByStatus } from '../../../../../src/terminal/exit-codes.ts';
 
 const quiet = { begin: () => '', caseEnded: () => '', end: () => '', finish: async () => {}, abandon: () => {} };
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { WorkerPool } from '../../../../../src/explore/api/workers/worker-pool.ts';
-import { selectNodeOptions, type WorkerListener } from '../../../../../src/explore/api/workers/worker-process.ts';
+import { WorkerPool } from '../../../../../src/library/explore/workers/worker-pool.ts';
+import { selectNodeOptions, type WorkerListener } from '../../../../../src/library/explore/workers/worker-process.ts';
 
 const mebibyte = 1024 * 1024;
 
