@@ -1,9 +1,9 @@
 import { labelSite } from '../common/model/program-module.ts';
+import { summarizeSql } from '../servers/postgres/sql/summary.ts';
 import type { Instruction } from '../simulator/programs/inline/code.ts';
 import { listProcessInstructions } from '../simulator/programs/inline/programs.ts';
 import { groupInstances } from '../simulator/scenario/generate/instances.ts';
 import { type Scenario, withBranchCode } from '../simulator/scenario/scenario.ts';
-import { summarizeSql } from '../simulator/scenario/sql-summary.ts';
 import type { Move } from './free-run/move.ts';
 import { type RunSetup, selectedBranch } from './free-run/setup.ts';
 import type { CallSite } from './search/state-graph.ts';

@@ -1,11 +1,11 @@
 // Finds the lines of inline code that a search did not test, so that a pass does not seem to cover them.
 
 import { labelSite } from '../common/model/program-module.ts';
-import { isOperator, isWord } from '../servers/postgres/sql/split.ts';
-import { hasTrait, type SqlInstruction } from '../simulator/programs/inline/code.ts';
+import { findFirstToken } from '../servers/postgres/sql/lexer.ts';
+import { listSqlWrites } from '../servers/postgres/sql/writes.ts';
+import { hasTrait } from '../simulator/programs/inline/code.ts';
 import { groupInstances } from '../simulator/scenario/generate/instances.ts';
 import type { Scenario } from '../simulator/scenario/scenario.ts';
-import { summarizeSql, withoutComments } from '../simulator/scenario/sql-summary.ts';
 import type { CodeSite } from './code-sites.ts';
 import { committedWork, reachedWork, type WorkLog, writtenWork } from './free-run/work-log.ts';
 
@@ -97,26 +97,12 @@ function isWrite(site: CodeSite): boolean {
 /** Lists the work that shows that a statement changed a row. Empty if the instruction is not such a statement. */
 function listPossibleChanges({ instruction, code }: CodeSite): string[] {
   if (instruction.kind !== 'sql') return [];
-  const writes = listWrites(instruction);
-  if (writes.length === 0) return [];
+  const writes = listSqlWrites(instruction.text).filter(({ verb }) => verb !== 'truncate');
+  const first = findFirstToken(instruction.text)?.value;
+  if (writes.length === 0 || first === 'do') return [];
   // PostgreSQL reports no row count for a write inside WITH.
-  const committed = writes.slice(writes[0] === instruction.text ? 1 : 0).flatMap((text) => {
-    const { verb, table } = summarizeSql(text);
-    const kinds = (['insert', 'update', 'delete'] as const).filter(
-      (kind) => kind === verb || (kind === 'update' && verb === 'insert'),
-    );
-    return kinds.map((kind) => committedWork(code.process, table ?? '', kind));
-  });
+  const committed = (first === 'with' ? writes : []).flatMap(({ table, kinds }) =>
+    kinds.map((kind) => committedWork(code.process, table, kind)),
+  );
   return [writtenWork(code.process, instruction.line), ...committed];
-}
-
-/** Returns the statement's text from each write on: the statement itself, or a query in or after its WITH clause. */
-function listWrites({ text }: SqlInstruction): string[] {
-  const tokens = withoutComments(text);
-  return tokens.flatMap((token, index) => {
-    if (!isWord(token, 'insert', 'update', 'delete', 'merge')) return [];
-    if (index === 0) return text;
-    const followsParenthesis = isOperator(tokens[index - 1], '(') || isOperator(tokens[index - 1], ')');
-    return followsParenthesis && isWord(tokens[0], 'with') ? text.slice(token.start) : [];
-  });
 }

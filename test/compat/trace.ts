@@ -1,4 +1,3 @@
-import { isObject } from '../../src/common/base/is-object.ts';
 import { toEscapedJson } from '../../src/common/text/escaped-json.ts';
 
 /**

@@ -81,7 +81,7 @@ export type FileProblem =
   | 'not-available';
 
 /** Why a file in a migrations directory is skipped, although it may have been intended to run. */
-export type SkipReason = 'not-flyway' | 'not-read' | 'changelog' | 'looks-down' | 'not-sql';
+export type SkipReason = 'not-flyway' | 'not-read' | 'looks-down';
 
 /** A prerequisite of a step that the actor does not have. */
 type ActorPrerequisite = 'database' | 'group' | 'subscribe' | 'record' | 'dead-letter' | 'transactional-id';

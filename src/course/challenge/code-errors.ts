@@ -3,10 +3,10 @@
 import { declaredName, findInstanceSpec } from '../../common/model/instance-name.ts';
 import { textOffset } from '../../common/model/sql.ts';
 import type { LocalText } from '../../common/model/text.ts';
-import { definesCode } from '../../explore/reply-cache/statement-effects.ts';
-import { nameAt, skipModifiers } from '../../servers/postgres/sql/defined-tables.ts';
 import { tokenize } from '../../servers/postgres/sql/lexer.ts';
+import { nameAt, skipModifiers } from '../../servers/postgres/sql/names.ts';
 import { isWord } from '../../servers/postgres/sql/split.ts';
+import { definesCode } from '../../servers/postgres/sql/statement-effects.ts';
 import { InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.ts';
 import type { Run } from '../../simulator/engine/run.ts';
 import type { ScenarioFailed } from '../../simulator/engine/scenario-failed.ts';

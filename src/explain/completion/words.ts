@@ -8,6 +8,7 @@ import type { LocalText } from '../../common/model/text.ts';
 import { brokerSettings, topicSettings } from '../../servers/kafka/config/broker-config.ts';
 import { consumerSettings, producerSettings } from '../../servers/kafka/config/client-config.ts';
 import type { Settings } from '../../servers/kafka/config/settings.ts';
+import { findDefinedTables } from '../../servers/postgres/sql/defined-tables.ts';
 import { tableKeys } from '../../simulator/invariants/data/spec.ts';
 import { listCommands } from '../../simulator/programs/inline/commands.ts';
 import { inlinePrograms } from '../../simulator/programs/inline/programs.ts';
@@ -108,7 +109,7 @@ const tables: FindWords = ({ root }) =>
       const schema = nodesAt(root, 'databases', primary, 'schema')[0]?.value ?? '';
       const [, builtInSchema] = Object.entries(builtInSchemas).find(([name]) => name === schema) ?? [];
       const builtInTables = builtInSchema?.tables;
-      const createdTables = [...schema.matchAll(/create table (?:if not exists )?(\w+)/gi)].map(([, name]) => name);
+      const createdTables = findDefinedTables(schema).tables.map(({ name }) => name);
       const addedTables = nodesAt(root, 'processes', '*')
         .filter((process) => nodesAt(process, 'database')[0]?.value === primary)
         .flatMap((process) => programOf(process)?.variants ?? [])

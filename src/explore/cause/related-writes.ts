@@ -1,6 +1,7 @@
 // Connects a statement with the changes that other iterations made to the rows that it looked for.
 
 import type { Row, RowChange, SqlValue } from '../../common/model/sql.ts';
+import { findEqualities } from '../../servers/postgres/sql/summary.ts';
 import type { ExecutedLine, Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { findSnapshot, isQuery, listWrites, sqlWords, suppliesValue, type Write } from './writes.ts';
@@ -84,9 +85,8 @@ function rateRow(line: ExecutedLine, columns: readonly string[], row: Row | null
 }
 
 function listConditions({ operation: { sql } }: ExecutedLine): { column: string; value: SqlValue | undefined }[] {
-  const conditions = sql?.text.matchAll(/\b(?:where|and)[\s(]+(?:\w+\.)?(\w+)\s*=\s*\$(\d+)/gi) ?? [];
-  return [...conditions].map(([, column = '', number]) => ({
-    column: column.toLowerCase(),
-    value: sql?.values[Number(number) - 1],
+  return findEqualities(sql?.text ?? '').map(({ column, parameter }) => ({
+    column,
+    value: sql?.values[parameter - 1],
   }));
 }

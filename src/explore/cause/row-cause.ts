@@ -2,6 +2,7 @@
 
 import type { Row } from '../../common/model/sql.ts';
 import { selectsOnConflict } from '../../servers/postgres/sql/statement.ts';
+import { findLockingClause } from '../../servers/postgres/sql/summary.ts';
 import { isSameRow } from '../../simulator/picture/scene.ts';
 import { type ExecutedLine, type Iteration, rowCount } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
@@ -164,14 +165,12 @@ export function explainContention(explainer: LossExplainer, claim: Write): strin
   ];
 }
 
-const rowLockClause = /\bfor (?:no key |key )?(?:update|share)\b/;
-
 /** Returns a clause if a row lock before the write found nothing to lock. */
 export function explainEmptyLock(explainer: LossExplainer, { iteration, line: write }: Write): string[] {
   for (const line of iteration.lines) {
-    const clause = rowLockClause.exec(sqlWords(line.instruction).join(' '))?.[0];
+    const clause = findLockingClause(line.operation.sql?.text ?? '');
     if (clause && line.sentAt < write.sentAt && rowCount(line) === 0)
-      return [explainer.texts.race.missingRow(clause.toUpperCase(), explainer.mention(line))];
+      return [explainer.texts.race.missingRow(clause, explainer.mention(line))];
   }
   return [];
 }

@@ -1,6 +1,8 @@
 // Finds the lines that write a table, and the checks that decide whether they run.
 
 import type { RowChange } from '../../common/model/sql.ts';
+import { hasPhrase } from '../../servers/postgres/sql/phrases.ts';
+import { writesTable } from '../../servers/postgres/sql/writes.ts';
 import type { Instruction } from '../../simulator/programs/inline/code.ts';
 import { type ExecutedLine, type Iteration, isApplied, rowCount } from './iterations.ts';
 
@@ -33,14 +35,6 @@ export function sqlWords(instruction: Instruction): string[] {
   return instruction.tokens.flatMap(({ kind, value }) => (kind === 'word' || kind === 'identifier' ? value : []));
 }
 
-/** The words that precede the table's name. `into` also matches an upsert and MERGE, which can update rows. */
-const writeClauses = {
-  insert: ['into'],
-  update: ['update', 'into'],
-  delete: ['delete from', 'merge into'],
-  truncate: ['truncate', 'truncate table'],
-};
-
 /** Whether the statement names the table as the target of an insert or an update. */
 export function writesTo(instruction: Instruction, table: string): boolean {
   return targetsTable(instruction, table, 'insert') || targetsTable(instruction, table, 'update');
@@ -48,8 +42,7 @@ export function writesTo(instruction: Instruction, table: string): boolean {
 
 /** Whether the statement names the table as the target of this kind of change. */
 export function targetsTable(instruction: Instruction, table: string, kind: RowChange['kind']): boolean {
-  const words = sqlWords(instruction).filter((word) => word !== 'only' && word !== 'public');
-  return writeClauses[kind].some((clause) => ` ${words.join(' ')} `.includes(` ${clause} ${table} `));
+  return instruction.kind === 'sql' && writesTable(instruction.text, table, kind);
 }
 
 /** Lists the committed changes in commit order. A change that cannot be traced to one statement gets its COMMIT's line. */
@@ -103,7 +96,7 @@ export function findCheck(iteration: Iteration, instruction: Instruction): Execu
 
 /** A query with parentheses may call a function that reads tables. */
 export function ignoresTables(line: ExecutedLine): boolean {
-  return isQuery(line) && !/\(|\bfrom\b/i.test(line.operation.sql?.text ?? '');
+  return isQuery(line) && !hasPhrase(line.operation.sql?.text ?? '', '(|from');
 }
 
 /** Whether the instruction uses a column that the line returned. */
@@ -139,7 +132,7 @@ export function findSnapshot({ lines }: Iteration, check: ExecutedLine): Execute
   const isRepeatableRead = transaction
     .slice(0, firstQueryIndex)
     .some(({ instruction }) =>
-      /repeatable/i.test(instruction.kind === 'begin' ? `${instruction.modes}` : sqlWords(instruction).join()),
+      hasPhrase(instruction.kind === 'begin' ? `${instruction.modes}` : sqlWords(instruction).join(' '), 'repeatable'),
     );
   return isRepeatableRead ? transaction[firstQueryIndex] : undefined;
 }

@@ -1,7 +1,8 @@
 import { type Operation, TRANSACTION_OPERATIONS } from '../../common/model/names.ts';
 import { eachName } from '../../common/yaml/template.ts';
+import { codeTokens } from '../../servers/postgres/sql/code.ts';
+import { type SqlVerb, summarizeSql } from '../../servers/postgres/sql/summary.ts';
 import type { Step } from '../../simulator/scenario/scenario.ts';
-import { type SqlVerb, summarizeSql, withoutComments } from '../../simulator/scenario/sql-summary.ts';
 
 export function stepVerb(step: Step): SqlVerb | null {
   return step.action === 'sql' ? summarizeSql(step.statement.text).verb : null;
@@ -14,7 +15,7 @@ export function stepTable(step: Step): string | null {
 /** The keywords and names in the step's SQL. */
 export function sqlWords(step: Step): string[] {
   if (step.action !== 'sql') return [];
-  return withoutComments(step.statement.text).flatMap((token) =>
+  return codeTokens(step.statement.text).flatMap((token) =>
     token.kind === 'word' || token.kind === 'identifier' ? token.value : [],
   );
 }

@@ -3,7 +3,8 @@
 
 import { brokerSettings, inheritedTopicSettings, topicSettings } from '../../servers/kafka/config/broker-config.ts';
 import { configure } from '../../servers/kafka/config/settings.ts';
-import { hasBuiltInClock, mayReadClock } from '../../simulator/scenario/clock-use.ts';
+import { mayReadClock } from '../../servers/postgres/sql/traits.ts';
+import { hasBuiltInClock } from '../../simulator/scenario/clock-use.ts';
 import { usesAutoCommit } from '../../simulator/scenario/consumer-defaults.ts';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.ts';
 import type { ActorSpec, ProcessSpec } from '../../simulator/scenario/setup.ts';

@@ -2,19 +2,24 @@
 // one state into many. If nothing reads the column, the time cannot affect a run.
 
 import { isString } from '../../servers/postgres/sql/code.ts';
+import { defaultTimestampColumn } from '../../servers/postgres/sql/defined-columns.ts';
+import { findDefinedTables } from '../../servers/postgres/sql/defined-tables.ts';
 import type { Token } from '../../servers/postgres/sql/lexer.ts';
+import { createWordFilter, startsWith } from '../../servers/postgres/sql/phrases.ts';
 import { isOperator, isWord, splitStatements } from '../../servers/postgres/sql/split.ts';
+import { hasStar } from '../../servers/postgres/sql/summary.ts';
 import { listProcessInstructions } from '../../simulator/programs/inline/programs.ts';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.ts';
 
-/** A whole column definition, so it has no key, check or reference. Captures the name. */
-const definitionPattern =
-  /\b(?<=[(,]\s*)(\w+)\s+timestamp(?:tz|\s+with(?:out)?\s+time\s+zone)?\s+(?:not\s+null\s+)?default\s+(?:now\(\)|current_timestamp)(?:\s+not\s+null)?(?=\s*[,)])/gi;
 /** Any other statement may hide code, as a function, a trigger or a DO block does. */
-const plainStatementPattern =
-  /^(?:create (?:table|(?:unique )?index)|select|insert|update|delete|with|begin|commit|rollback|savepoint|release)\b/;
-/** The ways to read a column without naming it or its row. */
-const implicitReadPattern = /\b(?:natural|inherits|\w+_to_xml\w*)\b|(?<!^create )\btable\b|(?<!count \( )\*/;
+const plainStatements = [
+  'create table',
+  'create unique? index',
+  'select|insert|update|delete|with|begin|commit|rollback|savepoint|release',
+];
+/** Besides `*`, the ways to read a column without naming it or its row. */
+const mayReadImplicitly = createWordFilter('natural inherits *_to_xml* table');
+
 /** The words that can follow a table, and are not its alias. */
 const clauseWords = 'values set where on join left inner order group limit for returning using'.split(' ');
 
@@ -23,7 +28,7 @@ const clauseWords = 'values set where on join left inner order group limit for r
  * any of them may be read. Only inline code is analyzed.
  */
 export function withoutUnreadTimestamps(text: string, scenario: Scenario, branch: BranchSpec): string {
-  const columns = [...text.matchAll(definitionPattern)].map(([, name = '']) => name.toLowerCase());
+  const columns = [...text.matchAll(defaultTimestampColumn)].map(([, name = '']) => name.toLowerCase());
   const hasOtherCode = scenario.processes.some(
     (spec) => !spec.programOptions.code || spec.module || spec.externalHandler,
   );
@@ -32,7 +37,7 @@ export function withoutUnreadTimestamps(text: string, scenario: Scenario, branch
     (spec) => spec.kind === 'copy-matches-source' && spec.columns === null,
   );
   if (comparesAllColumns || branch.steps.some(({ action }) => action === 'sql')) return text;
-  const rest = text.replaceAll(definitionPattern, '');
+  const rest = text.replaceAll(defaultTimestampColumn, '');
   const words = new Set(rest.toLowerCase().split(/\W+/));
   return columns.some((column) => words.has(column)) || mayReadWholeRow(scenario, branch) ? text : rest;
 }
@@ -42,17 +47,14 @@ function mayReadWholeRow({ databases, processes }: Scenario, { customInvariants 
   const instructions = processes.flatMap(listProcessInstructions).filter((instruction) => instruction.kind === 'sql');
   const texts = [...schemas, ...instructions.map(({ text }) => text), ...customInvariants.map(({ sql }) => sql)];
   const statements = texts.flatMap((sql) => splitStatements(sql).map(({ tokens }) => tokens));
-  const tables = new Set(statements.flatMap(findCreatedTable));
+  const tables = new Set(
+    schemas.flatMap((sql) => findDefinedTables(sql).tables.flatMap(({ name }) => name.split('.'))),
+  );
   return statements.some((tokens) => {
-    const text = tokens.map(({ value }) => value).join(' ');
-    return !plainStatementPattern.test(text) || implicitReadPattern.test(text) || usesRowAsValue(tokens, tables);
+    const words = tokens.slice(startsWith(tokens, 'create table') ? 2 : 0).map(({ value }) => value);
+    if (!startsWith(tokens, ...plainStatements) || mayReadImplicitly(words.join(' '))) return true;
+    return hasStar(tokens) || usesRowAsValue(tokens, tables);
   });
-}
-
-function findCreatedTable(tokens: readonly Token[]): string[] {
-  if (!isWord(tokens[0], 'create') || !isWord(tokens[1], 'table')) return [];
-  const name = tokens[tokens.findIndex((token) => isOperator(token, '(')) - 1];
-  return name ? [name.value] : [];
 }
 
 /** Whether the name of a table or its alias stands for a row, as in `to_json(inbox)`. */

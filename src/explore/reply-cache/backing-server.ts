@@ -11,6 +11,7 @@ import type {
   TableRows,
 } from '../../servers/postgres/database.ts';
 import { cacheDescriptions } from '../../servers/postgres/describe/description-cache.ts';
+import { definesCode, effectsOf } from '../../servers/postgres/sql/statement-effects.ts';
 import { invariantSessionPrefix } from '../../simulator/engine/expectations/custom-invariants.ts';
 import { inspectAfter } from './inspection.ts';
 import { type Route, routeBetween } from './route.ts';
@@ -23,7 +24,6 @@ import {
   type SqlTraits,
 } from './server-state.ts';
 import { databaseOfKey, nameOfKey } from './session-key.ts';
-import { definesCode, effectsOf } from './statement-effects.ts';
 import { hideKeys, type SurrogateKey } from './surrogate-keys.ts';
 
 interface DefinedDatabase {

@@ -12,6 +12,7 @@ import {
   type TableRows,
   UnsupportedError,
 } from '../../servers/postgres/database.ts';
+import { effectsOf, transactionCommandOf } from '../../servers/postgres/sql/statement-effects.ts';
 import { BackingServer } from './backing-server.ts';
 import { CachingDriverSession, CachingSession, type SessionHost } from './caching-session.ts';
 import { initialStateId, ReplyCache } from './reply-cache.ts';
@@ -27,7 +28,6 @@ import {
 import { sessionKey } from './session-key.ts';
 import type { SharedReplies } from './shared-replies.ts';
 import { collectInitialRows } from './state-changes.ts';
-import { effectsOf, transactionCommandOf } from './statement-effects.ts';
 import type { SurrogateKey } from './surrogate-keys.ts';
 
 interface CachedResult extends SessionResult {

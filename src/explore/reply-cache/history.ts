@@ -2,8 +2,8 @@
 // the progress of a statement between two waits. While there is any, a server state is identified by the ordered
 // history that led to it.
 
+import { transactionCommandOf } from '../../servers/postgres/sql/statement-effects.ts';
 import type { History, NewState, Query, ServerState } from './server-state.ts';
-import { transactionCommandOf } from './statement-effects.ts';
 
 /**
  * Whether the query does nothing but discard the work of its session's transaction. A savepoint or session state could

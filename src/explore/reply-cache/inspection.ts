@@ -2,8 +2,8 @@
 
 import { assertDefined } from '../../common/base/assert.ts';
 import type { DatabaseServer, Inspection, Session } from '../../servers/postgres/database.ts';
+import { effectsOf, transactionCommandOf } from '../../servers/postgres/sql/statement-effects.ts';
 import type { ConflictReport, Query, QueryResult, ServerState, SessionReport } from './server-state.ts';
-import { effectsOf, transactionCommandOf } from './statement-effects.ts';
 
 export interface InspectedServer {
   readonly server: DatabaseServer;

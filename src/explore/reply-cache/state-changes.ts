@@ -5,6 +5,7 @@ import { scenarioStart } from '../../common/base/time.ts';
 import type { Row, RowChange } from '../../common/model/sql.ts';
 import type { TableRows } from '../../servers/postgres/database.ts';
 import { identifier } from '../../servers/postgres/sql/quote.ts';
+import { effectsOf } from '../../servers/postgres/sql/statement-effects.ts';
 import { historyAfter } from './history.ts';
 import type {
   CommittedRows,
@@ -19,7 +20,6 @@ import type {
 } from './server-state.ts';
 import { databaseOfKey } from './session-key.ts';
 import { describeTransaction, fingerprintReply, observablePart } from './state-key.ts';
-import { effectsOf } from './statement-effects.ts';
 
 export function collectInitialRows(
   databases: readonly { name: string; initial: readonly TableRows[] }[],

@@ -1,6 +1,7 @@
 // Finds the writes in the source of a JavaScript function. A write that it misses is only absent from a pass's list.
 
-import { summarizeSql } from '../../simulator/scenario/sql-summary.ts';
+import { summarizeSql } from '../../servers/postgres/sql/summary.ts';
+import { findWriteInString } from '../../servers/postgres/sql/writes.ts';
 
 export interface SourceWrite {
   readonly offset: number;
@@ -9,13 +10,6 @@ export interface SourceWrite {
 }
 
 const commentOrString = /\/\/.*|\/\*[\s\S]*?\*\/|'(?:\\.|[^\\'\n])*'|"(?:\\.|[^\\"\n])*"|`(?:\\[\s\S]|[^\\`])*`/g;
-
-/** Each needs more than the verb, which a log message may also have. */
-const sqlWrites = [
-  /\binsert\s+into\s+[^\s(]+\s*(?:\(|\$|(?:values|select|default|as|with)\b)/i,
-  /\bupdate\s+(?:\S+\s+){1,3}?set\s/i,
-  /\b(?:delete\s+from|merge\s+into)\s+\S+(?:\s*$|\s+(?:\w+\s+){0,2}(?:where|using|returning)\b)/i,
-];
 
 const contextCall = /(?<![\w$])(?<!(?:function|async)\s)(send|effect)\((?![^()]*\)\s*\{)/g;
 /** A chain of calls whose result is awaited or returned, which leaves out `cache.delete(id)`. */
@@ -26,9 +20,9 @@ const fieldAssignment = /(?:^|[\n;{])\s*(?:static\s+|this\.)?#?[\w$]+\s*=\s*$/;
 const fieldAssignmentChars = 80;
 
 function labelSql(text: string): string | null {
-  const starts = sqlWrites.map((pattern) => text.search(pattern)).filter((start) => start >= 0);
-  if (starts.length === 0) return null;
-  const { verb, table } = summarizeSql(text.slice(Math.min(...starts)));
+  const start = findWriteInString(text);
+  if (start < 0) return null;
+  const { verb, table } = summarizeSql(text.slice(start));
   return [verb?.toUpperCase(), table].filter(Boolean).join(' ');
 }
 

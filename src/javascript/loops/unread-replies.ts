@@ -4,7 +4,7 @@
 
 import type { Pool, PoolClient, QueryResult } from 'pg';
 import { findSqlTraits } from '../../explore/reply-cache/sql-traits.ts';
-import { effectsOf } from '../../explore/reply-cache/statement-effects.ts';
+import { effectsOf } from '../../servers/postgres/sql/statement-effects.ts';
 import { buildDefinitions } from '../../simulator/engine/world/databases.ts';
 import type { Scenario } from '../../simulator/scenario/scenario.ts';
 import type { ProgramInstance } from '../instance/instance.ts';

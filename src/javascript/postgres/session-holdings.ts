@@ -1,5 +1,6 @@
 // A program keeps a client for as long as its session listens or holds a lock. Only the server knows whether it does.
 
+import { createWordFilter } from '../../servers/postgres/sql/phrases.ts';
 import type { Connection } from '../../simulator/engine/clients/connection.ts';
 
 export interface Holdings {
@@ -11,9 +12,7 @@ const holdingsSql = `SELECT EXISTS (SELECT FROM pg_catalog.pg_listening_channels
   EXISTS (SELECT FROM pg_catalog.pg_locks WHERE locktype = 'advisory' AND pid = pg_catalog.pg_backend_pid())::int`;
 
 /** A false match costs only a query. */
-export function mayChangeHoldings(sql: string): boolean {
-  return /\b(?:un)?listen\b|advisory_(?:un)?lock|\bdiscard\b/i.test(sql);
-}
+export const mayChangeHoldings = createWordFilter('listen unlisten *advisory_lock* *advisory_unlock* discard');
 
 /** Call it outside a transaction. The query is not an operation. Returns null if the session has ended. */
 export async function readHoldings(connection: Connection): Promise<Holdings | null> {

@@ -3,7 +3,10 @@
 
 import { codeTokens } from '../../servers/postgres/sql/code.ts';
 import type { Token } from '../../servers/postgres/sql/lexer.ts';
+import { isName } from '../../servers/postgres/sql/names.ts';
 import { isOperator, isWord } from '../../servers/postgres/sql/split.ts';
+import { toTree } from '../../servers/postgres/sql/tree.ts';
+import { splitWith } from '../../servers/postgres/sql/writes.ts';
 
 /** They describe the schema, which a program cannot change. */
 const catalogs = new Set(
@@ -36,43 +39,32 @@ export function isSessionLocal(text: string): boolean {
   return asksServer && tokens.every(isHarmless) && readsOnlyCatalogs(tokens);
 }
 
-function isName(token: Token | undefined): boolean {
-  return token?.kind === 'word' || token?.kind === 'identifier';
-}
-
 function isInCatalogSchema(tokens: readonly Token[], index: number): boolean {
   return !isOperator(tokens[index - 1], '.') || tokens[index - 2]?.value === 'pg_catalog';
 }
 
-/** The statement, or a pair of parentheses in it. */
-interface Level {
-  isInFrom: boolean;
-  /** The name of the WITH query that it defines. */
-  readonly defines?: string | undefined;
-}
-
 function readsOnlyCatalogs(tokens: readonly Token[]): boolean {
-  const queries = new Set<string>();
-  const levels: Level[] = [{ isInFrom: false }];
-  let expectsRelation = false;
-  for (const [index, token] of tokens.entries()) {
-    const level = levels.at(-1);
-    if (!level) return false;
-    if (isOperator(token, '(')) {
-      const defines = isWord(tokens[index - 1], 'as') && levels.length === 1 ? tokens[index - 2]?.value : undefined;
-      levels.push({ isInFrom: expectsRelation, defines });
-    } else if (isOperator(token, ')')) {
-      // Inside its own definition, the name still means a table.
-      if (level.defines) queries.add(level.defines);
-      levels.pop();
-    } else if (isWord(token, 'select', 'group', 'order', 'from', 'join')) {
-      level.isInFrom = isWord(token, 'from', 'join');
-      expectsRelation = level.isInFrom;
-    } else if (isOperator(token, ',')) expectsRelation = level.isInFrom;
-    else if (expectsRelation && !isOperator(token, '.') && !isOperator(tokens[index + 1], '.')) {
-      const isKnown = catalogs.has(token.value) || queries.has(token.value) || isOperator(tokens[index + 1], '(');
-      if (!isKnown || !isInCatalogSchema(tokens, index)) return false;
-      expectsRelation = false;
+  const tree = toTree(tokens);
+  // Inside its own definition, the name of a WITH query still means a table.
+  const isQueryName = ({ value, start }: Token) =>
+    splitWith(tree).queries.some((query) => query.end <= start && tree[tree.indexOf(query) - 2]?.value === value);
+  const levels = [{ nodes: tree, startsInFrom: false }];
+  for (const { nodes, startsInFrom } of levels) {
+    let isInFrom = startsInFrom;
+    let expectsRelation = startsInFrom;
+    for (const [index, node] of nodes.entries()) {
+      if (node.children) {
+        levels.push({ nodes: node.children, startsInFrom: expectsRelation });
+        expectsRelation = false;
+      } else if (isWord(node, 'select', 'group', 'order', 'from', 'join')) {
+        isInFrom = isWord(node, 'from', 'join');
+        expectsRelation = isInFrom;
+      } else if (isOperator(node, ',')) expectsRelation = isInFrom;
+      else if (expectsRelation && !isOperator(node, '.') && !isOperator(nodes[index + 1], '.')) {
+        const isKnown = catalogs.has(node.value) || isQueryName(node) || isOperator(nodes[index + 1], '(');
+        if (!isKnown || !isInCatalogSchema(nodes, index)) return false;
+        expectsRelation = false;
+      }
     }
   }
   return true;

@@ -6,6 +6,7 @@ import type { SqlFailure, SqlNotice, SqlResult } from '../../common/model/sql.ts
 import type { ResumedStatement, SessionResult } from '../../servers/postgres/database.ts';
 import { showParameter } from '../../servers/postgres/driver/binary-parameters.ts';
 import { toHostResult } from '../../servers/postgres/driver/driver-reply.ts';
+import { turnsOffSynchronousCommit } from '../../servers/postgres/sql/setting-changes.ts';
 import { WireError } from '../../servers/wire/postgres/wire-error.ts';
 import { encodeNotice } from '../../servers/wire/postgres-framing/messages.ts';
 import type { Connection } from '../../simulator/engine/clients/connection.ts';
@@ -25,7 +26,6 @@ export function nameSession(process: string, number: number): string {
 }
 
 const dataException = '22000';
-const asynchronousCommitPattern = /\bsynchronous_commit\W+(?:to\W+)?(?:off|false|no|0)\b/i;
 
 const lockRequests: Readonly<Record<string, 'try' | 'wait'>> = {
   'SELECT pg_try_advisory_lock': 'try',
@@ -124,7 +124,7 @@ export class ProgramSession implements SocketHost {
     const shown = parameters.map(showParameter);
     const request = { name: operation, statement, parameters: shown, tracedParameters: [], source: null, typed };
     this.#pendingOperation = operation;
-    if (asynchronousCommitPattern.test(statement)) instance.module.behaviors.add('asynchronous-commit');
+    if (turnsOffSynchronousCommit(statement)) instance.module.behaviors.add('asynchronous-commit');
     this.lockRequest = lockRequests[label] ?? null;
     this.#mayHaveNewHoldings ||= mayChangeHoldings(statement) || mayChangeHoldings(this.#schemaSql);
     const opening = this.#classifyOpening(statement, isImplicit === true);

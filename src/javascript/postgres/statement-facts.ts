@@ -2,8 +2,8 @@ import type { SqlOperation } from '../../common/model/names.ts';
 import { codeTokens, functionNameAt } from '../../servers/postgres/sql/code.ts';
 import { isOperator, isWord } from '../../servers/postgres/sql/split.ts';
 import { describeStatement } from '../../servers/postgres/sql/statement.ts';
+import { summarizeSql } from '../../servers/postgres/sql/summary.ts';
 import { withSeededFunctions } from '../../servers/postgres/sql/unrepeatable.ts';
-import { summarizeSql } from '../../simulator/scenario/sql-summary.ts';
 import { isSessionLocal } from './session-local.ts';
 
 /** What the text of a statement says. */
@@ -24,7 +24,7 @@ function findFunctionName(text: string): string {
 export function analyzeStatement(text: string): StatementFacts {
   const { kind } = describeStatement(text);
   const isControl = kind === 'begin' || kind === 'commit' || kind === 'rollback';
-  const verb = /[a-z]+/i.exec(text.replace(/--.*|\/\*.*?\*\//g, ''))?.[0] ?? 'sql';
+  const verb = codeTokens(text).find((token) => token.kind === 'word')?.value ?? 'sql';
   return {
     operation: isControl ? kind : 'sql',
     label: isControl

@@ -1,3 +1,4 @@
+import { createWordFilter } from '../../servers/postgres/sql/phrases.ts';
 import type { StatementWatcher } from '../../servers/wire/postgres-proxy/statements.ts';
 import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.ts';
 import type { Database } from '../../verify/database/database.ts';
@@ -5,7 +6,7 @@ import type { Database } from '../../verify/database/database.ts';
 /** Long enough for a migration's next statement, which would be several times slower with a new session. */
 const idleMilliseconds = 500;
 
-const sessionSensitiveSql = /\b(?:database|pg_stat_activity)\b/i;
+const maySeeSessions = createWordFilter('database pg_stat_activity');
 
 /**
  * Closes the sessions that watch new tables, because they would show up in `pg_stat_activity`, and prevent dropping or
@@ -16,7 +17,7 @@ export class IdleSessions {
 
   readonly watcher: StatementWatcher = {
     statement: async ({ text }) => {
-      if (sessionSensitiveSql.test(text)) await this.closeAll();
+      if (maySeeSessions(text)) await this.closeAll();
       return null;
     },
     login: () => null,

@@ -2,6 +2,7 @@ import { Fragment } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { isSqlOperation } from '../../common/model/names.ts';
 import { highlight, type SyntaxSpan } from '../../course/report/challenge/highlight.ts';
+import { findFirstToken } from '../../servers/postgres/sql/lexer.ts';
 import { CodeLine } from './code-line.tsx';
 import { useFaultMenu } from './fault-menu.tsx';
 import type { Participant } from './layout.ts';
@@ -112,7 +113,7 @@ function Line(props: Props & { line: ProgramLine; index: number; spans: readonly
   const values = error && number && action === latest ? shortenIds(error.request) : '';
   // So do the values of a query whose result reveals a violation.
   const query = result && number && isCurrent && action?.breaches && action.message?.request;
-  const showsQuery = query && !error && /^select\b/i.test(query) && /:\w/.test(text);
+  const showsQuery = query && !error && findFirstToken(query)?.value === 'select' && /:\w/.test(text);
   const Tag = openFaultMenu ? 'button' : 'div';
   return (
     <li

@@ -1,5 +1,6 @@
 // Gives every card its place for the whole run: the servers above, and the programs below, both in data flow order.
 
+import { findFirstToken } from '../../servers/postgres/sql/lexer.ts';
 import { activeNodes, brokerId, clientId, databaseId } from '../../simulator/picture/nodes.ts';
 import type { Picture, PictureNode } from '../../simulator/picture/picture.ts';
 import { emptyTableSpace, type ReservedSpace, topicsIn, topicWidth } from './reserved-space.ts';
@@ -63,7 +64,7 @@ export function traceFlow(picture: Picture): Flow {
       const reads = (id: string) => {
         if (id === brokerId || id === clientId) return id === clientId || role === 'consumer';
         const first = messages.find(({ to, operation }) => to === id && operation !== 'begin');
-        return role === 'relay' || (role === 'producer' && /^select/i.test(first?.request ?? ''));
+        return role === 'relay' || (role === 'producer' && findFirstToken(first?.request ?? '')?.value === 'select');
       };
       for (const id of serverIds) links.push(reads(id) ? { from: id, to: member.id } : { from: member.id, to: id });
       return { member: { ...member, role }, rank: isEmptyRelay ? brokerIndex : cast.indexOf(member) };

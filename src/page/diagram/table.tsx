@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
+import { summarizeSql } from '../../servers/postgres/sql/summary.ts';
 import { databaseId } from '../../simulator/picture/nodes.ts';
 import type { Labels } from './labels.ts';
 import { ShowAll, scrollableProps, ViolationNote } from './parts.tsx';
@@ -179,11 +180,12 @@ function RowGroup({ lines, ...props }: RowProps & { readonly lines: readonly Lin
 function findAccess({ view: { moment, events }, name, database = '' }: RowProps, event: string | undefined) {
   const message = moment?.message;
   if (!moment || !event || message?.to !== databaseId(database)) return undefined;
-  const [, verb, table] = /^(select|insert)\b.*?\b(?:from|into)\s+(\w+)/is.exec(message.request) ?? [];
+  const { verb, table } = summarizeSql(message.request);
+  if (verb === 'update' || verb === 'delete') return undefined;
   if (table !== name || events.inMoment(moment) !== event) return undefined;
   const result = `${moment.code?.result?.en} ${message.clientKnows.en}`;
   const isEmpty = /\b(no|0) row|unique_violation/.test(result);
-  if (verb?.toLowerCase() === 'insert') return isEmpty ? 'conflict' : undefined;
+  if (verb === 'insert') return isEmpty ? 'conflict' : undefined;
   return message.client === 'ok' && !isEmpty ? 'read' : undefined;
 }
 

@@ -1,12 +1,7 @@
 // The one record of a student's work in a course. Every page reads it, and changes it field by field.
 
-import {
-  type CourseProgress,
-  isObject,
-  listOutdatedAnswers,
-  type QuizLesson,
-  toProgress,
-} from '../../course/progress.ts';
+import { isObject } from '../../common/base/is-object.ts';
+import { type CourseProgress, listOutdatedAnswers, type QuizLesson, toProgress } from '../../course/progress.ts';
 import type { PageMove } from '../../simulator/json-trace/page-challenge.ts';
 import { type BrowserStorage, FieldStorage, type StorageProblem } from './field-storage.ts';
 import { copyPrefix, type ValueCheck } from './unreadable-values.ts';

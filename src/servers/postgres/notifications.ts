@@ -13,11 +13,6 @@ export interface ReceivedNotification extends ChannelNotification {
   readonly processId: number;
 }
 
-/** Whether a statement or a definition may subscribe to a channel. A false positive only costs time. */
-export function mentionsListen(sql: string): boolean {
-  return /\blisten\b/i.test(sql);
-}
-
 /** `senders` maps pids to the names of their databases. `driverPid` is the listener's, if it is a driver session. */
 export function keepOwnNotifications(
   received: readonly ReceivedNotification[],

@@ -1,5 +1,8 @@
 import type { Row } from '../../common/model/sql.ts';
 import type { TransactionStatus } from './backend-reply.ts';
+import { createWordFilter } from './sql/phrases.ts';
+
+const mentionsAuthorization = createWordFilter('*authorization');
 
 /** Inside a transaction, SET LOCAL may change these. A driver may change them for its session. */
 const outputFormats = ['TimeZone', 'DateStyle', 'IntervalStyle'];
@@ -9,7 +12,7 @@ export const checkedSettings = ['search_path', 'inbox_sim.now', ...outputFormats
 
 /** Whether a statement may have changed the role or the search path openly, as a connection pool does. */
 export function mayResetIdentity(text: string, tag: string): boolean {
-  return /^(SET|RESET|DISCARD)\b/.test(tag) || /authorization/i.test(text);
+  return /^(SET|RESET|DISCARD)\b/.test(tag) || mentionsAuthorization(text);
 }
 
 /** The name of the first of the {@link checkedSettings} that has changed; null if none has. */

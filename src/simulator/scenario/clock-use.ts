@@ -1,15 +1,8 @@
 // A conservative analysis of what can depend on the clock. A false positive only costs time.
+import { mayReadClock } from '../../servers/postgres/sql/traits.ts';
 import { usesAutoCommit } from './consumer-defaults.ts';
 import type { BranchSpec, Scenario } from './scenario.ts';
 import type { ActorSpec, ProcessSpec } from './setup.ts';
-
-/** The ways to read the clock in SQL or in an expression. Built-in consumers write it to `processed_at`. */
-const clockReadPattern =
-  /\b(?:now|today|tomorrow|yesterday|age|timeofday|timestamp|extension|processed_at)\b|current_(?:time|date)|localtime|_timestamp|uuid_?(?:v|gen)|timeout|sleep|notification\s+or\b/i;
-
-export function mayReadClock(text: string): boolean {
-  return clockReadPattern.test(text);
-}
 
 /** Built-in relays and services compare and store timestamps themselves, and a module may. */
 export function hasBuiltInClock({ consumer, programOptions, module }: ProcessSpec): boolean {

@@ -5,7 +5,6 @@ import { findSimilarNames } from '../../common/yaml/nearest.ts';
 import { truncateNames } from '../../common/yaml/reader.ts';
 import { adaptDefinition } from '../../servers/postgres/sql/adapted-sql.ts';
 import { findDefinedTables } from '../../servers/postgres/sql/defined-tables.ts';
-import { splitStatements } from '../../servers/postgres/sql/split.ts';
 import { requiredColumns } from '../invariants/data/spec.ts';
 import type { Scenario } from './scenario.ts';
 import type { DatabaseSpec } from './setup.ts';
@@ -41,17 +40,11 @@ export function findMissingColumns(scenario: Scenario, source: string): Diagnost
 
 function listAbsent({ schema }: DatabaseSpec, table: string, columns: readonly string[]) {
   if (schema.kind !== 'custom') return [];
-  const sql = adaptDefinition(schema.sql);
-  const { tables, complete } = findDefinedTables(sql);
-  const known = tables.find(({ name }) => name === table)?.columns;
+  const { tables, complete } = findDefinedTables(adaptDefinition(schema.sql));
+  const known = tables.find(({ name }) => name === table)?.columns?.map(({ name }) => name);
   if (!complete || !known) return [];
-  // A table can be declared twice, with IF NOT EXISTS.
-  const isMentioned = (column: string) =>
-    splitStatements(sql).some(({ tokens }) =>
-      [table.split('.').at(-1), column].every((name) => tokens.some(({ value }) => value === name)),
-    );
   return columns
-    .filter((name) => !known.includes(name) && !isMentioned(name))
+    .filter((name) => !known.includes(name))
     .map((name) => ({ name, nearest: findSimilarNames(name, known), known: truncateNames(known) }));
 }
 

@@ -1,4 +1,5 @@
 import { assertDefined } from '../../common/base/assert.ts';
+import { createWordFilter, hasPhrase } from '../../servers/postgres/sql/phrases.ts';
 import type { StateChecker } from '../compare/state-checker.ts';
 import { Harness } from '../harness/harness.ts';
 import type { SharedResources } from '../harness/servers.ts';
@@ -239,6 +240,9 @@ function countSideEffectsBeforeReply({ timeline, sideEffectCount }: Harness['jou
   return Math.max(0, sideEffectCount - sinceReply.filter(toSideEffect).length);
 }
 
+const mentionsPublication = createWordFilter('publication');
+const createsPublication = (sql: string) => mentionsPublication(sql) && hasPhrase(sql, 'create publication');
+
 /**
  * Starts the service and returns the startup time. If the setup creates a publication, also waits for a relay to
  * connect.
@@ -249,7 +253,7 @@ async function startWithRelay(harness: Harness): Promise<number> {
   await startService(harness, { detectsLazyLogin: true });
   const readyAt = harness.now;
   const files = setup.flatMap((step) => (step.kind === 'sql' && !elsewhere.relay ? step.files : []));
-  if (files.some(({ text }) => /\bcreate\s+publication\b/i.test(text))) await awaitRelay(harness);
+  if (files.some(({ text }) => createsPublication(text))) await awaitRelay(harness);
   return (harness.journal.slots.sources().length > 0 ? harness.now : readyAt) - startedAt;
 }
 

@@ -1,6 +1,9 @@
 import { headerBytes, messageType } from '../../servers/postgres/framing.ts';
 import { needsBegin } from '../../servers/postgres/migrations/transactions.ts';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.ts';
+import { findFirstToken } from '../../servers/postgres/sql/lexer.ts';
+import { hasPhrase } from '../../servers/postgres/sql/phrases.ts';
+import { parsePsqlScript, type ScriptStatement } from '../../servers/postgres/sql/psql-script.ts';
 import { MessageBody } from '../../servers/wire/postgres/message-body.ts';
 import { encodeMessage } from '../../servers/wire/postgres-framing/messages.ts';
 import { confineSql, formatStatement } from '../../servers/wire/postgres-proxy/confine.ts';
@@ -10,7 +13,6 @@ import { proxyLimits } from '../../servers/wire/postgres-proxy/proxy-limits.ts';
 import { logIn, type ServerSide, type Upstream } from '../../servers/wire/postgres-proxy/upstream.ts';
 import { CannotVerify } from '../model/setup-error.ts';
 import type { SetupFile } from '../service-file/service.ts';
-import { parsePsqlScript, type ScriptStatement } from './psql-script.ts';
 
 interface Reply {
   /**
@@ -33,18 +35,9 @@ const parameters = new Map([
   ['application_name', 'inbox_sim'],
 ]);
 
-/** PostgreSQL 17 dumps include this setting, which older servers do not recognize. */
-const unsupportedSettingPattern = /^SET\s+transaction_timeout\b/i;
-
 const commit: ScriptStatement = { text: 'COMMIT', start: 0, data: '', runsResult: false };
 
 const insufficientPrivilege = '42501';
-/**
- * Matches statements that may be skipped on a permission error. Scripts use function calls to create roles and
- * terminate sessions.
- */
-const functionCallPattern = /^SELECT\b/i;
-
 /**
  * Runs the statements one by one, up to the first error. A transaction that a file leaves open is committed.
  * @throws CannotVerify 'setup-failed', whose step is `path:line`.
@@ -76,7 +69,8 @@ async function runSession(files: readonly SetupFile[], upstream: Upstream): Prom
 
   async function run(file: SetupFile, statement: ScriptStatement): Promise<void> {
     const sql = confineSql(statement.text, upstream, (rewrite) => rewrites.add(rewrite));
-    const maySkip = upstream.role !== null && functionCallPattern.test(sql);
+    // Scripts use function calls to create roles and terminate sessions, so a SELECT that is denied is skipped.
+    const maySkip = upstream.role !== null && findFirstToken(sql)?.value === 'select';
     const hasSavepoint = maySkip && isInTransaction;
     if (hasSavepoint) await query('SAVEPOINT inbox_sim', statement);
     const { error, values } = await query(sql, statement);
@@ -96,7 +90,9 @@ async function runSession(files: readonly SetupFile[], upstream: Upstream): Prom
       const { text } = statement;
       if (file.session && !isInTransaction && needsBegin(text, statements[index + 1]?.text))
         await query('BEGIN', commit);
-      if (unsupportedSettingPattern.test(text)) rewrites.add({ kind: 'client', statement: formatStatement(text) });
+      // PostgreSQL 17 dumps include this setting, which older servers do not recognize.
+      if (findFirstToken(text)?.value === 'set' && hasPhrase(text, 'set transaction_timeout'))
+        rewrites.add({ kind: 'client', statement: formatStatement(text) });
       else await run(file, statement);
     }
     if (isInTransaction) await run(file, { ...commit, start: file.text.trimEnd().length });

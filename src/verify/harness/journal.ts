@@ -1,4 +1,5 @@
 import type { RowChange } from '../../common/model/sql.ts';
+import { hasPhrase } from '../../servers/postgres/sql/phrases.ts';
 import type { SlotEvent } from '../../servers/wire/postgres-proxy/proxy-event.ts';
 import type { Statement } from '../../servers/wire/postgres-proxy/statements.ts';
 import type { Clock } from '../model/clock.ts';
@@ -14,6 +15,7 @@ import {
   listLiterals,
   normalizeStatement,
   referencedTables,
+  statementVerb,
 } from '../model/statement.ts';
 import { isFaultEvent, type TimelineEvent, type UntimedEvent } from '../model/timeline.ts';
 import { timing } from '../model/timing.ts';
@@ -265,12 +267,13 @@ export class Journal {
    * pool health checks.
    */
   statementTimesFor(tables: readonly { readonly name: string }[]): StatementTimes[] {
-    const callsFunction = /^\s*(?:call\b|select\b.*\w\s*\()/s;
     return [...this.statementTimes]
       .filter(([shape]) => {
         const { database, sql } = splitStatement(shape);
         const names = tables.flatMap(({ name }) => localName(name, database)?.toLowerCase() ?? []);
-        return callsFunction.test(sql.toLowerCase()) || names.some((name) => sql.toLowerCase().includes(name));
+        const verb = statementVerb(shape).toLowerCase();
+        const callsFunction = verb === 'call' || (verb === 'select' && hasPhrase(sql, '<name> ('));
+        return callsFunction || names.some((name) => sql.toLowerCase().includes(name));
       })
       .map(([, times]) => times);
   }

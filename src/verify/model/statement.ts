@@ -1,13 +1,14 @@
 // Inspects the text and parameters of SQL statements.
 
 import type { RowChange } from '../../common/model/sql.ts';
+import { listConstants, replaceConstants } from '../../servers/postgres/sql/literals.ts';
+import { findLockingClause } from '../../servers/postgres/sql/summary.ts';
+import { writesTable as writesLocalTable } from '../../servers/postgres/sql/writes.ts';
 import type { Statement } from '../../servers/wire/postgres-proxy/statements.ts';
 import { localName, qualifyStatement, splitStatement } from './database-names.ts';
 
 const maxNormalizedLength = 2000;
 const uuidPattern = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
-/** A string, or a number that is not part of a name or of a parameter such as `$1`. */
-const sqlLiteral = /'[^']*'|(?<![$\w])\d+\b/g;
 
 /** Replaces literals with `?` and adds the database prefix, so that executions of the same statement compare equal. */
 export function normalizeStatement(statement: Pick<Statement, 'text' | 'database'>): string {
@@ -17,16 +18,14 @@ export function normalizeStatement(statement: Pick<Statement, 'text' | 'database
 /** The literals of a statement, in order. Null stands for one that varies between executions. */
 export type Literals = readonly (string | null)[];
 
-export const listLiterals = (text: string): Literals => text.slice(0, maxNormalizedLength).match(sqlLiteral) ?? [];
+export const listLiterals = (text: string): Literals => listConstants(text.slice(0, maxNormalizedLength));
 
 export const commonLiterals = (one: Literals, other: Literals): Literals =>
   one.map((literal, index) => (literal === other[index] ? literal : null));
 
 /** Like {@link normalizeStatement}, but keeps the given literals. */
 export function formatStatement({ text, database }: Pick<Statement, 'text' | 'database'>, literals: Literals): string {
-  const remaining = [...literals];
-  const formatted = text.slice(0, maxNormalizedLength).replace(sqlLiteral, () => remaining.shift() ?? '?');
-  return qualifyStatement(database, formatted.replace(/\s+/g, ' ').trim());
+  return qualifyStatement(database, replaceConstants(text.slice(0, maxNormalizedLength), literals));
 }
 
 /** Returns the full statement text with its database prefix. */
@@ -49,18 +48,11 @@ export function referencedTables(texts: string | readonly string[], tables: read
   return tables.filter((name) => referencedNames.includes(name));
 }
 
-/** The verb of a write and the name that follows it. `DO UPDATE SET` updates the table of its INSERT. */
-const writeClause = /\b(insert|update|delete|merge|truncate)\s+(?:(?:into|from|table|only)\s+)*([^\s(]+)/gi;
-
 /** Whether the normalized statement has a write of this kind to the table. A table that it only reads does not count. */
 export function writesTable(shape: string, kind: RowChange['kind'], table: string): boolean {
   const { database, sql } = splitStatement(shape);
-  let target = '';
-  return [...sql.matchAll(writeClause)].some(([, verb = '', name = '']) => {
-    if (name.toLowerCase() !== 'set') target = name;
-    const hasKind = [kind, 'merge'].includes(verb.toLowerCase());
-    return hasKind && referencedTables(qualifyStatement(database, target), [table]).length > 0;
-  });
+  const name = localName(table, database);
+  return name !== null && writesLocalTable(sql, name, kind);
 }
 
 /** Whether the value appears in the statement text, as a parameter, or inside a parameter such as JSON or an array. */
@@ -88,6 +80,6 @@ function binaryEncodings(value: string): Buffer[] {
 
 /** Returns PostgreSQL's name for a normalized SELECT that locks rows, such as `SELECT FOR UPDATE`, or else null. */
 export function lockingReadName(shape: string): string | null {
-  const clause = /\bfor (?:update|no key update|share|key share)\b/i.exec(shape)?.[0];
-  return clause ? `SELECT ${clause.toUpperCase()}` : null;
+  const clause = findLockingClause(shape);
+  return clause && `SELECT ${clause}`;
 }

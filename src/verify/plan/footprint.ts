@@ -2,6 +2,7 @@
 
 import { assertDefined } from '../../common/base/assert.ts';
 import type { RowChange } from '../../common/model/sql.ts';
+import { hasPhrase } from '../../servers/postgres/sql/phrases.ts';
 import type { Baseline } from '../baseline/baseline.ts';
 import type { JournalStatement, RecordedSideEffect } from '../harness/journal.ts';
 import { inputValues } from '../model/inputs.ts';
@@ -81,7 +82,7 @@ function identifyRow({ table: name, before, after }: RowChange, table: Table | u
   return before || key.length > 0 ? JSON.stringify([name, key]) : null;
 }
 
-const mayRead = ({ verb, text }: JournalStatement): boolean => verb !== 'INSERT' || /\bselect\b/i.test(text);
+const mayRead = ({ verb, text }: JournalStatement): boolean => verb !== 'INSERT' || hasPhrase(text, 'select');
 
 /** Whether an earlier transaction of one input reads a table that a later transaction of another input writes. */
 export function interleaves(baseline: Baseline, inputs: readonly number[], queues: readonly string[] = []): boolean {

@@ -4,7 +4,7 @@ import type { Baseline } from '../baseline/baseline.ts';
 import { flattenValue, type Leaf, rowEntry } from '../compare/entries.ts';
 import type { Roles } from '../compare/roles/roles.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
-import { referencedTables } from '../model/statement.ts';
+import { writesTable } from '../model/statement.ts';
 import type { HttpInput, SendInput } from '../service-file/service.ts';
 
 export type CopyableInput = SendInput | HttpInput;
@@ -58,8 +58,10 @@ export function inferIds(
     return { table, ids: (namedLikeIds.length > 0 ? namedLikeIds : storedValues).flatMap(({ text }) => text ?? []) };
   });
   // Copies that share an upserted row, such as a balance, compete for it.
-  const upserts = checkpoint.statements.filter(({ shape }) => /\bon conflict\b.*\bdo update\b/i.test(shape));
-  const isUpserted = (table: string) => upserts.some(({ shape }) => referencedTables(shape, [table]).length > 0);
+  const isUpserted = (table: string) =>
+    checkpoint.statements.some(
+      ({ shape }) => writesTable(shape, 'insert', table) && writesTable(shape, 'update', table),
+    );
   const insertedIds = idsByTable.flatMap(({ table, ids }) => (isUpserted(table) ? [] : ids));
   return [...new Set(insertedIds.length > 0 ? insertedIds : idsByTable.flatMap(({ ids }) => ids))];
 }

@@ -1,3 +1,4 @@
+import { hasPhrase } from '../../servers/postgres/sql/phrases.ts';
 import type { Baseline } from '../baseline/baseline.ts';
 import { Gate } from '../harness/gate.ts';
 import type { Harness } from '../harness/harness.ts';
@@ -35,7 +36,7 @@ export class Backlog {
           !isEnqueue &&
           referencedTables(qualifiedText(statement), jobTables).length > 0 &&
           !requestShapes.has(normalizeStatement(statement));
-        if (readsOutbox || takesJob || /\bpg_logical_slot_/i.test(text)) await this.#outboxGate.pass();
+        if (readsOutbox || takesJob || hasPhrase(text, 'pg_logical_slot_*')) await this.#outboxGate.pass();
         return null;
       },
       change: () => this.#outboxGate.pass(),

@@ -1,4 +1,5 @@
 import type { Reader } from '../../common/yaml/reader.ts';
+import { isQuery } from '../../servers/postgres/sql/writes.ts';
 import type { ParsedExpectation } from './grammar-expect.ts';
 import type { DatabaseLinker } from './link-databases.ts';
 import { parseRoute } from './link-stub.ts';
@@ -11,9 +12,6 @@ interface ExpectationScope {
   readonly hasPostgres: boolean;
   readonly stubs: readonly string[];
 }
-
-const comments = /--.*|\/\*[\s\S]*?\*\//g;
-const queryStart = /^[\s(]*(?:select|with|values|table)\b/i;
 
 /** Returns undefined after reporting an error. */
 export function linkExpectation(parsed: ParsedExpectation, scope: ExpectationScope): Expectation | undefined {
@@ -32,7 +30,7 @@ export function linkExpectation(parsed: ParsedExpectation, scope: ExpectationSco
   }
   if (!sql) return undefined;
   if (!hasPostgres) return reader.wrongValue(sql.span, expectationProblems.noPostgres);
-  if (!queryStart.test(sql.value.replace(comments, ' '))) return reader.wrongValue(sql.span, expectationProblems.query);
+  if (!isQuery(sql.value)) return reader.wrongValue(sql.span, expectationProblems.query);
   const template = /\$\{(?:saved|env)\.[^}]*\}/.exec(reader.text.slice(span.start, span.end));
   if (template) {
     const start = span.start + template.index;

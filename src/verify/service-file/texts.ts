@@ -241,17 +241,9 @@ export const skipAdvice = (tool = ''): Readonly<Record<SkipReason, LocalText>> =
     en: `the folder has migrations of ${tool}, which does not run this file; if it must run, list it in "setup"`,
     ru: `в папке миграции ${tool}, а этот инструмент такой файл не выполняет; если он нужен, перечислите его в "setup"`,
   },
-  changelog: {
-    en: `only the SQL files of Liquibase run, in the order of their names; if this changelog does more, run Liquibase itself: ${commandAdvice.en}`,
-    ru: `у Liquibase выполняются только файлы SQL, в порядке имён; если этот changelog делает что-то ещё, запустите сам Liquibase: ${commandAdvice.ru}`,
-  },
   'looks-down': {
     en: 'it looks like a down migration; if it must run, rename it or list it in "setup"',
     ru: 'он похож на down-миграцию; если он нужен, переименуйте его или перечислите в "setup"',
-  },
-  'not-sql': {
-    en: `only .sql files run; ${commandAdvice.en}`,
-    ru: `выполняются только файлы .sql; ${commandAdvice.ru}`,
   },
 });
 

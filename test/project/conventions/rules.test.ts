@@ -15,6 +15,7 @@ import {
   productRule,
   type Rule,
   scheduleKindRule,
+  sqlRule,
   storedRule,
   translationRule,
   vocabularyRule,
@@ -28,6 +29,7 @@ const rules: readonly (readonly [name: string, rule: Rule])[] = [
   ["Kafka's clients only send requests", kafkaClientRule],
   ['only the roles of verify read names', namesRule],
   ["no code tests a schedule's kind", scheduleKindRule],
+  ['SQL is read in one module', sqlRule],
   ['stored output has its own messages', storedRule],
   ['the core is deterministic', determinismRule],
   ['packages stay in their folders', packageRule],
@@ -101,12 +103,12 @@ describe('the level rule', () => {
 });
 
 describe('the product rule', () => {
-  it('allows the table, and any product for the commands and the API', () => {
+  it('allows the table, and any lower product for the commands and the API', () => {
     const files = {
       'explore/a.ts': "import '../simulator/engine/a.ts'; import '../common/api/a.ts';",
       'verify/report/a.ts': "import '../../simulator/picture/a.ts';",
-      'simulator/commands/a.ts':
-        "import '../../course/a.ts'; import '../../cli/a.ts'; import '../../explore/api/a.ts';",
+      'verify/commands/a.ts': "import '../../course/a.ts'; import '../../terminal/a.ts';",
+      'cli/a.ts': "import '../library/a.ts'; import '../verify/commands/a.ts';",
       'index.ts': "import './verify/api/a.ts';",
     };
     expect(found(productRule, files)).toEqual([]);
@@ -118,12 +120,14 @@ describe('the product rule', () => {
       'helpers/a.ts': "import '../servers/a.ts';",
       'explore/a.ts': "import './api/a.ts';",
       'verify/api/a.ts': "import '../../cli/a.ts';",
+      'simulator/commands/a.ts': "import '../../course/commands/a.ts';",
     };
     expect(found(productRule, files)).toEqual([
       `src/verify/a.ts:1: verify may not import src/simulator/trace/t.ts; ${advice}`,
       `src/helpers/a.ts:1: helpers may not import src/servers/a.ts; ${advice}`,
-      `src/explore/a.ts:1: the logic of explore may not import src/library/explore/a.ts; ${advice}`,
+      `src/explore/a.ts:1: the logic of explore may not import src/explore/api/a.ts; ${advice}`,
       `src/verify/api/a.ts:1: the api of verify may not import src/cli/a.ts; ${advice}`,
+      `src/simulator/commands/a.ts:1: simulator may not import src/course/commands/a.ts; ${advice}`,
     ]);
   });
 });
@@ -140,6 +144,19 @@ describe('the Kafka client rule', () => {
       "src/servers/kafka/client/a.ts:1: src/servers/kafka/network.ts is the broker's side; send a request instead",
     ]);
   });
+});
+
+it('the SQL rule finds a pattern for raw SQL and a count of brackets, except in the module', () => {
+  const pattern = 'const isWrite = /^\\s*insert\\s/i.test(text);';
+  const files = {
+    'verify/a.ts': `${pattern}\nconst isTag = /^INSERT /.test(tag);`,
+    'verify/b.ts': "import '../servers/postgres/sql/lexer.ts';\nif (isOperator(token, '(')) depth++;",
+    'servers/postgres/sql/a.ts': pattern,
+  };
+  expect(found(sqlRule, files)).toEqual([
+    'src/verify/a.ts:1: use a phrase or a word filter of sql/phrases.ts',
+    'src/verify/b.ts:2: use the tree of sql/tree.ts',
+  ]);
 });
 
 it('the rule about names finds an import from outside the roles', () => {
@@ -235,7 +252,7 @@ describe('the package rule', () => {
     const files = {
       'servers/postgres/a.ts': "import { PGlite } from '@electric-sql/pglite';",
       'simulator/scenario/a.ts': "import 'yaml'; import 'node:path';",
-      'cli/a.ts': "import 'commander'; import 'chalk';",
+      'terminal/a.ts': "import 'commander'; import 'chalk';",
       'common/text/a.ts': "import 'chalk'; import 'cli-table3';",
     };
     expect(found(packageRule, files)).toEqual([]);
@@ -251,7 +268,7 @@ describe('the package rule', () => {
     expect(found(packageRule, files)).toEqual([
       'src/simulator/engine/a.ts:1: @electric-sql/pglite belongs to src/servers/postgres; use what that folder offers',
       'src/simulator/report/a.ts:1: yaml belongs to src/common/yaml and src/simulator/scenario and src/verify/service-file; use what that folder offers',
-      'src/simulator/scenario/a.ts:1: chalk belongs to src/cli and src/common/text; use what that folder offers',
+      'src/simulator/scenario/a.ts:1: chalk belongs to src/terminal and src/common/text; use what that folder offers',
       "src/common/base/a.ts:1: fs has no folder; write 'node:' before a module of Node, " +
         'or say in test/project/conventions/rules.ts which folder may use the package',
     ]);

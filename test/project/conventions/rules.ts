@@ -249,6 +249,37 @@ export const plainCodeRule: Rule = (sources) =>
     return [...literals, ...names];
   });
 
+/** These read text that need not be SQL: a step or a path, a typed line, invalid code, or prose. */
+const readersOfOtherText = [
+  'cli/play',
+  'common/yaml',
+  'simulator/diagnosis',
+  'simulator/messages',
+  'simulator/programs/inline',
+  'simulator/scenario/link',
+  'verify/service-file/draft',
+];
+const sqlKeyword =
+  /(?<![a-z])(?:select|insert|update|delete|create|alter|conflict|returning|where|limit|listen|begin|truncate|pg_)(?![a-z])/i;
+/** Tokens are in lowercase, so only a pattern for raw SQL needs to ignore the case. */
+const caseInsensitivePattern = /(?<=[=(,!\s])\/(?![/* ])(?:\\.|\[(?:\\.|[^\]\\])*\]|[^/\\\n])+\/[a-z]*i[a-z]*/g;
+const bracketCount = /'[()[\]]'.*(?:\+\+|--|[+-]=|\.pop\(|\.push\()/;
+
+/** Only `src/servers/postgres/sql` matches SQL with a regular expression, or counts its brackets. */
+export const sqlRule: Rule = (sources) =>
+  sources
+    .filter(({ path }) => !isIn(path, 'servers/postgres/sql'))
+    .flatMap((source) => {
+      const readsSql = importsOf(source).some(({ file }) => file !== null && isIn(file, 'servers/postgres/sql'));
+      const mayMatchText = readersOfOtherText.some((folder) => isIn(source.path, folder));
+      return source.text.split('\n').flatMap((line, at) => {
+        if (readsSql && bracketCount.test(line)) return `${place(source, at + 1)}: use the tree of sql/tree.ts`;
+        const patterns = mayMatchText ? [] : (line.match(caseInsensitivePattern) ?? []);
+        const matchesSql = patterns.some((pattern) => sqlKeyword.test(pattern.replaceAll(/\\./g, ' ')));
+        return matchesSql ? `${place(source, at + 1)}: use a phrase or a word filter of sql/phrases.ts` : [];
+      });
+    });
+
 /** A message is either in a catalog, which has one object per language, or inline as `{ en, ru }`. */
 export const translationRule: Rule = (sources) =>
   sources.flatMap((source) =>

@@ -11,6 +11,7 @@ import {
   traceIterations,
 } from '../../../explore/cause/iterations.ts';
 import { findFailure, targetsTable } from '../../../explore/cause/writes.ts';
+import { hasPhrase } from '../../../servers/postgres/sql/phrases.ts';
 import type { Scenario } from '../../../simulator/scenario/scenario.ts';
 import type { Action } from '../../messages/challenge-missing.ts';
 import type { SubtestRun } from './screening.ts';
@@ -116,7 +117,7 @@ export class Conduct {
   isRejectedBy(table: string): boolean {
     const isRejected = (line: ExecutedLine) =>
       line.operation.error?.code === uniqueViolation ||
-      (rowCount(line) === 0 && /conflict/i.test(line.operation.sql?.text ?? ''));
+      (rowCount(line) === 0 && hasPhrase(line.operation.sql?.text ?? '', 'on conflict'));
     return this.#iterations.some(({ lines }) =>
       lines.some((line) => targetsTable(line.instruction, table, 'insert') && isRejected(line)),
     );

@@ -1,56 +1,58 @@
 // Changes of one line that do not need a similar line in the author's solution.
 
+import { codeTokens } from '../../../servers/postgres/sql/code.ts';
+import { spanOfTokens } from '../../../servers/postgres/sql/commands.ts';
+import type { Span } from '../../../servers/postgres/sql/lexer.ts';
+import { findPhrases, startsWith } from '../../../servers/postgres/sql/phrases.ts';
+import { listItems, toTree } from '../../../servers/postgres/sql/tree.ts';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.ts';
 import { narrowKeys } from '../mutants/keys.ts';
 import type { Line } from '../mutants/lines.ts';
-import { errorSections, mutateLine, parameterPattern, startsSection } from '../mutants/mutations.ts';
-import { splitWords } from './words.ts';
+import { errorSections, mutateLine, startsSection } from '../mutants/mutations.ts';
 
-/** Matches `id = :id` in `WHERE id = :id`. */
-const filterPattern = /(?<=\b(?:WHERE|AND) )\w+ ?= ?:\w+/gi;
-/** Matches the place where the condition of a WHERE starts. */
-const conditionStart = /(?<=\bWHERE )/gi;
 /** Of places in a line, and of texts for one place. Their product is the number of variants. */
 const maxChoices = 12;
 
 /** `context` supplies other parameters and filters. */
 export function listVariants(line: Line, kind: ChallengePart['kind'], context: readonly Line[]): string[] {
-  const replace = (pattern: RegExp, replacements: readonly string[]) =>
-    [...line.masked.matchAll(pattern)]
+  const replace = (places: readonly Span[], replacements: readonly string[]) =>
+    places
       .slice(0, maxChoices)
-      .flatMap(({ 0: found, index }) =>
-        replacements.map((text) => line.text.slice(0, index) + text + line.text.slice(index + found.length)),
-      );
+      .flatMap(({ start, end }) => replacements.map((text) => line.text.slice(0, start) + text + line.text.slice(end)));
   if (kind === 'schema') {
     const narrowed = narrowKeys(line).slice(0, maxChoices);
     return [...narrowed.map(({ text }) => text), ...mutateLine(line, kind)];
   }
   if (startsSection(line.text)) return errorSections;
-  const collect = (pattern: RegExp) =>
-    [...new Set(context.flatMap(({ masked }) => masked.match(pattern) ?? []))].slice(0, maxChoices);
-  const filters = collect(filterPattern).filter((filter) => !line.masked.includes(filter));
+  const collect = (find: (line: Line) => readonly Span[]) => {
+    const texts = context.flatMap((other) => find(other).map(({ start, end }) => other.text.slice(start, end)));
+    return [...new Set(texts)].slice(0, maxChoices);
+  };
+  const filters = collect(findFilters).filter((filter) => !line.masked.includes(filter));
   const addedFilters = filters.map((filter) => `${filter} AND `);
+  const conditionStarts = findPhrases(line.text, 'where').map(({ end }) => ({ start: end + 1, end: end + 1 }));
   return [
     ...mutateLine(line, kind),
-    ...replace(filterPattern, filters),
-    ...replace(conditionStart, addedFilters),
-    ...replace(parameterPattern, collect(parameterPattern)),
+    ...replace(findFilters(line), filters),
+    ...replace(conditionStarts, addedFilters),
+    ...replace(findParameters(line), collect(findParameters)),
   ];
+}
+
+/** Finds `id = :id` in `WHERE id = :id`. */
+function findFilters({ text }: Line): Span[] {
+  return findPhrases(text, 'where|and <name> = : <name>').map(({ nodes }) => spanOfTokens(nodes.slice(1)));
+}
+
+function findParameters({ text }: Line): Span[] {
+  return findPhrases(text, ': <name>');
 }
 
 /** Makes an index unique, or one column of a table. The author's solution may have other tables, so it cannot lend its key. */
 export function listNewKeys({ text }: Line): string[] {
-  const words = splitWords(text);
-  const insertAt = (position: number) => `${text.slice(0, position)} UNIQUE${text.slice(position)}`;
-  const [create, object] = words;
-  if (create?.value !== 'create') return [];
-  if (object?.value === 'index') return [insertAt(create.end)];
-  if (object?.value !== 'table') return [];
-  let depth = 0;
-  const columnEnds = words.filter(({ value }) => {
-    if (value === '(') depth++;
-    else if (value === ')') return --depth === 0;
-    return value === ',' && depth === 1;
-  });
-  return columnEnds.slice(0, maxChoices).map(({ start }) => insertAt(start));
+  const nodes = toTree(codeTokens(text));
+  const insertAt = (position = 0) => `${text.slice(0, position)} UNIQUE${text.slice(position)}`;
+  if (startsWith(nodes, 'create index')) return [insertAt(nodes[0]?.end)];
+  const columns = startsWith(nodes, 'create table') ? listItems(nodes.find(({ children }) => children)) : [];
+  return columns.slice(0, maxChoices).map((column) => insertAt(column.at(-1)?.end));
 }

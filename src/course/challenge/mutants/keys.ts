@@ -1,6 +1,8 @@
 // Narrows unique keys. A key that lacks a column takes different facts for duplicates.
 
-import { summarizeSql } from '../../../simulator/scenario/sql-summary.ts';
+import { findPhrases } from '../../../servers/postgres/sql/phrases.ts';
+import { summarizeSql } from '../../../servers/postgres/sql/summary.ts';
+import { listItems } from '../../../servers/postgres/sql/tree.ts';
 import { type Line, splitCode } from './lines.ts';
 
 /** The parenthesized columns or expressions of a key in a line. */
@@ -18,8 +20,8 @@ export interface NarrowedKey {
   adaptCode(code: string): string | null;
 }
 
-const keyStart = /\b(?:PRIMARY KEY|UNIQUE(?: NULLS (?:NOT )?DISTINCT| INDEX [^(]*)?) ?\(/gi;
-const conflictTargetStart = /\bON CONFLICT ?\(/gi;
+const keyStart = ['primary key (', 'unique nulls? not? distinct? (', 'unique index'];
+const conflictTargetStart = ['on conflict ('];
 
 /** Lists each key of several columns without each of them. */
 export function narrowKeys(line: Line): NarrowedKey[] {
@@ -58,28 +60,14 @@ function mayWriteTable(statement: Line, definition: Line): boolean {
   return table === null || words.includes(table.toLowerCase().split('.').at(-1) ?? '');
 }
 
-/** `start` matches up to and including the opening parenthesis. */
-function findColumnLists({ text, masked }: Line, start: RegExp): ColumnList[] {
-  return [...masked.matchAll(start)].map(({ 0: prefix, index }) => {
-    const from = index + prefix.length;
-    const ends = findItemEnds(masked, from);
-    const starts = [from, ...ends.map((end) => end + 1)];
-    const columns = ends.map((end, at) => text.slice(starts[at], end).trim());
-    return {
-      columns,
-      filter: (isKept) => text.slice(0, from) + columns.filter(isKept).join(', ') + text.slice(ends.at(-1)),
-    };
+/** Finds the first list in or after each of the phrases. */
+function findColumnLists({ text }: Line, phrases: readonly string[]): ColumnList[] {
+  return findPhrases(text, ...phrases).flatMap((match) => {
+    const list = [...match.nodes, ...match.listFollowing()].find(({ children }) => children);
+    if (!list?.closed) return [];
+    const columns = listItems(list).map((item) => text.slice(item[0]?.start, item.at(-1)?.end));
+    const filter: ColumnList['filter'] = (isKept) =>
+      text.slice(0, list.start + 1) + columns.filter(isKept).join(', ') + text.slice(list.end - 1);
+    return { columns, filter };
   });
-}
-
-/** The offsets of a list's own commas, and of its closing parenthesis. */
-function findItemEnds(masked: string, from: number): number[] {
-  const ends: number[] = [];
-  let depth = 1;
-  for (let offset = from; offset < masked.length && depth > 0; offset++) {
-    if (masked[offset] === '(') depth++;
-    else if (masked[offset] === ')') depth--;
-    if (depth === 0 || (depth === 1 && masked[offset] === ',')) ends.push(offset);
-  }
-  return ends;
 }

@@ -1,6 +1,11 @@
 // Derives likely bugs from a correct text. A mutation's name is stable, because
 // test/support/mutants/correct.yaml refers to it.
 
+import { codeTokens } from '../../../servers/postgres/sql/code.ts';
+import { spanOfTokens } from '../../../servers/postgres/sql/commands.ts';
+import type { Span } from '../../../servers/postgres/sql/lexer.ts';
+import { findPhrases, indexOfPhrase, startsWith } from '../../../servers/postgres/sql/phrases.ts';
+import { toTree } from '../../../servers/postgres/sql/tree.ts';
 import { findBlockRole } from '../../../simulator/programs/inline/commands.ts';
 import { type NarrowedKey, narrowKeys } from './keys.ts';
 import { type Line, splitCode, splitSchema } from './lines.ts';
@@ -22,24 +27,39 @@ const ranks = { missingSafeguard: 0, missingLine: 1, misplacedCommit: 2, wrongVa
 const withRank = (rank: number, edits: readonly Edit[]): Mutation[] => edits.map((edit) => ({ ...edit, rank }));
 
 /** A line after which the outside world can see the work. */
-const commitPoint = /^(?:commit|send|effect|respond)\b/i;
-export const parameterPattern = /(?<!:):[a-z_]\w*/gi;
+const isCommitPoint = (text: string) => startsWith(codeTokens(text), 'commit|send|effect|respond');
+const isCommit = (text: string) => text.toLowerCase() === 'commit';
+const parameterPattern = /(?<!:):[a-z_]\w*/gi;
 export const errorSections = ['on duplicate', 'on bad data', 'on any error'];
 export const startsSection = (text: string) => findBlockRole(text) === 'starts-section';
-/** Text with balanced parentheses, up to the end of its clause. */
-const clauseBody = String.raw`(?:[^()]|\((?:[^()]|\([^()]*\))*\))*?(?= (?:ORDER|LIMIT|FOR|RETURNING|ON CONFLICT)\b|\)|$)`;
+/** Finds the places of one kind of clause in a line. */
+type ClauseFinder = (text: string) => readonly Span[];
+
+function matching(...phrases: readonly string[]): ClauseFinder {
+  return (text) => findPhrases(text, ...phrases);
+}
+
+/** Such a clause lasts until one that must follow it, or until the end of the parentheses around it. */
+function startingWith(keywords: string): ClauseFinder {
+  return (text) =>
+    findPhrases(text, keywords).map((match) => {
+      const following = match.listFollowing();
+      const next = indexOfPhrase(following, 'order|limit|for|returning', 'on conflict');
+      return { start: match.start, end: (following.slice(0, next < 0 ? undefined : next).at(-1) ?? match).end };
+    });
+}
+
 const codeClauses = [
-  // The lookahead also finds a clause inside another one of its kind.
-  ...['ON CONFLICT', 'WHERE', 'AND', 'ORDER BY', 'RETURNING'].map(
-    (keyword) => new RegExp(`(?=( ${keyword}\\b${clauseBody}))`, 'gi'),
-  ),
-  / LIMIT \d+/gi,
-  / FOR UPDATE(?: SKIP LOCKED)?/gi,
-  / SKIP LOCKED/gi,
-  / ISOLATION LEVEL .*/gi,
+  ...['on conflict', 'where', 'and', 'order by', 'returning'].map(startingWith),
+  matching('limit <number>'),
+  matching('for update skip? locked?'),
+  matching('skip locked'),
+  startingWith('isolation level'),
 ];
-const keyClause = /, (?:PRIMARY KEY|UNIQUE) ?\([^)]*\)| (?:PRIMARY KEY|UNIQUE)\b/gi;
-const columnClauses = [/ NOT NULL/gi, / DEFAULT [\w']+(?:\(\))?/gi, /,? CHECK ?\((?:[^()]|\([^()]*\))*\)/gi];
+
+const keyClause = matching(', primary key (', ', unique (', 'primary key', 'unique');
+
+const columnClauses = [matching('not null'), matching('default <name>|<number>|<string> (?'), matching(',? check (')];
 
 export function mutateCode(code: string, isHandler: boolean): Mutation[] {
   const lines = splitCode(code);
@@ -73,14 +93,18 @@ export function mutateLine(line: Line, kind: 'code' | 'schema'): string[] {
 /** Turns an atomic increment into a read and a write, which can lose an update, and into a plain assignment. */
 export function mutateCounters(code: string): Mutation[] {
   const lines = splitCode(code);
-  const edits = lines.flatMap(({ text, masked, label }, at) =>
-    [...masked.matchAll(/(?<=(?: SET|,) ?(\w+) ?= ?)(?:\w+\.)?\1(?= ?[-+])/gi)].flatMap((increment) => {
-      const { 0: oldValue, 1: column, index } = increment;
-      const replaceWith = (value: string) => text.slice(0, index) + value + text.slice(index + oldValue.length);
+  const edits = lines.flatMap(({ text, label }, at) =>
+    findPhrases(text, 'set|, <name> = <name> .? <name>? +|-').flatMap(({ nodes }) => {
+      const column = nodes[1]?.text;
+      const oldValue = spanOfTokens(nodes.slice(3, -1));
+      if (nodes.at(-2)?.value !== nodes[1]?.value) return [];
+      const replaceWith = (value: string) => text.slice(0, oldValue.start) + value + text.slice(oldValue.end);
       const overwrite = replaceLine(`overwrite ${column} in ${label}`, lines, at, replaceWith('0'));
-      const update = /^UPDATE (.+?) SET .*?( WHERE .*?)?(?: RETURNING .*)?$/di.exec(masked);
-      if (!update?.indices) return overwrite;
-      const [, table, condition] = update.indices.map((range) => (range ? text.slice(...range) : ''));
+      const statement = toTree(codeTokens(text));
+      if (!startsWith(statement, 'update')) return overwrite;
+      const offsetOf = (keyword: string) => statement[indexOfPhrase(statement, keyword)]?.start ?? text.length;
+      const table = text.slice(statement[1]?.start, offsetOf('set')).trimEnd();
+      const condition = ` ${text.slice(offsetOf('where'), offsetOf('returning'))}`.trimEnd();
       const read = `SELECT max(${column}) AS old_${column} FROM ${table}${condition}`;
       const readAndWrite = `${read}\n${replaceWith(`:old_${column}`)}`;
       return [replaceLine(`read ${column} before ${label}`, lines, at, readAndWrite), overwrite];
@@ -104,7 +128,7 @@ function deleteLines(lines: readonly Line[]): Edit[] {
 /** Deletes a transaction or a block, but keeps its body. Either line alone is only a syntax error. */
 function deletePairs(lines: readonly Line[]): Edit[] {
   const pairs = [
-    [(text: string) => /^BEGIN\b/i.test(text), (text: string) => /^COMMIT$/i.test(text)],
+    [(text: string) => startsWith(codeTokens(text), 'begin'), isCommit],
     [(text: string) => findBlockRole(text) === 'opens', (text: string) => findBlockRole(text) === 'closes'],
   ] as const;
   return pairs.flatMap(([opens, closes]) => {
@@ -122,20 +146,22 @@ function moveLines(lines: readonly Line[]): Mutation[] {
   return lines.flatMap((line, from) =>
     lines.flatMap((other, to) => {
       const name = `move ${line.label} ${to < from ? 'above' : 'below'} ${other.label}`;
-      const rank = commitPoint.test(line.text) ? ranks.misplacedCommit : ranks.oftenHarmless;
+      const rank = isCommitPoint(line.text) ? ranks.misplacedCommit : ranks.oftenHarmless;
       return from === to ? [] : { ...toEdit(name, lines.toSpliced(from, 1).toSpliced(to, 0, line)), rank };
     }),
   );
 }
 
-function dropClauses(lines: readonly Line[], clauses: readonly RegExp[]): Edit[] {
-  return lines.flatMap(({ text, masked, label }, at) =>
-    clauses.flatMap((clause) =>
-      [...masked.matchAll(clause)].map(({ 0: whole, 1: match = whole, index }, count) => {
-        const found = text.slice(index, index + match.length);
-        const name = `drop ${found.replace(/^,? /, '')}${count === 0 ? '' : ` (${count + 1})`} from ${label}`;
-        return replaceLine(name, lines, at, text.slice(0, index) + text.slice(index + found.length));
-      }),
+function dropClauses(lines: readonly Line[], clauses: readonly ClauseFinder[]): Edit[] {
+  return lines.flatMap(({ text, label }, at) =>
+    clauses.flatMap((findClauses) =>
+      findClauses(text)
+        .filter(({ start }) => text[start] === ',' || text[start - 1] === ' ')
+        .map(({ start, end }, count) => {
+          const found = text.slice(start, end).replace(/^, ?/, '');
+          const name = `drop ${found}${count === 0 ? '' : ` (${count + 1})`} from ${label}`;
+          return replaceLine(name, lines, at, text.slice(0, start).trimEnd() + text.slice(end));
+        }),
     ),
   );
 }
@@ -174,7 +200,7 @@ function replaceParameters(lines: readonly Line[], unused: readonly string[]): E
 function swallowErrors(lines: readonly Line[]): Mutation[] {
   const firstSection = lines.findIndex(({ text }) => startsSection(text));
   const main = firstSection < 0 ? lines : lines.slice(0, firstSection);
-  const last = main.findLast(({ text }) => findBlockRole(text) !== 'closes' && !/^COMMIT$/i.test(text));
+  const last = main.findLast(({ text }) => findBlockRole(text) !== 'closes' && !isCommit(text));
   const added = errorSections.flatMap((text) => {
     const empty = { ...toEdit(`add an empty [${text}]`, [...lines, { text }]), rank: ranks.oftenHarmless };
     const rank = text === 'on any error' ? ranks.missingSafeguard : ranks.oftenHarmless;

@@ -3,6 +3,8 @@
 import { assertDefined } from '../../../common/base/assert.ts';
 import { limits } from '../../../common/base/limits.ts';
 import { parseRowCount, type SentSql } from '../../../common/model/sql.ts';
+import { createWordFilter, findPhrases } from '../../../servers/postgres/sql/phrases.ts';
+import { isWord } from '../../../servers/postgres/sql/split.ts';
 import { ExpectationChecker } from '../../../simulator/engine/expectations/expectation-checker.ts';
 import { FaultPlan } from '../../../simulator/engine/operations/fault-plan.ts';
 import type { Process } from '../../../simulator/engine/participants/process.ts';
@@ -42,18 +44,20 @@ function listReads(trace: readonly TraceEvent[], pollers: readonly string[]) {
   );
 }
 
-const limitingSqlPattern = /\b(?:limit|fetch|over)\b/gi;
-const plainLimitPattern = /\blimit\s+(\$?)(\d+)\s*(?:$|[);]|for\b|offset\b)/i;
+const mayLimitRows = createWordFilter('limit fetch over');
 
 /** Saves the measurement for a statement with a plain LIMIT, or with none (0). Returns null for any other. */
 function readLimit({ scenario, branch }: Workload, { text, values }: SentSql): number | null {
   const { databases = scenario.databases } = branch;
   const schemas = databases.flatMap(({ schema }) => (schema.kind === 'custom' ? schema.sql : []));
-  const clauseCount = [text, ...schemas].join('\n').match(limitingSqlPattern)?.length ?? 0;
-  if (clauseCount === 0) return 0;
-  const [, dollar, digits] = plainLimitPattern.exec(text) ?? [];
-  if (clauseCount > 1 || !digits) return null;
-  return Number(dollar ? values[Number(digits) - 1] : digits);
+  if (schemas.some(mayLimitRows)) return null;
+  const [clause, otherClause] = findPhrases(text, 'limit|fetch|over');
+  if (!clause) return mayLimitRows(text) ? null : 0;
+  const [count, next] = clause.listFollowing();
+  const isPlain = clause.nodes[0]?.value === 'limit' && (!next || isWord(next, 'for', 'offset') || next.text === ';');
+  if (otherClause || !isPlain) return null;
+  if (count?.kind === 'parameter') return Number(values[Number(count.text.slice(1)) - 1]);
+  return count?.kind === 'number' ? Number(count.text.replaceAll('_', '')) : null;
 }
 
 /** Stores more inputs than the largest batch, and polls until the first send. */

@@ -183,7 +183,7 @@ export function chooseBacklogLength({ processes, databases }: Scenario, takesAny
   const tokens = sources.flatMap(tokenize);
   const numbers = tokens.flatMap(({ text }) => (/^\d+$/.test(text) ? Number(text) : []));
   const { inputs, batchRows } = limits.backlog;
-  const mayForget = tokens.some(({ text }) => /^(?:delete|truncate|mod|%)$/i.test(text));
+  const mayForget = tokens.some(({ text }) => ['delete', 'truncate', 'mod', '%'].includes(text.toLowerCase()));
   const capacities = numbers.filter((number) => takesAnyNumber || (mayForget && number <= batchRows));
   return Math.max(inputs, ...capacities.map((number) => (number <= batchRows ? number + 1 : batchRows)));
 }

@@ -1,11 +1,14 @@
 import { assertDefined } from '../../../common/base/assert.ts';
 import type { SqlResult } from '../../../common/model/sql.ts';
 import { type SessionResult, type TableRows, UnsupportedError } from '../database.ts';
-import { catalogReference, schemaColumn } from '../schemas/catalog-edits.ts';
+import { mentionsCatalog, schemaColumn } from '../schemas/catalog-edits.ts';
 import type { SessionCall } from '../session-call.ts';
 import { relationClauses } from '../sql/clauses.ts';
+import { codeTokens } from '../sql/code.ts';
 import { type Token, tokenize } from '../sql/lexer.ts';
+import { findPhrases } from '../sql/phrases.ts';
 import { identifier, literal } from '../sql/quote.ts';
+import { applyEdits } from '../sql/rewritten-sql.ts';
 import { isWord } from '../sql/split.ts';
 import { findOptionalColumns, predictAlteration, writeColumnLookup } from './optional-columns.ts';
 import {
@@ -15,9 +18,6 @@ import {
   withoutSkippedSetConfig,
 } from './skipped-statements.ts';
 import { checkDriverSql } from './unsupported-driver-sql.ts';
-
-/** ORMs list the tables with this call. With renamed schemas, the simulator's own tables are on the path too. */
-const visibilityCall = /\b(?:pg_catalog\.)?pg_table_is_visible\(([\w."]+)\)/gi;
 
 /** Runs in place of a skipped statement. It fails in an aborted transaction and takes no snapshot. */
 const harmlessSql = 'SHOW server_encoding';
@@ -111,13 +111,15 @@ export class DriverSql {
     };
   }
 
+  /** ORMs list the tables with `pg_table_is_visible`. With renamed schemas, the simulator's own tables are on the path too. */
   #withOwnTablesOnly(text: string): string {
-    const tokenStarts = new Set(tokenize(text).map(({ start }) => start));
     const visibleOidsSql = `SELECT c.oid FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
       WHERE n.nspname IN (${[...this.realNames.values()].map(literal).join(', ')}, 'pg_catalog')`;
-    return text.replace(visibilityCall, (match, oid: string, offset: number) =>
-      tokenStarts.has(offset) ? `(${match} AND ${oid} IN (${visibleOidsSql}))` : match,
-    );
+    const edits = findPhrases(text, 'pg_catalog? .? pg_table_is_visible (').map(({ start, end, nodes }) => {
+      const oid = text.slice(nodes.at(-1)?.start, end);
+      return { start, end, text: `(${text.slice(start, end)} AND ${oid} IN (${visibleOidsSql}))` };
+    });
+    return applyEdits(text, edits).text;
   }
 
   #withPublicSchema(result: SqlResult, text: string): SqlResult {
@@ -139,7 +141,7 @@ export class DriverSql {
 
   /** In a statement that names one of the database's tables, `public` may be data. */
   #readsSchemaNames(text: string): boolean {
-    if (!schemaColumn.test(text) || !catalogReference.test(text)) return false;
+    if (!codeTokens(text).some(({ value }) => schemaColumn.test(value)) || !mentionsCatalog(text)) return false;
     const tokens = tokenize(text);
     const namesTable = ({ value }: Token, index: number) =>
       isWord(tokens[index - 1], ...relationClauses) && this.tables.some(({ table }) => table === value);

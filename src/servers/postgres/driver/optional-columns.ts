@@ -2,10 +2,12 @@
 
 import type { Row, SqlNotice, SqlResult } from '../../../common/model/sql.ts';
 import type { TableRows } from '../database.ts';
-import { isName, nameAt } from '../sql/defined-tables.ts';
 import type { Token } from '../sql/lexer.ts';
+import { isName, nameAt } from '../sql/names.ts';
+import { matchAt, startsWith } from '../sql/phrases.ts';
 import { identifier, literal } from '../sql/quote.ts';
 import { isOperator, isWord, splitStatements } from '../sql/split.ts';
+import { splitAtCommas, toTree } from '../sql/tree.ts';
 
 export interface OptionalColumns {
   /** The parts of the table's name, as written. */
@@ -15,41 +17,25 @@ export interface OptionalColumns {
   readonly columns: readonly string[];
 }
 
-const hasWordsAt = (tokens: readonly Token[], start: number, words: readonly string[]) =>
-  words.every((word, index) => isWord(tokens[start + index], word));
-
 /** Returns null unless the text is one ALTER TABLE whose every action is `ADD [COLUMN] IF NOT EXISTS`. */
 export function findOptionalColumns(text: string): OptionalColumns | null {
   const [statement, secondStatement] = splitStatements(text);
-  if (!statement || secondStatement || !hasWordsAt(statement.tokens, 0, ['alter', 'table'])) return null;
-  const isTableOptional = hasWordsAt(statement.tokens, 2, ['if', 'exists']);
-  const tokens = statement.tokens.slice(isTableOptional ? 4 : 2);
+  if (!statement || secondStatement || !startsWith(statement.tokens, 'alter table')) return null;
+  const isTableOptional = startsWith(statement.tokens, 'alter table if exists');
+  const tokens = toTree(statement.tokens).slice(isTableOptional ? 4 : 2);
   const nameStart = isWord(tokens[0], 'only') ? 1 : 0;
   const nameEnd = nameAt(tokens, nameStart)?.nextIndex;
   if (nameEnd === undefined) return null;
-  const actions = splitActions(tokens.slice(isOperator(tokens[nameEnd], '*') ? nameEnd + 1 : nameEnd));
+  const actions = splitAtCommas(tokens.slice(isOperator(tokens[nameEnd], '*') ? nameEnd + 1 : nameEnd));
   const columns = actions.flatMap((action) => readOptionalColumn(action) ?? []);
   const nameParts = tokens.slice(nameStart, nameEnd).filter(isName);
   const table = nameParts.map(({ value }) => value);
   return columns.length === actions.length ? { table, isTableOptional, columns } : null;
 }
 
-function splitActions(tokens: readonly Token[]): Token[][] {
-  const actions: Token[][] = [[]];
-  let depth = 0;
-  for (const token of tokens) {
-    if (isOperator(token, '(') || isOperator(token, '[')) depth++;
-    if (isOperator(token, ')') || isOperator(token, ']')) depth--;
-    if (depth === 0 && isOperator(token, ',')) actions.push([]);
-    else actions.at(-1)?.push(token);
-  }
-  return actions;
-}
-
 function readOptionalColumn(action: readonly Token[]): string | null {
-  const words = ['add', ...(isWord(action[1], 'column') ? ['column'] : []), 'if', 'not', 'exists'];
-  const [name, type] = action.slice(words.length);
-  return hasWordsAt(action, 0, words) && isName(name) && isName(type) ? name.value : null;
+  const end = matchAt(action, 0, 'add column? if not exists <name> <name>');
+  return end < 0 ? null : (action[end - 2]?.value ?? null);
 }
 
 /** The query returns no row if the table is missing, and otherwise the first column that it lacks, or NULL. */

@@ -1,7 +1,7 @@
 import type { SqlValue } from '../../../common/model/sql.ts';
 import type { TableRows } from '../database.ts';
-import { nameAt } from '../sql/defined-tables.ts';
 import type { Token } from '../sql/lexer.ts';
+import { nameAt } from '../sql/names.ts';
 import { isWord, splitStatements } from '../sql/split.ts';
 import { parseSet, type SettingAssignment, setConfigCalls } from './set-command.ts';
 

@@ -1,18 +1,21 @@
 // Decides which tool a folder belongs to, and so which of its files run, and in what order.
 
 import type { SkipReason } from '../../../common/model/diagnostic.ts';
+import { rejectForeignMigrations } from './foreign.ts';
 import { planByName } from './plain.ts';
 import { downName, type Folder, InvalidMigration, isSql, padNumbers, sortBy, type Tool } from './tool.ts';
 import { dbmate } from './tools/dbmate.ts';
+import { drizzle } from './tools/drizzle.ts';
 import { flyway } from './tools/flyway.ts';
 import { goose, sqlMigrate } from './tools/goose.ts';
-import { liquibase, listUnreadChangelogs } from './tools/liquibase.ts';
+import { liquibase } from './tools/liquibase.ts';
 import { myBatis, nodePgMigrate, tern } from './tools/one-section.ts';
 import { golangMigrate, postgrator, prisma } from './tools/whole-file.ts';
 import { yoyo } from './tools/yoyo.ts';
 
 /** The strongest signs come first. For example, people name Liquibase files as Flyway does, but not the reverse. */
 const tools: readonly Tool[] = [
+  drizzle,
   prisma,
   golangMigrate,
   postgrator,
@@ -44,24 +47,8 @@ export interface FolderPlan {
 
 /** @throws InvalidMigration */
 export function planFolder(folder: Folder): FolderPlan {
-  const { applied, skipped } = planWithTool(folder) ?? planWithoutTool(folder);
-  // Some tools keep a script next to the SQL of the same migration.
-  const versions = new Set(folder.paths.filter(isSql).map(parseVersion));
-  const named = new Set(skipped.map(({ file }) => file));
-  const scripts = folder.paths.filter(
-    (path) => codePattern.test(path) && !versions.has(parseVersion(path)) && !named.has(path),
-  );
-  return { applied, skipped: [...skipped, ...scripts.map((file) => ({ file, why: 'not-sql' as const }))] };
-}
-
-/** A numbered migration that is not a plain `.sql` file. */
-const codePattern = /(?:^|\/)V?\d[^/]*\.(?:[cm]?[jt]s|go|java|kt|py|rb|php|cs|exs|sh|xml|pg?sql|sql\.gz)$/i;
-
-/** Captures the number at the start of the file name. */
-const versionPattern = /(?:^|\/)(V?\d+)[^/]*$/;
-
-function parseVersion(path: string): string | undefined {
-  return versionPattern.exec(path)?.[1];
+  rejectForeignMigrations(folder);
+  return planWithTool(folder) ?? planWithoutTool(folder);
 }
 
 function planWithTool(folder: Folder): FolderPlan | null {
@@ -69,10 +56,7 @@ function planWithTool(folder: Folder): FolderPlan | null {
   if (!tool) return null;
   const selected = tool.select(folder);
   const applied = selected.map((path) => ({ path, tool }));
-  if (tool === liquibase) {
-    const changelogs = listUnreadChangelogs(folder).map((file) => ({ file, why: 'changelog' as const }));
-    return { applied, skipped: [...changelogs, ...planPlainFiles(folder.paths, folder).skipped] };
-  }
+  if (tool === liquibase) return { applied, skipped: planPlainFiles(folder.paths, folder).skipped };
   const selectedPaths = new Set(selected);
   const skipped = folder.paths
     .filter((path) => isSql(path) && !selectedPaths.has(path) && !downName.test(path) && !tool.omits?.(path))

@@ -9,6 +9,9 @@ import { copyErrorFields, describedResult, recordNotice, recordReportedSetting }
 import type { ReceivedNotification } from '../notifications.ts';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.ts';
 import type { TypedResult } from '../server-ids.ts';
+import { createWordFilter } from '../sql/phrases.ts';
+
+const mentionsCopy = createWordFilter('copy');
 
 const { messages, serialize } = protocol;
 
@@ -52,7 +55,7 @@ export const queries = {
 
 /** COPY ... FROM STDIN would wait forever for data, so CopyFail follows it. Other statements ignore that message. */
 function copyFailFor(text: string): Uint8Array[] {
-  return /copy/i.test(text) ? [serialize.copyFail('no data')] : [];
+  return mentionsCopy(text) ? [serialize.copyFail('no data')] : [];
 }
 
 /** Collects the reply to one query. Values stay in PostgreSQL's text format. */

@@ -4,8 +4,9 @@ import { assertDefined } from '../../../common/base/assert.ts';
 import { markExpressions } from '../sql/clauses.ts';
 import { functionNameAt, isString } from '../sql/code.ts';
 import { findNameType, type SqlCommand } from '../sql/commands.ts';
-import { isName } from '../sql/defined-tables.ts';
 import type { Token } from '../sql/lexer.ts';
+import { isName } from '../sql/names.ts';
+import { createWordFilter } from '../sql/phrases.ts';
 import { identifier, literal } from '../sql/quote.ts';
 import type { Edit } from '../sql/rewritten-sql.ts';
 import { isOperator, isWord } from '../sql/split.ts';
@@ -14,7 +15,7 @@ import type { SchemaMap } from './schema-map.ts';
 
 /** The catalog columns and the function that give a schema's name. */
 export const schemaColumn = /\b(?:nspname|schemaname|schema_name|[a-z]+_schema(?<!information_schema))\b/i;
-export const catalogReference = /\b(?:pg_|information_schema|current_schema)/i;
+export const mentionsCatalog = createWordFilter('pg_* information_schema current_schema*');
 
 /** The indexes of the names of the catalog tables and views that a command reads. A table of `databases` is none. */
 export function findCatalogs({ tokens, kind }: SqlCommand, databases: readonly SchemaMap[]): number[] {

@@ -1,8 +1,8 @@
 // What the text of a definition says about its schemas and objects. Once it has run, the catalog replaces the objects.
 
 import { listItemsAt, type SqlCommand } from '../sql/commands.ts';
-import { isName, nameAt, skipModifiers } from '../sql/defined-tables.ts';
 import type { Token } from '../sql/lexer.ts';
+import { isName, nameAt, skipModifiers } from '../sql/names.ts';
 import { findPathSetting, isUserSchema } from '../sql/path-setting.ts';
 import { isOperator, isWord } from '../sql/split.ts';
 

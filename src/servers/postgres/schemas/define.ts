@@ -16,6 +16,7 @@ import { listCommands } from '../sql/commands.ts';
 import { splitExtensions, trustedExtensions } from '../sql/extensions.ts';
 import { isCopyData, tokenize } from '../sql/lexer.ts';
 import { defaultPath } from '../sql/path-setting.ts';
+import { createWordFilter } from '../sql/phrases.ts';
 import { identifier } from '../sql/quote.ts';
 import { dropSchemasSql, type Table } from '../table.ts';
 import {
@@ -33,6 +34,10 @@ import { editDefinition } from './definition-edits.ts';
 import { readRefusedCall, redirectRefusedCalls, stubsQuery } from './refused-calls.ts';
 import { everySchema, mayUseSchemas, type SchemaMap } from './schema-map.ts';
 import { applyNameEdits, findMissedSchema, undefinedNameCodes } from './session-sql.ts';
+
+const mentionsSearchPath = createWordFilter('search_path');
+
+const mentionsExtension = createWordFilter('extension');
 
 /** A script for the database's owner. The engine discards its settings, and rolls back a transaction that it leaves open. */
 export interface OwnerScript {
@@ -66,7 +71,7 @@ export function prepareDefinition(schemas: SchemaMap): ReturnType<typeof splitEx
   const adapted = adaptDefinition(definition, schemas.keepsNames);
   const error = checkDefinition(database, adapted);
   if (error) throw error;
-  const candidates = schemas.keepsNames && /extension/i.test(adapted) ? trustedExtensions : [];
+  const candidates = schemas.keepsNames && mentionsExtension(adapted) ? trustedExtensions : [];
   const asWritten = candidates.filter((name) => ownerCanInstall(name, schemas));
   return splitExtensions(adapted, asWritten);
 }
@@ -114,7 +119,7 @@ function* runWithFallback(target: DefinitionTarget, sql: string): DefinitionStep
   const [uuidState] = yield `SELECT last_value, is_called FROM ${uuids}`;
   const [lastValue, isCalled] = assertDefined(uuidState, 'state of the UUID sequence');
   const first = yield* runOnce(target, sql, false);
-  const hasOtherPath = schemas.realNames.size > 1 || /search_path/i.test(sql);
+  const hasOtherPath = schemas.realNames.size > 1 || mentionsSearchPath(sql);
   if (!first.missesName || !hasOtherPath) return first;
   yield `${dropSchemasSql(schemas.all)}; SELECT setval('${uuids}', ${lastValue}, '${isCalled}')`;
   return yield* runOnce(target, sql, true);

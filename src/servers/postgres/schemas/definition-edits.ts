@@ -4,6 +4,7 @@ import { findBodies } from '../sql/code.ts';
 import { readCommand, type SqlCommand, spanOfTokens } from '../sql/commands.ts';
 import { findExecuted } from '../sql/dynamic-sql.ts';
 import { clearsPath, defaultPath, findPathSetting, isUserSchema, type PathSetting } from '../sql/path-setting.ts';
+import { createWordFilter } from '../sql/phrases.ts';
 import { replacePolicyRoles } from '../sql/policies.ts';
 import { identifier, literal } from '../sql/quote.ts';
 import type { Edit } from '../sql/rewritten-sql.ts';
@@ -11,6 +12,8 @@ import { isWord } from '../sql/split.ts';
 import { findSchemaNames, hasComputedName } from './declarations.ts';
 import { type QualifierEdit, replaceQualifiers } from './qualifier-edits.ts';
 import { everySchema, type SchemaMap } from './schema-map.ts';
+
+const mayGenerateValues = createWordFilter('*uuid* seeded_*');
 
 /** `searchesEverySchema` appends every schema to each path that the definition sets. */
 export function editDefinition(
@@ -74,7 +77,7 @@ function editSearchPath(command: SqlCommand, schemas: SchemaMap, searchesEverySc
   if (!setting || (keepsPaths && worksAsWritten(setting, schemas))) return [];
   // A function that uses only built-in names needs no other path, except for repeatable UUIDs.
   const isCatalogOnly = setting.schemas[0] === 'pg_catalog' && !setting.schemas.some(isUserSchema);
-  if (isCatalogOnly && findBodies(command.tokens).some(({ value }) => !/uuid|seeded_/i.test(value))) return [];
+  if (isCatalogOnly && findBodies(command.tokens).some(({ value }) => !mayGenerateValues(value))) return [];
   // Otherwise the definition would create its next objects in the simulator's schema.
   const setsOwnPath = command.kind === 'statement' && !isWord(command.tokens[0], 'create', 'alter');
   const needsHome = setsOwnPath && !setting.schemas.some((name) => isUserSchema(name) || name === everySchema);

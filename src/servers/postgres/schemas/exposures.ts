@@ -2,9 +2,9 @@
 
 import { functionNameAt, isString } from '../sql/code.ts';
 import { findNameType, type SqlCommand } from '../sql/commands.ts';
-import { isName } from '../sql/defined-tables.ts';
 import { findExecuted } from '../sql/dynamic-sql.ts';
 import type { Span, Token } from '../sql/lexer.ts';
+import { isName } from '../sql/names.ts';
 import { clearsPath } from '../sql/path-setting.ts';
 import { isOperator, isWord } from '../sql/split.ts';
 import { findCatalogs, findSchemaStrings, schemaColumn } from './catalog-edits.ts';

@@ -4,16 +4,13 @@
 import { markExpressions, relationClauses } from '../sql/clauses.ts';
 import { functionNameAt, isString } from '../sql/code.ts';
 import type { SqlCommand } from '../sql/commands.ts';
-import { isName } from '../sql/defined-tables.ts';
-import { findExecuted } from '../sql/dynamic-sql.ts';
+import { findExecuted, hasComputedRelation } from '../sql/dynamic-sql.ts';
 import type { Token } from '../sql/lexer.ts';
+import { isName } from '../sql/names.ts';
 import { isOperator, isWord } from '../sql/split.ts';
 
 /** `needs-path` is a procedure or a prepared statement whose own SQL has such names. */
 export type NameKind = 'relation' | 'type' | 'function' | 'needs-path';
-
-/** Dynamic SQL in which a table's bare name comes from a placeholder, or from whatever follows the string. */
-const computedRelation = /\b(?:from|join|into|update|table|truncate|only)\s+(?:%[\d$]*[Is](?![\w%]*\.)|$)/i;
 
 /** The names that the search path of a session does not find, with the real schemas that they need. */
 export class HiddenNames {
@@ -51,8 +48,9 @@ export class HiddenNames {
 function computesTableName(commands: readonly SqlCommand[]): boolean {
   const bodies = commands.filter(({ kind }) => kind === 'body');
   if (!bodies.some(({ tokens }) => findExecuted(tokens).length > 0)) return false;
-  const hasComputedName = (token: Token) => isString(token) && computedRelation.test(token.value);
-  return !commands.some(({ kind }) => kind === 'dynamic') || bodies.some(({ tokens }) => tokens.some(hasComputedName));
+  return (
+    !commands.some(({ kind }) => kind === 'dynamic') || bodies.some(({ tokens }) => tokens.some(hasComputedRelation))
+  );
 }
 
 interface BareName {

@@ -4,8 +4,8 @@
 import { markExpressions, relationClauses } from '../sql/clauses.ts';
 import { functionNameAt, isString } from '../sql/code.ts';
 import { type SqlCommand, spanOfTokens } from '../sql/commands.ts';
-import { isName } from '../sql/defined-tables.ts';
 import type { Token } from '../sql/lexer.ts';
+import { isName } from '../sql/names.ts';
 import { identifier } from '../sql/quote.ts';
 import type { Edit } from '../sql/rewritten-sql.ts';
 import { settingAt } from '../sql/setting-changes.ts';

@@ -6,9 +6,12 @@ import { listCommands, type SqlCommand } from '../sql/commands.ts';
 import { listConfiguredPaths } from '../sql/configured-path.ts';
 import { extensionSchema } from '../sql/extensions.ts';
 import { defaultPath, isUserSchema } from '../sql/path-setting.ts';
+import { createWordFilter } from '../sql/phrases.ts';
 import { identifier } from '../sql/quote.ts';
 import { listDeclaredColumns, listDeclaredObjects, listDeclaredSchemas, listExtensionHosts } from './declarations.ts';
 import { HiddenNames } from './hidden-names.ts';
+
+const mentionsSchemas = createWordFilter('*schema* search_path');
 
 /** Shorter than PostgreSQL's 63 bytes, to leave room for a number. */
 const maxStemLength = 56;
@@ -181,7 +184,7 @@ export class SchemaMap {
 
 /** False if the definition certainly has only the schema `public`, and the default search path. */
 export function mayUseSchemas(definition: string): boolean {
-  return /schema|search_path/i.test(definition);
+  return mentionsSchemas(definition);
 }
 
 function groupByName(objects: readonly (readonly [schema: string, name: string])[]): Map<string, Set<string>> {

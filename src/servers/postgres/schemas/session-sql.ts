@@ -1,11 +1,14 @@
 import type { SqlFailure } from '../../../common/model/sql.ts';
 import { UnsupportedError } from '../database.ts';
 import { listCommands, type SqlCommand } from '../sql/commands.ts';
+import { createWordFilter } from '../sql/phrases.ts';
 import { applyEdits } from '../sql/rewritten-sql.ts';
 import { isWord } from '../sql/split.ts';
 import { type NameScope, type QualifierEdit, replaceQualifiers } from './qualifier-edits.ts';
 import { readRefusedCall } from './refused-calls.ts';
 import type { SchemaMap } from './schema-map.ts';
+
+const mentionsSchema = createWordFilter('*schema* nspname *regnamespace');
 
 const maxCachedStatements = 500;
 /** The SQLSTATEs for an undefined table, schema, function and type. */
@@ -83,7 +86,7 @@ export class SessionSql {
   }
 
   #translate(text: string): SessionStatement {
-    const mayNameSchema = /\.|schema|nspname|regnamespace/i.test(text);
+    const mayNameSchema = text.includes('.') || mentionsSchema(text);
     const { hiddenNames, builtInNamesakes } = this.scope.own;
     const commands = mayNameSchema || !hiddenNames.isEmpty || builtInNamesakes.size > 0 ? listCommands(text) : [];
     return { ...applyNameEdits(text, replaceQualifiers(commands, this.scope)), widePath: this.#findWidePath(commands) };

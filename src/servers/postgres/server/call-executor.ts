@@ -7,10 +7,11 @@ import { type ConversionResult, type ResumedStatement, type SessionResult, Unsup
 import { type Conversion, toConversionResult } from '../driver/binary-format.ts';
 import { copyErrorFields } from '../driver/driver-reply.ts';
 import type { DriverSql } from '../driver/driver-sql.ts';
-import { keepOwnNotifications, mentionsListen } from '../notifications.ts';
+import { keepOwnNotifications } from '../notifications.ts';
 import { hasErrorFields, type SessionCall, sendCall } from '../session-call.ts';
 import { literal } from '../sql/quote.ts';
 import { describeStatement } from '../sql/statement.ts';
+import { mentionsListen } from '../sql/traits.ts';
 import { usesTransactionIds } from '../sql/transaction-ids.ts';
 import { exclusiveLockersQuery } from '../table.ts';
 import { chooseVictim, waitErrors } from '../wait-timeouts.ts';

@@ -3,16 +3,31 @@
 
 import { assertDefined } from '../../../common/base/assert.ts';
 import { UnsupportedError } from '../database.ts';
+import { findPhrases, hasPhrase } from '../sql/phrases.ts';
 import { literal } from '../sql/quote.ts';
 import { expiresBeforeCheck, parkTimeout, parseTimeout, unparkTimeouts, waitErrors } from '../wait-timeouts.ts';
 import type { RunContext } from './run-context.ts';
 import type { ConnectedSession, SentCall } from './server-session.ts';
 import { setRoleSql } from './session-setup.ts';
 
-const setsLockTimeout = /\b(?:set\s+(?:local\s+|session\s+)?|set_config\s*\(\s*')lock_timeout/i;
+/** `source` is the body of a function. */
+function setsLockTimeout(source: string): boolean {
+  const calls = findPhrases(source, 'set_config (');
+  return (
+    hasPhrase(source, 'set local|session? lock_timeout') ||
+    calls.some(({ nodes }) => nodes[1]?.children?.[0]?.value.toLowerCase() === 'lock_timeout')
+  );
+}
+
 /** The conditions that include 55P03 or 40P01. */
-const catchesLockError =
-  /\b(?:when|or)\s+(?:others|lock_not_available|object_not_in_prerequisite_state|deadlock_detected|transaction_rollback|sqlstate\s*'(?:55P03|55000|40P01|40000))\b/i;
+const lockConditions =
+  'others|lock_not_available|object_not_in_prerequisite_state|deadlock_detected|transaction_rollback';
+const lockStates = ['55P03', '55000', '40P01', '40000'];
+
+function catchesLockError(source: string): boolean {
+  const states = findPhrases(source, 'when|or sqlstate <string>').map(({ nodes }) => nodes[2]?.value ?? '');
+  return hasPhrase(source, `when|or ${lockConditions}`) || states.some((state) => lockStates.includes(state));
+}
 
 export type CallTiming = Pick<SentCall, 'sentAt' | 'timeouts' | 'skipsDeadlockCheck'>;
 
@@ -76,7 +91,7 @@ export async function readCodeTimeout(
 ): Promise<SentCall['codeTimeout']> {
   if (!session.mayHaveTimeouts) return null;
   for (const { source, lockSetting } of await readCallStack(run, session, context)) {
-    if (setsLockTimeout.test(source)) return 'unknown';
+    if (setsLockTimeout(source)) return 'unknown';
     if (lockSetting) return context === null ? 'unknown' : parseTimeout(lockSetting);
   }
   return null;
@@ -106,5 +121,5 @@ export async function checkTimeouts(
   if (codeTimeout !== null && !injectedError && (hasTimedOut || isStillWaiting)) throw unsupported;
   if (!injectedError || injectedError.code === waitErrors.statement.code) return;
   const stack = await readCallStack(run, session, where);
-  if (stack.some(({ source }) => catchesLockError.test(source))) throw unsupported;
+  if (stack.some(({ source }) => catchesLockError(source))) throw unsupported;
 }

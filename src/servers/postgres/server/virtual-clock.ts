@@ -5,8 +5,10 @@
 import { type Instant, isoInstant } from '../../../common/base/time.ts';
 import { codeTokens, createOffsetMapper, findBodies, functionNameAt, isString, maxCodeDepth } from '../sql/code.ts';
 import type { Token } from '../sql/lexer.ts';
+import { createWordFilter, matchAt } from '../sql/phrases.ts';
 import { applyEdits, type Edit, type RewrittenSql } from '../sql/rewritten-sql.ts';
 import { isOperator, isWord, splitStatements } from '../sql/split.ts';
+import { bracketsAt, listItems } from '../sql/tree.ts';
 import { clockFunctions, clockKeywords } from './clock-functions.ts';
 
 interface Scope {
@@ -20,14 +22,16 @@ interface Scope {
 }
 
 /** A quick filter that lets most statements skip the lexer. */
-const mayReadClock = /current_(?:time|date)|localtime|now|today|tomorrow|yesterday|_timestamp|timeofday|\bage\b/i;
+const mayReadClock = createWordFilter(
+  'current_time* current_date localtime* now today tomorrow yesterday *_timestamp timeofday age',
+);
 const clockWords = /\b(?:now|today|tomorrow|yesterday)\b/gi;
 const timeTypes = ['timestamp', 'timestamptz', 'date', 'time', 'timetz'];
 const dayMilliseconds = 86_400_000;
 
 /** Makes `sql` read the clock functions of `schema`. For a database definition, pass the time at which it runs. */
 export function withVirtualClock(sql: string, schema: string, definedAt: Instant | null = null): RewrittenSql {
-  const statements = mayReadClock.test(sql) ? splitStatements(sql) : [];
+  const statements = mayReadClock(sql) ? splitStatements(sql) : [];
   const edits = statements
     .flatMap(({ tokens }) => {
       const scope = { schema, storedAt: definedAt, hasOwnPath: false, depth: 0 };
@@ -82,24 +86,10 @@ function callEdit(tokens: readonly Token[], index: number, { schema, hasOwnPath 
   const isQualified = isOperator(tokens[index - 1], '.');
   const bypassesSearchPath = isQualified ? qualifier?.value === 'pg_catalog' : hasOwnPath;
   if (!bypassesSearchPath) return null;
-  if (token.value === 'age' && !hasOneArgument(tokens, index + 1)) return null;
+  // `age(x)` reads the current date, but `age(x, y)` does not.
+  if (token.value === 'age' && listItems(bracketsAt(tokens, index + 1)).length !== 1) return null;
   const firstToken = isQualified ? qualifier : token;
   return { start: firstToken?.start ?? 0, end: token.start, text: `${schema}.` };
-}
-
-/** Caps the search for the end of an argument, to keep the scan linear. */
-const maxArgumentTokens = 200;
-
-/** Whether the call has exactly one argument: `age(x)` reads the current date, but `age(x, y)` does not. */
-function hasOneArgument(tokens: readonly Token[], openingIndex: number): boolean {
-  let depth = 0;
-  for (const token of tokens.slice(openingIndex, openingIndex + maxArgumentTokens)) {
-    if (isOperator(token, '(') || isOperator(token, '[')) depth++;
-    if (isOperator(token, ')') || isOperator(token, ']')) depth--;
-    if (depth === 0) return true;
-    if (depth === 1 && isOperator(token, ',')) return false;
-  }
-  return false;
 }
 
 /** Rewrites `'now'` or `'today 12:00'` if it has an explicit type. Otherwise it may be an ordinary string. */
@@ -128,11 +118,7 @@ function constantEdit(tokens: readonly Token[], index: number, { schema, storedA
 
 /** Whether the constant at `index` is cast to a date or time type, directly or after a cast to text. */
 function isCastToTime(tokens: readonly Token[], index: number, isCastToText: boolean): boolean {
-  let castIndex = index + 1;
-  if (isCastToText) {
-    castIndex += 2; // Skips `::text`.
-    if (isOperator(tokens[castIndex], ')')) castIndex++;
-  }
+  const castIndex = isCastToText ? matchAt(tokens, index + 1, ':: <name> )?') : index + 1;
   const isCastCall = isWord(tokens[castIndex], 'as') && isWord(tokens[index - 2], 'cast');
   if (!isOperator(tokens[castIndex], '::') && !isCastCall) return false;
 

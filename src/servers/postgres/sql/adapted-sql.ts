@@ -4,8 +4,8 @@
 import { blankOut, toSpaces } from './blank-out.ts';
 import { listCommands, readCommand } from './commands.ts';
 import { findConfiguredName, hasComputedPath } from './configured-path.ts';
-import { isName } from './defined-tables.ts';
 import type { Span, Token } from './lexer.ts';
+import { isName } from './names.ts';
 import { clearsPath } from './path-setting.ts';
 import { isOperator, isWord } from './split.ts';
 

@@ -1,5 +1,5 @@
-import { isName } from './defined-tables.ts';
 import type { Token } from './lexer.ts';
+import { isName } from './names.ts';
 import { isOperator, isWord } from './split.ts';
 
 const expressionClauses = [

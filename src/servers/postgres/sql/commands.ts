@@ -1,9 +1,9 @@
 // Lists the commands of a script at every depth, so that one rule covers statements, function bodies and dynamic SQL.
 
 import { codeTokens, createOffsetMapper, findBodies, functionNameAt, isString, maxCodeDepth } from './code.ts';
-import { isName } from './defined-tables.ts';
 import { findDynamicStrings, findExecuted } from './dynamic-sql.ts';
 import type { Span, Token } from './lexer.ts';
+import { isName } from './names.ts';
 import type { Edit } from './rewritten-sql.ts';
 import { isOperator, isWord, type StatementTokens, splitStatements } from './split.ts';
 

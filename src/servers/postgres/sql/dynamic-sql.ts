@@ -1,8 +1,8 @@
 // Finds the strings of a PL/pgSQL body that are certainly SQL. Any other string may be data, and is never edited.
 
 import { functionNameAt, isDynamicSql, isString } from './code.ts';
-import { isName } from './defined-tables.ts';
 import type { Token } from './lexer.ts';
+import { isName } from './names.ts';
 import { isOperator, isWord } from './split.ts';
 
 /** Their arguments become part of the result unchanged. The empty name stands for plain parentheses and arrays. */
@@ -114,4 +114,11 @@ function isCompared(expression: readonly Token[], index: number): boolean {
   const compares = (token: Token | undefined) =>
     isWord(token, 'like', 'ilike') || (token?.kind === 'operator' && /[=<>~]/.test(token.value));
   return compares(expression[index - 1]) || compares(expression[index + 1]) || isWord(expression[index - 1], 'when');
+}
+
+/** Dynamic SQL in which a table's bare name comes from a placeholder, or from whatever follows the string. */
+const computedRelation = /\b(?:from|join|into|update|table|truncate|only)\s+(?:%[\d$]*[Is](?![\w%]*\.)|$)/i;
+
+export function hasComputedRelation(token: Token): boolean {
+  return isString(token) && computedRelation.test(token.value);
 }

@@ -1,7 +1,7 @@
 import { blankOut } from './blank-out.ts';
 import { listCommands, readCommand } from './commands.ts';
-import { isName, skipModifiers } from './defined-tables.ts';
 import type { Span, Token } from './lexer.ts';
+import { isName, skipModifiers } from './names.ts';
 import { identifier } from './quote.ts';
 import { isWord } from './split.ts';
 

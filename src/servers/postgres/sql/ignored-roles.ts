@@ -3,8 +3,8 @@
 import { changesOwner } from './adapted-sql.ts';
 import type { SqlCommand } from './commands.ts';
 import { listConfiguredPaths } from './configured-path.ts';
-import { isName, skipModifiers } from './defined-tables.ts';
 import type { Span, Token } from './lexer.ts';
+import { isName, skipModifiers } from './names.ts';
 import { findOwners, listPolicies, ownRoles, tableAt } from './policies.ts';
 import { isWord } from './split.ts';
 

@@ -111,6 +111,17 @@ export function tokenize(text: string): Token[] {
   return tokens;
 }
 
+/** The first token that is no comment. It reads no further, so it suits long statements. */
+export function findFirstToken(text: string): Token | undefined {
+  let start = matchAt(spacePattern, text, 0)?.end ?? 0;
+  while (start < text.length) {
+    const token = scan(text, start);
+    if (token.kind !== 'comment') return { ...token, start, text: text.slice(start, token.end) };
+    start = matchAt(spacePattern, text, token.end)?.end ?? token.end;
+  }
+  return undefined;
+}
+
 function copiesFromStdin(statement: readonly Token[]): boolean {
   const words = statement.filter(({ kind }) => kind === 'word').map(({ value }) => value);
   return words[0] === 'copy' && words[words.indexOf('from') + 1] === 'stdin';

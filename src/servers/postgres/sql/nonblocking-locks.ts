@@ -4,7 +4,8 @@
 import { codeTokens, functionNameAt } from './code.ts';
 import type { Token } from './lexer.ts';
 import { replaceTokens } from './replace-tokens.ts';
-import { isOperator, isWord } from './split.ts';
+import { isWord } from './split.ts';
+import { bracketsAt } from './tree.ts';
 
 const isTryLock = (tokens: readonly Token[], index: number) =>
   functionNameAt(tokens, index).startsWith('pg_try_advisory_');
@@ -41,17 +42,11 @@ export function withBlockingLocks(text: string): string {
     if (!isTryLock(tokens, index)) continue;
     // The result must be true, and must still be a function call, which is also valid in FROM and after a schema.
     replacements.set(token, `booleq(true, ${token.value.replace('try_', '')}`);
-    replacements.set(findClosingParenthesis(tokens.slice(index + 1)), ') IS NOT NULL)');
+    const callEnd = bracketsAt(tokens, index + 1)?.end;
+    replacements.set(
+      tokens.find(({ end }) => end === callEnd),
+      ') IS NOT NULL)',
+    );
   }
   return replaceTokens(text, (token) => replacements.get(token), tokens);
-}
-
-function findClosingParenthesis(tokens: readonly Token[]): Token | undefined {
-  let depth = 0;
-  return tokens.find((token) => {
-    if (isOperator(token, '(')) depth++;
-    if (!isOperator(token, ')')) return false;
-    depth--;
-    return depth === 0;
-  });
 }

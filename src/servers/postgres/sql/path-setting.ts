@@ -1,7 +1,7 @@
 import { codeTokens, functionNameAt, isString } from './code.ts';
 import { listItemsAt, spanOfTokens } from './commands.ts';
-import { isName } from './defined-tables.ts';
 import type { Span, Token } from './lexer.ts';
+import { isName } from './names.ts';
 import { settingAt } from './setting-changes.ts';
 import { isWord } from './split.ts';
 

@@ -1,7 +1,7 @@
 import { changesOwner } from './adapted-sql.ts';
 import { listItemsAt, type SqlCommand, spanOfTokens } from './commands.ts';
-import { isName, nameAt, skipModifiers } from './defined-tables.ts';
 import type { Token } from './lexer.ts';
+import { isName, nameAt, skipModifiers } from './names.ts';
 import type { Edit } from './rewritten-sql.ts';
 import { isWord } from './split.ts';
 

@@ -1,5 +1,5 @@
 import { codeTokens } from './code.ts';
-import { isName } from './defined-tables.ts';
+import { isName } from './names.ts';
 import { isOperator } from './split.ts';
 
 /** The first of the databases that qualifies a name, as in `shop.orders`. */

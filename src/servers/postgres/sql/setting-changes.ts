@@ -2,6 +2,7 @@
 
 import { findBodies, functionNameAt, isDynamicSql, someCodeToken } from './code.ts';
 import type { Token } from './lexer.ts';
+import { createWordFilter } from './phrases.ts';
 import { isOperator, isWord } from './split.ts';
 
 type Check = (tokens: readonly Token[], index: number, isBody: boolean) => boolean;
@@ -92,4 +93,14 @@ export function mayChangeServer(text: string): boolean {
 /** Once set, a custom setting reads as empty for the life of the backend, but it is undefined in a new one. */
 export function maySetCustomSetting(text: string): boolean {
   return matchesAnyCheck(text, [setsCustomSetting]);
+}
+
+const mentionsSynchronousCommit = createWordFilter('synchronous_commit');
+
+/** It may use SET or `set_config`. */
+export function turnsOffSynchronousCommit(text: string): boolean {
+  const turnsOff: Check = (tokens, index) =>
+    tokens[index]?.value === 'synchronous_commit' &&
+    ['off', 'false', 'no', '0'].includes(tokens[index + 2]?.value.toLowerCase() ?? '');
+  return mentionsSynchronousCommit(text) && someCodeToken(text, turnsOff);
 }

@@ -1,24 +1,13 @@
 import { type Span, type Token, tokenize } from './lexer.ts';
+import { cacheByText } from './text-cache.ts';
 
 /** The tokens of one statement, without comments and the final semicolon. Never empty. */
 export interface StatementTokens extends Span {
   readonly tokens: readonly Token[];
 }
 
-/** Results are cached, because programs send the same few statements repeatedly. */
-const cache = new Map<string, readonly StatementTokens[]>();
-const maxCacheEntries = 200;
-const maxCachedLength = 2000;
-
 /** Splits `text` into statements as PostgreSQL does, dropping empty ones. */
-export function splitStatements(text: string): readonly StatementTokens[] {
-  const cached = cache.get(text);
-  if (cached) return cached;
-  const statements = splitUncached(text);
-  if (cache.size === maxCacheEntries) cache.clear();
-  if (text.length <= maxCachedLength) cache.set(text, statements);
-  return statements;
-}
+export const splitStatements = cacheByText<readonly StatementTokens[]>(splitUncached);
 
 function splitUncached(text: string): StatementTokens[] {
   const statements: StatementTokens[] = [];

@@ -2,7 +2,8 @@ import { UNSUPPORTED_SQL_CODES } from '../../../common/model/unsupported-sql.ts'
 import { blockTokens } from './code.ts';
 import { isCopyData, type Span, type Token, tokenize } from './lexer.ts';
 import { findPathSetting } from './path-setting.ts';
-import { isOperator, isWord, splitStatements } from './split.ts';
+import { indexOfPhrase } from './phrases.ts';
+import { isWord, splitStatements } from './split.ts';
 import { findUnrepeatable } from './unrepeatable.ts';
 import { codesAllowedIn, findUnsupported, refusedCallIn, type SqlContext, type UnsupportedSql } from './unsupported.ts';
 
@@ -34,37 +35,9 @@ export function describeStatement(text: string, context: 'step' | 'invariant' = 
   return describe(text, context);
 }
 
-/** Whether the statement is a SELECT, VALUES or TABLE without a data-modifying WITH. Functions are not inspected. */
-export function isQuery(text: string): boolean {
-  const allTokens = splitStatements(text)[0]?.tokens ?? [];
-  const afterParentheses = allTokens.findIndex((token) => !isOperator(token, '('));
-  if (afterParentheses < 0) return false;
-  const tokens = allTokens.slice(afterParentheses);
-  const [firstToken] = tokens;
-  if (!isWord(firstToken, 'with')) return isWord(firstToken, 'select', 'values', 'table');
-  const hasDataModifyingWith = tokens.some(
-    (token, index) =>
-      isWord(token, 'insert', 'update', 'delete', 'merge') &&
-      isOperator(tokens[index - 1], '(') &&
-      isWord(tokens[index - 2], 'as', 'materialized'),
-  );
-  return !hasDataModifyingWith && isWord(findMainKeyword(tokens), 'select', 'values', 'table');
-}
-
 /** Whether the statement has `ON CONFLICT DO SELECT`. Its row count then includes the rows that already existed. */
 export function selectsOnConflict(text: string): boolean {
-  const tokens = splitStatements(text)[0]?.tokens ?? [];
-  return tokens.some((token, index) => isWord(token, 'do') && isWord(tokens[index + 1], 'select'));
-}
-
-/** The keyword that starts the main statement after a WITH clause. */
-function findMainKeyword(tokens: readonly Token[]): Token | undefined {
-  let depth = 0;
-  return tokens.find((token) => {
-    if (isOperator(token, '(')) depth++;
-    if (isOperator(token, ')')) depth--;
-    return depth === 0 && isWord(token, 'select', 'values', 'table', 'insert', 'update', 'delete', 'merge');
-  });
+  return indexOfPhrase(splitStatements(text)[0]?.tokens ?? [], 'do select') >= 0;
 }
 
 /** Like {@link describeStatement}, for a database definition, which may have many statements. */

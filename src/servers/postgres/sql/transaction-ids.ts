@@ -1,6 +1,6 @@
 import { functionNameAt, isString, someCodeToken } from './code.ts';
-import { isName } from './defined-tables.ts';
 import type { Span, Token } from './lexer.ts';
+import { isName } from './names.ts';
 import { isOperator, isWord } from './split.ts';
 
 /** The types that are recognized as transaction ids and renumbered for output. */

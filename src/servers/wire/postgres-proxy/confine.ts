@@ -2,10 +2,12 @@
 // one user, and the server may belong to the user, so such statements are rewritten and reported. This is enough for
 // typical scripts. Anything that it misses is denied by the server, because the run's role lacks the privileges.
 
+import { codeTokens } from '../../postgres/sql/code.ts';
 import { type Token, tokenize } from '../../postgres/sql/lexer.ts';
+import { createWordFilter, startsWith } from '../../postgres/sql/phrases.ts';
 import { identifier, literal } from '../../postgres/sql/quote.ts';
 import { isOperator, isWord, type StatementTokens, splitStatements } from '../../postgres/sql/split.ts';
-import { needsSuperuser, superuserSetting } from './needs-superuser.ts';
+import { mentionsSuperuserSetting, needsSuperuser } from './needs-superuser.ts';
 import type { Rewrite } from './rewrites.ts';
 import type { Upstream } from './upstream.ts';
 
@@ -22,20 +24,18 @@ const noOpSql = "DO 'BEGIN END'";
 const skippedStatement: Replacement = { kind: 'server', sql: noOpSql };
 
 /** A quick check that lets most statements skip the lexer. */
-const rewrittenKeywords = /\b(?:create|alter|drop|grant|revoke|reassign|comment\s+on)\b/i;
+const hasRewrittenKeyword = createWordFilter('create alter drop grant revoke reassign comment');
 const verbs = ['create', 'alter', 'drop', 'grant', 'revoke', 'reassign', 'comment', 'set', 'reset', 'execute'];
 
 const maxShownChars = 120;
 const plainOrDollarQuote = /^['$]/;
-const currentDatabaseCall = /\bcurrent_database\b/i;
-const alterDatabaseStart = /^\s*alter\s+database/i;
-const alterStart = /^\s*alter\b/i;
+const mentionsCurrentDatabase = createWordFilter('current_database');
 /** A placeholder of PostgreSQL's `format` function, such as `%I` or `%1$L`. */
 const formatPlaceholder = /%(?:\d+\$)?[IsL]/g;
 
 /** Rewrites the statements in `text` that would have effects outside the database. All other bytes are unchanged. */
 export function confineSql(text: string, targetDatabase: TargetDatabase, onRewrite: RewriteListener): string {
-  const mayNeedRewrite = rewrittenKeywords.test(text) || (targetDatabase.role && superuserSetting.test(text));
+  const mayNeedRewrite = hasRewrittenKeyword(text) || (targetDatabase.role && mentionsSuperuserSetting(text));
   if (!mayNeedRewrite) return text;
   return replaceEach(text, splitStatements(text), (statement) => {
     if (isWord(statement.tokens[0], 'do') && !targetDatabase.ownsServer)
@@ -131,10 +131,11 @@ function rewriteExecute(statementText: string, sql: string, targetDatabase: Targ
     return role ? { kind, sql: asSuperuserBlock(statementText, role.superuser) } : null;
   }
   if (kind === 'database') {
-    const altersCurrentDatabase = currentDatabaseCall.test(statementText) && alterDatabaseStart.test(sql);
+    const altersCurrentDatabase =
+      mentionsCurrentDatabase(statementText) && startsWith(codeTokens(sql), 'alter database');
     return altersCurrentDatabase ? null : skippedStatement;
   }
-  const isSkipped = kind === 'server' || (kind === 'owner' && alterStart.test(sql));
+  const isSkipped = kind === 'server' || (kind === 'owner' && startsWith(codeTokens(sql), 'alter'));
   return isSkipped ? { kind, sql: noOpSql } : null;
 }
 

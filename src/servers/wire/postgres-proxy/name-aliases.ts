@@ -3,8 +3,10 @@
 
 import { someCodeToken } from '../../postgres/sql/code.ts';
 import type { Token } from '../../postgres/sql/lexer.ts';
+import { createWordFilter } from '../../postgres/sql/phrases.ts';
 import { identifier } from '../../postgres/sql/quote.ts';
 import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.ts';
+import { toTree } from '../../postgres/sql/tree.ts';
 
 const nameKinds = ['database', 'role'] as const;
 export type NameKind = (typeof nameKinds)[number];
@@ -13,7 +15,7 @@ export type NameKind = (typeof nameKinds)[number];
 export type AliasLookup = (kind: NameKind, name: string) => string | null;
 
 /** A quick check that lets most statements skip the lexer. */
-const keywords = /\b(?:database|role|user|group|owner|owned|authorization|grant|revoke|policy)\b/i;
+const mayNameAlias = createWordFilter('database role user group owner owned authorization grant revoke policy');
 
 /** Where the grammar expects an existing object. A rule matches a statement's outline, in which `@` is the name. */
 const positions: Readonly<Record<NameKind, readonly RegExp[]>> = {
@@ -46,7 +48,7 @@ export interface NameClaim {
 /** The names that `text` creates or drops, also inside a DO block. */
 export function findClaimedNames(text: string): NameClaim[] {
   const claims: NameClaim[] = [];
-  if (!keywords.test(text) || !/\b(?:create|drop|rename)\b/i.test(text)) return claims;
+  if (!mayNameAlias(text)) return claims;
   someCodeToken(text, (tokens, index) => {
     const [verb, object, ...rest] = tokens.slice(index, index + 6);
     if (!isWord(object, 'database', 'role', 'user', 'group')) return false;
@@ -66,7 +68,7 @@ export function findClaimedNames(text: string): NameClaim[] {
 
 /** Replaces the aliases that refer to an existing database or role. All other bytes are unchanged. */
 export function resolveAliases(text: string, lookUp: AliasLookup, onRewrite: (statement: string) => void): string {
-  if (!keywords.test(text)) return text;
+  if (!mayNameAlias(text)) return text;
   let resolved = '';
   let copiedUpTo = 0;
   for (const { tokens, start, end } of splitStatements(text)) {
@@ -90,13 +92,10 @@ export function resolveAliases(text: string, lookUp: AliasLookup, onRewrite: (st
 
 /** Leaves out parentheses with their contents, `=`, and the other items of the list that contains `name`. */
 function outline(tokens: readonly Token[], name: Token): string {
-  const parts: string[] = [];
-  let depth = 0;
-  for (const token of tokens) {
-    if (isOperator(token, '(')) depth++;
-    const part = token.kind === 'word' || isOperator(token, ',') || isOperator(token, '.') ? token.value : '_';
-    if (depth === 0 && !isOperator(token, '=')) parts.push(token === name ? '@' : part);
-    if (isOperator(token, ')')) depth--;
-  }
+  const parts = toTree(tokens).flatMap((node) => {
+    if (node.children || isOperator(node, '=')) return [];
+    if (node === name) return '@';
+    return node.kind === 'word' || isOperator(node, ',') || isOperator(node, '.') ? node.value : '_';
+  });
   return parts.join(' ').replace(/(\S+ , )*@( , \S+)*/, '@');
 }

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { headerBytes, messageType } from '../../postgres/framing.ts';
+import { createWordFilter } from '../../postgres/sql/phrases.ts';
 import { replyType, requestType } from '../postgres-framing/message-types.ts';
 import { type CommitHost, CommitInterceptor } from './commits.ts';
 import { gateCodes } from './gate-sql.ts';
@@ -32,7 +33,8 @@ const terminateMilliseconds = 5000;
  * statement text is checked too.
  */
 const catalogChangeTags = /^(?:(?:CREATE|ALTER|DROP) (?:TABLE|SCHEMA|DATABASE|ROLE)|DO\0)/;
-const createTableSql = /\bcreate\s+(?:unlogged\s+)?table\b/i;
+const mentionsCreate = createWordFilter('create');
+const mentionsTable = createWordFilter('table');
 
 /** The server flushes its buffer after these. */
 const flushingTypes: readonly string[] = [
@@ -245,7 +247,7 @@ export class Session {
     const type = messageType(message);
     this.#lastText = text ?? this.#lastText;
     if (text !== null) this.host.report({ kind: 'statement', text });
-    if (text !== null && createTableSql.test(text)) this.#mayHaveNewTables = true;
+    if (text !== null && mentionsCreate(text) && mentionsTable(text)) this.#mayHaveNewTables = true;
     if (type === requestType.sync || type === requestType.query) this.#client.wantsFlush = false;
     if (type === requestType.flush) {
       this.#client.wantsFlush = true;

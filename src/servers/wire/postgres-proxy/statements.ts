@@ -1,6 +1,9 @@
 import { headerBytes, messageType } from '../../postgres/framing.ts';
+import { findFirstToken, type Token } from '../../postgres/sql/lexer.ts';
+import { createWordFilter } from '../../postgres/sql/phrases.ts';
 import { isWord, splitStatements } from '../../postgres/sql/split.ts';
 import { classifyTransactionControl } from '../../postgres/sql/statement.ts';
+import { listSqlWrites } from '../../postgres/sql/writes.ts';
 import { requestType } from '../postgres-framing/message-types.ts';
 import { sqlState } from '../postgres-framing/sql-state.ts';
 import { buildFailingRequest, failingRequestMarker } from './prepared-transactions.ts';
@@ -34,13 +37,8 @@ export interface StatementWatcher {
   change?(): void | Promise<void>;
 }
 
-const leadingWord = /^\w*/;
-const leadingComments = /^(?:\s+|--.*|\/\*[\s\S]*?\*\/)+/;
-/** The verb of INSERT INTO, DELETE FROM or UPDATE ... SET, anywhere in a statement. */
-const writeVerb = /\b(?:insert(?=\s+into)|delete(?=\s+from)|update(?=\s+\S+\s+(?:\w+\s+){0,2}set\b))/i;
-
 /** Avoids tokenizing most statements. */
-const mayControlTransaction = /\b(?:begin|start|commit|end|abort|prepare|rollback)\b/i;
+const mayControlTransaction = createWordFilter('begin start commit end abort prepare rollback');
 
 /** Tracks one session's statements, and can inject an error into one of them. */
 export class StatementTracker {
@@ -60,11 +58,12 @@ export class StatementTracker {
     if (type === requestType.bind || type === requestType.parse || type === requestType.query)
       this.#isBound = type === requestType.bind;
     if (type !== requestType.query && type !== requestType.execute) return null;
-    const text = sql.replace(leadingComments, '');
+    const first = findFirstToken(sql);
+    const text = sql.slice(first?.start ?? sql.length);
     const parameters = type === requestType.execute && this.#lastBind ? parseParameters(this.#lastBind) : [];
-    const statement = { text, ...classifyStatement(text), writesBefore: this.#writeCount, parameters };
+    const statement = { text, ...classifyStatement(text, first), writesBefore: this.#writeCount, parameters };
     if (statement.kind === 'write' && this.#writeCount !== null) this.#writeCount++;
-    if (mayControlTransaction.test(sql)) this.#trackTransactionBlock(sql);
+    if (mayControlTransaction(sql)) this.#trackTransactionBlock(sql);
     return statement;
   }
 
@@ -98,10 +97,9 @@ export class StatementTracker {
   }
 }
 
-function classifyStatement(text: string): Pick<Statement, 'kind' | 'verb'> {
-  const firstWord = leadingWord.exec(text)?.[0].toUpperCase() ?? '';
-  const verbInWith = firstWord === 'WITH' ? writeVerb.exec(text)?.[0].toUpperCase() : undefined;
-  const verb = verbInWith ?? firstWord;
+function classifyStatement(text: string, first: Token | undefined): Pick<Statement, 'kind' | 'verb'> {
+  const writeInWith = isWord(first, 'with') ? listSqlWrites(text)[0] : undefined;
+  const verb = (writeInWith?.verb ?? (first?.kind === 'word' ? first.value : '')).toUpperCase();
   if (verb === 'BEGIN' || verb === 'START') return { kind: 'begin', verb };
   if (['INSERT', 'UPDATE', 'DELETE', 'MERGE'].includes(verb)) return { kind: 'write', verb };
   return { kind: ['SELECT', 'WITH', 'CALL'].includes(verb) ? 'read' : 'other', verb };

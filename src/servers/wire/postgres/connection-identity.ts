@@ -4,8 +4,10 @@
 // use those too.
 
 import type { Span, Token } from '../../postgres/sql/lexer.ts';
+import { createWordFilter, indexOfPhrase } from '../../postgres/sql/phrases.ts';
 import { identifier, literal } from '../../postgres/sql/quote.ts';
 import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.ts';
+import { bracketsAt, listLevels, toTree } from '../../postgres/sql/tree.ts';
 
 export interface ConnectionIdentity {
   readonly user: string;
@@ -39,10 +41,10 @@ const catalogColumns: readonly { readonly kind: NameKind; readonly column: RegEx
 
 /** Functions that look a name up in the catalog, and therefore need the real one. */
 const catalogFunction = /^(?:pg_|has_|to_reg)/;
-const mayUseNames = /user|role|catalog|current_database|pg_|authorization/i;
+const mayUseNames = createWordFilter('*user* *role* *catalog* current_database pg_* authorization');
 
 export function withConnectionNames(text: string, names: ConnectionIdentity): string {
-  const tokens = mayUseNames.test(text) ? (splitStatements(text)[0]?.tokens ?? []) : [];
+  const tokens = mayUseNames(text) ? (splitStatements(text)[0]?.tokens ?? []) : [];
   const [first] = tokens;
   let edits: Edit[] = [];
   if (isWord(first, 'set')) edits = findOwnRoleEdits(tokens, names.user);
@@ -70,21 +72,22 @@ function findOwnRoleEdits(tokens: readonly Token[], user: string): Edit[] {
  */
 function findResultEdits(tokens: readonly Token[], names: ConnectionIdentity): Edit[] {
   const readsTables = hasFromClause(tokens);
-  const enclosingCalls: string[] = [];
-  let isSelectList = true;
+  const tree = toTree(tokens);
+  const listEnd = indexOfPhrase(tree, 'from|union|intersect|except');
+  const selectList = new Set(listEnd < 0 ? tree : tree.slice(0, listEnd));
+  const lookups = tokens.flatMap(
+    ({ value }, index) => (catalogFunction.test(value) && bracketsAt(tokens, index + 1)) || [],
+  );
   return tokens.flatMap((token, index) => {
-    if (isOperator(token, '(')) enclosingCalls.push(tokens[index - 1]?.value ?? '');
-    if (isOperator(token, ')')) enclosingCalls.pop();
-    if (enclosingCalls.length === 0 && isWord(token, 'from', 'union', 'intersect', 'except')) isSelectList = false;
     const match = matchNameAt(tokens, index);
     if (!match) return [];
     const before = tokens[match.first - 1];
     const after = tokens[match.last + 1];
     const castType = tokens[match.last + 2];
-    const startsItem =
-      isSelectList && enclosingCalls.length === 0 && (isWord(before, 'select') || isOperator(before, ','));
+    const startsItem = selectList.has(token) && (isWord(before, 'select') || isOperator(before, ','));
     const endsItem = isOperator(after, ',') || isOperator(after, '::') || isWord(after, 'as', 'from');
-    const isLookedUp = enclosingCalls.some((name) => catalogFunction.test(name)) || isWord(castType, 'regrole');
+    const isLookedUp =
+      lookups.some(({ start, end }) => start < token.start && token.start < end) || isWord(castType, 'regrole');
     const isWholeColumn = startsItem && endsItem;
     if (isLookedUp || (readsTables && !isWholeColumn)) return [];
     // A subquery preserves its column name, even through a cast.
@@ -125,15 +128,10 @@ function matchNameAt(tokens: readonly Token[], index: number): { kind: NameKind;
 
 /** FROM also occurs in IS DISTINCT FROM and in calls such as EXTRACT. */
 function hasFromClause(tokens: readonly Token[]): boolean {
-  // One entry for each level of parentheses.
-  const hasSelect = [false];
-  return tokens.some((token, index) => {
-    if (isOperator(token, '(')) hasSelect.push(false);
-    if (isOperator(token, ')')) hasSelect.pop();
-    if (isWord(token, 'select')) hasSelect.splice(-1, 1, true);
-    if (isWord(token, 'table')) return true;
-    return isWord(token, 'from') && hasSelect.at(-1) && !isWord(tokens[index - 1], 'distinct');
-  });
+  const hasOwnFrom = (nodes: readonly Token[]) =>
+    indexOfPhrase(nodes, 'select') >= 0 &&
+    nodes.some((node, index) => isWord(node, 'from') && !isWord(nodes[index - 1], 'distinct'));
+  return indexOfPhrase(tokens, 'table') >= 0 || listLevels(toTree(tokens)).some(hasOwnFrom);
 }
 
 function typeOf(kind: NameKind): string {

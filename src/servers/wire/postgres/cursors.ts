@@ -2,7 +2,7 @@ import { assertDefined } from '../../../common/base/assert.ts';
 import type { StatementDescription } from '../../../common/model/external-handler.ts';
 import { identifier } from '../../postgres/sql/quote.ts';
 import { isWord } from '../../postgres/sql/split.ts';
-import { isQuery } from '../../postgres/sql/statement.ts';
+import { isQuery } from '../../postgres/sql/writes.ts';
 import { sqlState } from '../postgres-framing/sql-state.ts';
 import { type Command, parseCommands } from './command.ts';
 import { noValues } from './host-calls.ts';

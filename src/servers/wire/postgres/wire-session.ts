@@ -1,4 +1,5 @@
 import type { HostResult, StatementDescription } from '../../../common/model/external-handler.ts';
+import { consistsOf } from '../../postgres/sql/phrases.ts';
 import { isWord } from '../../postgres/sql/split.ts';
 import { sqlState } from '../postgres-framing/sql-state.ts';
 import { type Command, needsTransactionBlock } from './command.ts';
@@ -17,8 +18,6 @@ export interface PreparedStatement extends StatementDescription {
  * Whether the statement is the last of its batch. It may wait for the client's next message, so call it only if needed.
  */
 export type EndsBatch = () => Promise<boolean>;
-
-const beginWithoutOptions = /^(?:begin(?:\s+(?:work|transaction))?|start\s+transaction)$/i;
 
 /**
  * The state of a connection that the host does not keep: prepared statements, portals and the implicit transaction.
@@ -69,7 +68,7 @@ export class WireSession {
     if (this.isInImplicitTransaction && needsTransactionBlock(command)) {
       throw sqlError(sqlState.noActiveSqlTransaction, `${command.text} can only be used in transaction blocks`);
     }
-    if (this.isInImplicitTransaction && beginWithoutOptions.test(command.text)) {
+    if (this.isInImplicitTransaction && consistsOf(tokens, 'begin work|transaction?', 'start transaction')) {
       // The transaction becomes explicit, and the host has seen its BEGIN already.
       this.isInImplicitTransaction = false;
       return withoutRows(isWord(tokens[0], 'begin') ? 'BEGIN' : 'START TRANSACTION');

@@ -1,8 +1,10 @@
 import type { Instant } from '../../../common/base/time.ts';
 import type { Session, SessionResult } from '../../../servers/postgres/database.ts';
 import { functionNameAt, someCodeToken } from '../../../servers/postgres/sql/code.ts';
+import { consistsOf, createWordFilter, findPhrases, startsWith } from '../../../servers/postgres/sql/phrases.ts';
 import { isWord, splitStatements } from '../../../servers/postgres/sql/split.ts';
 import { describeStatement } from '../../../servers/postgres/sql/statement.ts';
+import { listItems } from '../../../servers/postgres/sql/tree.ts';
 import { parkTimeout, parseTimeout, unparkTimeout, waitErrors } from '../../../servers/postgres/wait-timeouts.ts';
 import type { Failure } from '../operations/server-call.ts';
 
@@ -32,9 +34,21 @@ export function isSimulatedTimeout(name: string): boolean {
   return Object.hasOwn(timeoutActions, name);
 }
 
+/** Reads a statement such as `SET "lock_timeout" TO '500'`, which a connection sends for each of its options. */
 function parseSessionAssignment(statement: string): [setting: TimeoutSetting, value: string] | null {
-  const [, name = '', value = ''] = plainAssignment.exec(statement) ?? [];
-  return isSimulatedTimeout(name) ? [name as TimeoutSetting, value] : null;
+  const tokens = splitStatements(statement)[0]?.tokens ?? [];
+  const name = tokens[1]?.value ?? '';
+  const value = tokens[3]?.value ?? '';
+  const isPlain = consistsOf(tokens, 'set <name> to|= <number>|<string>') && plainDuration.test(value);
+  return isPlain && isSimulatedTimeout(name) ? [name as TimeoutSetting, value] : null;
+}
+
+/** Holds for `SET lock_timeout = 5`, `RESET ALL` and `set_config('lock_timeout', '5', false)`, but for no local form. */
+function changesSession(statement: string): boolean {
+  const tokens = splitStatements(statement)[0]?.tokens ?? [];
+  const calls = findPhrases(statement, 'set_config (');
+  const isNotLocal = calls.some(({ nodes }) => listItems(nodes[1])[2]?.[0]?.value === 'false');
+  return isNotLocal || (startsWith(tokens, 'set|reset') && !startsWith(tokens, 'set local'));
 }
 
 function listSettings(limits: Limits): TimeoutSetting[] {
@@ -56,18 +70,15 @@ export interface Timeout {
 const settingFunctions = ['set_config', 'current_setting'];
 
 /** A statement without one of these words cannot access a timeout, and need not be tokenized. */
-const timeoutAccessHint = /_timeout|pg_settings|show|reset|discard/i;
-/** Matches `SET lock_timeout = 5`, `RESET ALL` and `set_config('lock_timeout', '5', false)`, but no local form. */
-const sessionChange = /^\s*(?:reset|set(?!\s+local))\b|set_config\s*\([^)]*false/i;
-/** As in `SET "lock_timeout" TO '500'`, which a connection sends for each of its options. */
-const plainAssignment = /^\s*set\s+"?(\w+)"?\s*(?:to|=)\s*'?(\d+(?:ms|s|min|h|d)?)'?[\s;]*$/i;
+const mayAccessTimeout = createWordFilter('*_timeout* pg_settings show reset discard');
+const plainDuration = /^\d+(?:ms|s|min|h|d)?$/;
 
 /**
  * Returns the timeout settings that a statement names. Returns null if it cannot access any, even by listing all
  * settings.
  */
 function findTimeoutSettings(statement: string): TimeoutSetting[] | null {
-  if (!timeoutAccessHint.test(statement)) return null;
+  if (!mayAccessTimeout(statement)) return null;
   const mentionsSetting = (name: string) =>
     someCodeToken(statement, (tokens, index) => {
       if (tokens[index]?.value.toLowerCase() !== name) return false;
@@ -129,7 +140,7 @@ export class SessionTimeouts {
     this.#lastActivity = now;
     this.waitingSince = now;
     if (answer.kind === 'blocked') return executed;
-    if (mentionedSettings && (!wasInTransaction || sessionChange.test(statement))) {
+    if (mentionedSettings && (!wasInTransaction || changesSession(statement))) {
       const affected = wasInTransaction && mentionedSettings.length > 0 ? [] : listSettings(this.#limits);
       for (const setting of [...mentionedSettings, ...affected]) this.#changedSettings.add(setting);
     }

@@ -3,6 +3,8 @@
 import { assertDefined } from '../../../common/base/assert.ts';
 import { isApplied } from '../../../common/model/names.ts';
 import { recordName } from '../../../common/model/record.ts';
+import { codeTokens } from '../../../servers/postgres/sql/code.ts';
+import { readInsertedRow } from '../../../servers/postgres/sql/writes.ts';
 import {
   type BuiltInReference,
   type BuiltInResult,
@@ -207,15 +209,10 @@ function extractInsertedRows(events: readonly TraceEvent[], world: WorldState): 
   });
 }
 
-/** Captures the table, the column list and the value list. */
-const builtInInsert = /^INSERT INTO (\w+) ?\((.*?)\)\s+VALUES \((.*)\)/;
-
 /** Returns the table of a built-in INSERT, and the columns whose values are parameters. */
 function parseInsert(sql: string): { table: string; columns: string[] } {
-  const [, table = '', columnList = '', valueList = ''] = builtInInsert.exec(sql) ?? [];
-  const values = valueList.split(', ');
-  const columns = columnList.split(', ').filter((_, index) => values[index]?.startsWith('$'));
-  return { table, columns };
+  const { table, columns, values } = assertDefined(readInsertedRow(codeTokens(sql)), 'built-in INSERT');
+  return { table, columns: columns?.filter((_, index) => values[index]?.[0]?.kind === 'parameter') ?? [] };
 }
 
 /**

@@ -2,9 +2,9 @@ import type { HostReply, HostRequest } from '../../../common/model/external-hand
 import type { SqlOperation } from '../../../common/model/names.ts';
 import { parseRowCount, type SqlResult } from '../../../common/model/sql.ts';
 import { type ResumedStatement, type SessionResult, UnsupportedError } from '../../../servers/postgres/database.ts';
-import { mentionsListen } from '../../../servers/postgres/notifications.ts';
 import { isWord, splitStatements } from '../../../servers/postgres/sql/split.ts';
-import { isQuery } from '../../../servers/postgres/sql/statement.ts';
+import { mentionsListen } from '../../../servers/postgres/sql/traits.ts';
+import { isQuery } from '../../../servers/postgres/sql/writes.ts';
 import { postgresDriver } from '../operations/client-library.ts';
 import { type ClientLibrary, type Failure, failureResult, type ServerResult } from '../operations/server-call.ts';
 import { SqlCall, type SqlWorld } from '../operations/sql-call.ts';

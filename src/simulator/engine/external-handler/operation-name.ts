@@ -4,8 +4,10 @@ import type { SqlOperation } from '../../../common/model/names.ts';
 import type { TableInfo } from '../../../common/model/sql.ts';
 import { blockTokens } from '../../../servers/postgres/sql/code.ts';
 import type { Token } from '../../../servers/postgres/sql/lexer.ts';
+import { isName } from '../../../servers/postgres/sql/names.ts';
 import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.ts';
-import { describeStatement, isQuery } from '../../../servers/postgres/sql/statement.ts';
+import { describeStatement } from '../../../servers/postgres/sql/statement.ts';
+import { isQuery, listSqlWrites } from '../../../servers/postgres/sql/writes.ts';
 import type { Program } from '../../programs/program.ts';
 
 const housekeepingCommands = ['set', 'reset', 'show', 'discard', 'deallocate', 'unlisten', 'close'];
@@ -31,15 +33,11 @@ export function inferOperationName(
   if (isWord(tokens[0], ...housekeepingCommands) && !isWord(tokens[1], 'constraints')) return null;
   if (isQuery(text)) return isServerMetadataQuery(tokens, tables) ? null : 'sql';
   if (isWord(tokens[0], 'prepare', 'explain', 'delete')) return 'sql';
-  const targetTables = writtenTables(tokens);
+  const targetTables = listSqlWrites(text).map(({ table }) => table);
   const roles = tables.filter(({ name }) => targetTables.includes(name)).map(({ binding }) => binding?.role);
   if (roles.includes('marker')) return 'tryInbox';
   if (roles.includes('effect') && Object.hasOwn(statements, 'saveHistory')) return 'saveHistory';
   return roles.length > 0 && Object.hasOwn(statements, 'reserve') ? 'reserve' : 'sql';
-}
-
-function isName(token: Token): boolean {
-  return token.kind === 'word' || token.kind === 'identifier';
 }
 
 /** Whether a query is a ping or reads only the catalog. */
@@ -51,20 +49,4 @@ function isServerMetadataQuery(tokens: readonly Token[], tables: readonly TableI
   if (names.some((name) => name.startsWith('pg_') || name === 'information_schema')) return true;
   const calls = tokens.filter((token, index) => isName(token) && isOperator(tokens[index + 1], '('));
   return !names.includes('from') && calls.every(({ value }) => housekeepingCalls.test(value));
-}
-
-/** The targets of INSERT, UPDATE, DELETE and MERGE, without their schemas. */
-function writtenTables(tokens: readonly Token[]): string[] {
-  return tokens.flatMap((token, index) => {
-    const previousToken = tokens[index - 1];
-    const precedesTarget =
-      (isWord(token, 'into') && isWord(previousToken, 'insert', 'merge')) ||
-      (isWord(token, 'from') && isWord(previousToken, 'delete')) ||
-      (isWord(token, 'update') && !isWord(previousToken, 'for', 'key', 'do'));
-    if (!precedesTarget) return [];
-    let nameIndex = isWord(tokens[index + 1], 'only') ? index + 2 : index + 1;
-    // Skip each qualifier and its dot, as in `public.orders`.
-    while (isOperator(tokens[nameIndex + 1], '.')) nameIndex += 2;
-    return tokens[nameIndex]?.value ?? [];
-  });
 }

@@ -4,7 +4,7 @@ import type { DeliveredRecord } from '../../../common/model/external-handler.ts'
 import type { SqlOperation } from '../../../common/model/names.ts';
 import { tokenize } from '../../../servers/postgres/sql/lexer.ts';
 import { isWord } from '../../../servers/postgres/sql/split.ts';
-import { isQuery } from '../../../servers/postgres/sql/statement.ts';
+import { isQuery } from '../../../servers/postgres/sql/writes.ts';
 import type { DriverRequest } from './driver-call.ts';
 
 /** Functions that a handler calls to lock the event's hash, or to check whether a failed COMMIT took effect. */

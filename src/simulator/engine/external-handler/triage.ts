@@ -4,7 +4,7 @@
 import type { DeliveredRecord, ExternalHandler } from '../../../common/model/external-handler.ts';
 import type { SqlOperation } from '../../../common/model/names.ts';
 import type { TableInfo } from '../../../common/model/sql.ts';
-import { isQuery } from '../../../servers/postgres/sql/statement.ts';
+import { isQuery } from '../../../servers/postgres/sql/writes.ts';
 import type { Program } from '../../programs/program.ts';
 import type { DriverRequest, StatementClassification } from './driver-call.ts';
 import { type DriverConnection, newTransaction } from './driver-sessions.ts';

@@ -1,5 +1,5 @@
 import type { SentSql } from '../../../common/model/sql.ts';
-import { withoutComments } from '../../scenario/sql-summary.ts';
+import { codeTokens } from '../../../servers/postgres/sql/code.ts';
 
 /** Compares the statements of one unit of work with those of a listing, ignoring layout and how values are passed. */
 export class StatementMatcher {
@@ -34,7 +34,7 @@ const valuePrefix = "'";
 
 function normalize({ text, values }: SentSql): string[] {
   const words: string[] = [];
-  for (const { kind, value, text: source } of withoutComments(text)) {
+  for (const { kind, value, text: source } of codeTokens(text)) {
     if (source === ';') continue;
     if (words.at(-1) === ':' && kind === 'word') words.push(words.pop() + value);
     else if (kind === 'parameter') {

@@ -3,6 +3,7 @@
 import { assertDefined } from '../../../common/base/assert.ts';
 import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.ts';
 import { isOperator, isWord } from '../../../servers/postgres/sql/split.ts';
+import { endsInBrackets, toTree } from '../../../servers/postgres/sql/tree.ts';
 import { hasCommandForm, reservedWords } from './commands.ts';
 import { continuesSql, expectsMore, isNamePrefix } from './sql-words.ts';
 
@@ -77,20 +78,17 @@ function continuesExpression(token: Token | undefined): boolean {
   return isWord(token, 'select', 'set', 'from', 'join', 'into', 'where', 'and', 'or', 'by', 'returning');
 }
 
-/** Returns the nesting at the end of `tokens`, and their words outside parentheses. */
+/** Returns the nesting at the end of `tokens`, and their words outside brackets. */
 export function scanNesting(tokens: readonly Token[]) {
-  let depth = 0;
-  let openCases = 0;
-  const topLevelWords: string[] = [];
-  for (const [index, { kind, value }] of tokens.entries()) {
-    if (kind === 'operator' && value === '(') depth++;
-    if (kind === 'operator' && value === ')') depth--;
-    if (kind !== 'word' || isNamePrefix(tokens[index - 1])) continue;
-    if (value === 'case') openCases++;
-    if (value === 'end') openCases--;
-    if (depth === 0) topLevelWords.push(value);
-  }
-  return { depth, openCases, topLevelWords };
+  const listWords = (nodes: readonly Token[]) =>
+    nodes.flatMap(({ kind, value }, index) => (kind === 'word' && !isNamePrefix(nodes[index - 1]) ? value : []));
+  const words = listWords(tokens);
+  const count = (wanted: string) => words.filter((word) => word === wanted).length;
+  return {
+    isInBrackets: endsInBrackets(tokens),
+    openCases: count('case') - count('end'),
+    topLevelWords: listWords(toTree(tokens)),
+  };
 }
 
 /** Whether an UPDATE, or a SEARCH or CYCLE clause, still lacks its SET. */
@@ -132,7 +130,7 @@ function continuesWith(words: readonly string[], [next, afterNext]: readonly Tok
 /** Whether `token`, the first token on its line, starts a new instruction. */
 function startsInstruction(precedingTokens: readonly Token[], token: Token, following: readonly Token[]): boolean {
   const [next] = following;
-  const { depth, openCases, topLevelWords } = scanNesting(precedingTokens);
+  const { isInBrackets, openCases, topLevelWords } = scanNesting(precedingTokens);
   const verb = topLevelWords[0] ?? '';
   const word = token.kind === 'word' ? token.value : '';
   if (verb === 'do') return !continuesDo(token);
@@ -140,7 +138,7 @@ function startsInstruction(precedingTokens: readonly Token[], token: Token, foll
   if (![...queries, ...otherVerbs].includes(verb)) return true;
   if (isName(precedingTokens, word, next)) return false;
   // An unclosed parenthesis must not swallow the COMMIT, or the error would point at a correct line.
-  if (depth > 0) return ['commit', 'begin', 'send'].includes(word);
+  if (isInBrackets) return ['commit', 'begin', 'send'].includes(word);
   if (word === 'on') return isWord(next, 'duplicate', 'bad', 'any', 'error') && !awaitsJoinCondition(topLevelWords);
   if (word === 'with') return !continuesWith(topLevelWords, following);
   if (word === 'do') return next !== undefined && continuesDo(next);
@@ -174,8 +172,8 @@ function startsCommand(statement: readonly Token[], tokens: readonly Token[], st
   const line = readLine(tokens, start, text);
   const textOf = (lineTokens: readonly Token[]) => text.slice(lineTokens[0]?.start, lineTokens.at(-1)?.end);
   if (!hasCommandForm(textOf(line))) return false;
-  const { depth, openCases } = scanNesting(statement);
-  if (depth > 0 || openCases > 0 || expectsMore(statement)) return false;
+  const { isInBrackets, openCases } = scanNesting(statement);
+  if (isInBrackets || openCases > 0 || expectsMore(statement)) return false;
   const [next, ...following] = tokens.slice(start + line.length, start + line.length + 3);
   if (!next || next.text === ';' || startsInstruction(statement, next, following)) return true;
   if (hasCommandForm(textOf(readLine(tokens, start + line.length, text)))) return true;

@@ -49,7 +49,7 @@ export function isUnknownWord(token: Token, statement: readonly Token[]): boolea
   if (index === 0) return !isOperator(token, '(');
   if (token.kind !== 'word' || continuesSql(token)) return false;
   const before = statement.slice(0, index);
-  if (scanNesting(before).depth > 0 || expectsMore(before)) return false;
+  if (scanNesting(before).isInBrackets || expectsMore(before)) return false;
   return !mayBeAlias(token, statement.slice(index + 1));
 }
 

@@ -2,9 +2,10 @@
 
 import { assertDefined } from '../../../common/base/assert.ts';
 import { sessionName } from '../../../common/model/session-name.ts';
+import { hasPhrase } from '../../../servers/postgres/sql/phrases.ts';
+import { summarizeSql } from '../../../servers/postgres/sql/summary.ts';
 import { runsDefaultVariants } from '../../engine/participants/running-variants.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { summarizeSql } from '../../scenario/sql-summary.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { fetchedRecords } from '../../trace/fetched-records.ts';
 import { eventsOf, groupBySteps, type StepEvents } from '../../trace/steps.ts';
@@ -77,7 +78,6 @@ function isUneventful({ began, events }: StepEvents): boolean {
   return eventsOf(events, 'operation').every((operation) => isImmediateSuccess(operation) && !operation.fault);
 }
 
-const selectOrUpdate = /\b(?:SELECT|UPDATE)\b/i;
 const singleKeyword = /^\w+;?$/;
 
 function classifyStep({ began: { action, subject }, events }: StepEvents, seenStatements: ReadonlySet<string>): string {
@@ -89,7 +89,7 @@ function classifyStep({ began: { action, subject }, events }: StepEvents, seenSt
   const { text = '' } = subject;
   const { verb } = summarizeSql(text);
   // A summary omits the SQL. That is enough for a plain INSERT, but the reader must see any other statement once.
-  const isPlain = verb === 'insert' ? !selectOrUpdate.test(text) : singleKeyword.test(text);
+  const isPlain = verb === 'insert' ? !hasPhrase(text, 'select|update') : singleKeyword.test(text);
   if (!isPlain && !seenStatements.has(text)) return '-';
   if (verb === 'begin') return 'B';
   return verb === 'commit' || verb === 'rollback' ? 'E' : 'S';

@@ -1,11 +1,14 @@
 import type { SentSql, SqlValue } from '../../../common/model/sql.ts';
+import { codeTokens } from '../../../servers/postgres/sql/code.ts';
 import { literal } from '../../../servers/postgres/sql/quote.ts';
 import { isWord } from '../../../servers/postgres/sql/split.ts';
-import { outsideParentheses, summarizeSql, withoutComments } from '../../scenario/sql-summary.ts';
+import { summarizeSql } from '../../../servers/postgres/sql/summary.ts';
+import { toTree } from '../../../servers/postgres/sql/tree.ts';
+import { splitWith } from '../../../servers/postgres/sql/writes.ts';
 
 /** Formats a statement on one line, without comments, and substitutes its values for `$1`, `$2`, ... */
 export function sqlText({ text, values }: SentSql): string {
-  const parts = withoutComments(text).map((token, index, tokens) => {
+  const parts = codeTokens(text).map((token, index, tokens) => {
     const value = token.kind === 'parameter' ? values[parameterIndex(token.text)] : undefined;
     const space = index > 0 && tokens[index - 1]?.end !== token.start ? ' ' : '';
     return space + (value === undefined ? token.text.replace(/[\n\t]/g, ' ') : sqlValue(value));
@@ -22,11 +25,9 @@ function parameterIndex(placeholder: string): number {
 export function statementName(text: string): string {
   const { verb, table } = summarizeSql(text);
   if (verb === 'other') {
-    const tokens = withoutComments(text);
+    const tokens = codeTokens(text);
     const firstWord = tokens.find(({ kind }) => kind === 'word');
-    const mainKeyword =
-      isWord(firstWord, 'with') &&
-      outsideParentheses(tokens).find((token) => isWord(token, 'select', 'insert', 'update', 'delete', 'merge'));
+    const [mainKeyword] = isWord(tokens[0], 'with') ? splitWith(toTree(tokens)).main : [];
     if (mainKeyword) return `WITH … ${statementName(text.slice(mainKeyword.start))}`;
     if (isWord(firstWord, 'listen', 'unlisten', 'notify'))
       return `${firstWord?.text.toUpperCase()} ${tokens[1]?.text ?? ''}`;

@@ -1,8 +1,8 @@
 import { packItems } from '../../../common/text/layout.ts';
+import { summarizeSql } from '../../../servers/postgres/sql/summary.ts';
 import { processVariant } from '../../engine/participants/variant.ts';
 import { programOf } from '../../programs/registry.ts';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.ts';
-import { summarizeSql } from '../../scenario/sql-summary.ts';
 import { topicsOf } from '../../trace/world-event.ts';
 import type { WorldState } from '../../trace/world-state.ts';
 import type { Formatter } from '../formatter.ts';

@@ -1,7 +1,7 @@
 import { isApplied, isLocalCall } from '../../../common/model/names.ts';
 import { widthOf } from '../../../common/text/layout.ts';
 import { escapeControlChars } from '../../../common/text/visible.ts';
-import { summarizeSql } from '../../scenario/sql-summary.ts';
+import { summarizeSql } from '../../../servers/postgres/sql/summary.ts';
 import { findFetchInHeading } from '../../scenario/steps/world/run.ts';
 import type { OperationDone, TraceEvent } from '../../trace/event.ts';
 import { fetchedRecords } from '../../trace/fetched-records.ts';

@@ -21,9 +21,9 @@ import {
   valueNode,
 } from '../../../common/yaml/reader.ts';
 import type { Read } from '../../../common/yaml/rules.ts';
+import { summarizeSql } from '../../../servers/postgres/sql/summary.ts';
 import { oneWordStatements } from '../grammar/step.ts';
 import { use as useRule } from '../grammar/use.ts';
-import { summarizeSql } from '../sql-summary.ts';
 import { applyModifiers, type ExpandedStep, reportUnknownStep } from './modifiers.ts';
 import { childOf, newList, newMap, newScalar, textOf } from './nodes.ts';
 

@@ -1,14 +1,16 @@
 import type { Span } from '../../../common/model/diagnostic.ts';
 import { type Located, type Reader, spanFrom } from '../../../common/yaml/reader.ts';
+import type { DefinedColumn } from '../../../servers/postgres/sql/defined-columns.ts';
 import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.ts';
-import type { Token } from '../../../servers/postgres/sql/lexer.ts';
-import { isWord, splitStatements } from '../../../servers/postgres/sql/split.ts';
+import { createWordFilter, indexOfPhrase } from '../../../servers/postgres/sql/phrases.ts';
 import type { ParsedScenario } from '../grammar/scenario.ts';
 import type { SeedRow } from '../setup.ts';
-import { splitColumnList } from './column-rules.ts';
 import type { TableNames } from './table-names.ts';
 
 type ParsedRows = NonNullable<NonNullable<ParsedScenario['databases']>[number]['value']['rows']>;
+
+const dateTypes = ['date', 'timestamp', 'timestamptz'];
+const mayChangeDateStyle = createWordFilter('datestyle');
 
 /** Links the seed rows of a database. `definition` is the schema's SQL; null for a built-in schema. */
 export function linkRows(
@@ -20,7 +22,7 @@ export function linkRows(
   if (rows.length === 0) return [];
   // The grammar drops values of the wrong type. Do not report them again as missing.
   const allValuesRead = reader.diagnostics.every(({ code }) => code !== 'wrong-type');
-  const columnsByTable = definition === null ? new Map<string, Column[]>() : parseColumns(definition);
+  const columnsByTable = findColumns(definition);
   return rows.flatMap(({ name, value }) => {
     const table = shownName(name.value);
     if (tables && !tables.includes(table)) reader.unknownName('table', name, tables);
@@ -37,7 +39,7 @@ export function linkRows(
           namedCells.length === 0
             ? columns[index]
             : columns.find((candidate) => candidate.name === namedCells[index]?.name.value);
-        if (sql !== null && column?.isDate) checkDate({ value: sql, span: place }, reader);
+        if (sql !== null && dateTypes.includes(column?.type ?? '')) checkDate({ value: sql, span: place }, reader);
       }
       return {
         line: reader.lineOf({ span }),
@@ -50,8 +52,10 @@ export function linkRows(
 }
 
 /** Reports omitted columns that have no default, because PostgreSQL would silently fill them with NULL. */
-function checkMissing(omitted: readonly Column[], span: Span, reader: Reader): void {
-  const missing = omitted.filter(({ hasDefault }) => !hasDefault).map(({ name }) => name);
+function checkMissing(omitted: readonly DefinedColumn[], span: Span, reader: Reader): void {
+  const missing = omitted
+    .filter(({ isGenerated, nodes }) => !isGenerated && indexOfPhrase(nodes, 'default') < 0)
+    .map(({ name }) => name);
   if (missing.length > 0) reader.wrongValue(span, { is: 'value-for-columns', columns: missing });
 }
 
@@ -72,40 +76,9 @@ function checkDate({ value, span }: Located<string>, reader: Reader): void {
   });
 }
 
-interface Column {
-  readonly name: string;
-  readonly isDate: boolean;
-  readonly hasDefault: boolean;
-}
-
-/** The columns of each table. Skips tables that an ALTER mentions, and all tables if the schema mentions DateStyle. */
-function parseColumns(definition: string): Map<string, Column[]> {
-  const columnsByTable = new Map<string, Column[]>();
-  const statements = splitStatements(definition);
-  if (statements.some(({ tokens }) => tokens.some(({ value }) => value === 'datestyle'))) return columnsByTable;
-  const wordsInAlters = new Set(
-    statements.flatMap(({ tokens }) => (isWord(tokens[0], 'alter') ? tokens.map(({ value }) => value) : [])),
-  );
-  for (const { name, start, columns } of findDefinedTables(definition).tables) {
-    const statement = statements.find((candidate) => candidate.start <= start && start < candidate.end);
-    if (!columns || !statement || name.split('.').some((part) => wordsInAlters.has(part))) continue;
-    const parts = splitColumnList(statement.tokens);
-    columnsByTable.set(
-      name,
-      columns.map((column) => parseColumn(column, parts.find(([first]) => first?.value === column) ?? [])),
-    );
-  }
-  return columnsByTable;
-}
-
-const serialTypes = ['smallserial', 'serial', 'bigserial'];
-
-function parseColumn(name: string, part: readonly Token[]): Column {
-  const [, typeToken] = part;
-  const type = typeToken?.value ?? '';
-  return {
-    name,
-    isDate: ['date', 'timestamp', 'timestamptz'].includes(type),
-    hasDefault: serialTypes.includes(type) || part.some((token) => isWord(token, 'default', 'generated')),
-  };
+/** The columns of each table. Skips tables that the schema alters, and all tables if it mentions DateStyle. */
+function findColumns(definition: string | null): Map<string, readonly DefinedColumn[]> {
+  if (definition === null || mayChangeDateStyle(definition)) return new Map();
+  const tables = findDefinedTables(definition).tables.filter(({ isAltered }) => !isAltered);
+  return new Map(tables.map(({ name, columns }) => [name, columns ?? []]));
 }

@@ -7,7 +7,7 @@ import { toLocalText } from '../../../common/yaml/collections.ts';
 import type { Located, Reader } from '../../../common/yaml/reader.ts';
 import { unsignedInteger } from '../../../common/yaml/rules.ts';
 import { findNamedDatabase } from '../../../servers/postgres/sql/qualifiers.ts';
-import { isQuery } from '../../../servers/postgres/sql/statement.ts';
+import { isQuery } from '../../../servers/postgres/sql/writes.ts';
 import { DATA_INVARIANTS, type DataInvariantSpec } from '../../invariants/data/spec.ts';
 import { programOf } from '../../programs/registry.ts';
 import type { ExpandedScenario } from '../expand/scenario.ts';

@@ -1,7 +1,6 @@
 import type { Reader } from '../../../common/yaml/reader.ts';
 import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.ts';
 import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.ts';
-import { splitStatements } from '../../../servers/postgres/sql/split.ts';
 import type { ParsedScenario } from '../grammar/scenario.ts';
 import type { Scenario } from '../scenario.ts';
 
@@ -23,10 +22,5 @@ export function warnOfKeylessOutbox({ processes, databases }: Scenario, parsed: 
 /** Whether the outbox table has no key column. Returns false if that cannot be determined without running the SQL. */
 function lacksKey(sql: string): boolean {
   const columns = findDefinedTables(sql).tables.findLast(({ name }) => name === 'outbox')?.columns;
-  if (!columns || columns.some((column) => keyColumns.includes(column))) return false;
-  // A later migration may add the column, also in a DO block.
-  return !splitStatements(sql).some(({ start, end }) => {
-    const words = new Set(sql.slice(start, end).toLowerCase().split(/\W+/));
-    return words.has('alter') && words.has('outbox') && keyColumns.some((column) => words.has(column));
-  });
+  return columns?.every(({ name }) => !keyColumns.includes(name)) ?? false;
 }

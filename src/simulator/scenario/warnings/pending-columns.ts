@@ -1,8 +1,9 @@
 import type { Reader } from '../../../common/yaml/reader.ts';
 import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.ts';
+import type { DefinedColumn } from '../../../servers/postgres/sql/defined-columns.ts';
+import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.ts';
 import { builtInSchemas } from '../../programs/schemas.ts';
 import type { ParsedScenario } from '../grammar/scenario.ts';
-import { type ColumnRules, parseColumnRules } from '../link/column-rules.ts';
 import type { Scenario } from '../scenario.ts';
 
 /** Warns about a `pending` column that must be NULL for a row to be pending, but is not NULL in a new row. */
@@ -13,14 +14,12 @@ export function warnOfPendingColumns({ databases }: Scenario, parsed: ParsedScen
       const columns = pending.filter(({ value: values }) => values.every(({ sql }) => sql === null));
       if (!schema || columns.length === 0) continue;
       const sql = schema.kind === 'custom' ? adaptDefinition(schema.sql) : (builtInSchemas[schema.name]?.sql ?? '');
-      const rules = parseColumnRules(sql, table.value);
+      const defined = findDefinedTables(sql).tables.find(({ name }) => name === table.value)?.columns;
       for (const { name: column } of columns) {
-        const columnRules = rules.get(column.value);
-        if (!columnRules) continue;
-        const startsAsNull = !columnRules.isNotNull && columnRules.defaultExpression === null;
-        if (startsAsNull) continue;
-        const why = columnRules.isNotNull ? 'not-null' : 'default';
-        reader.report('never-pending', column.span, { column: column.value, why, value: exampleValue(columnRules) });
+        const found = defined?.find(({ name }) => name === column.value);
+        if (!found || (!found.isNotNull && found.defaultValue.length === 0)) continue;
+        const why = found.isNotNull ? 'not-null' : 'default';
+        reader.report('never-pending', column.span, { column: column.value, why, value: exampleValue(found) });
       }
     }
   }
@@ -30,8 +29,8 @@ export function warnOfPendingColumns({ databases }: Scenario, parsed: ParsedScen
 const simpleConstantPattern = /^(?:'(?<word>[\w-]+)'(?:::.*)?|(?<literal>-?\d+|true|false))$/i;
 
 /** The default as YAML, if it is a simple constant. */
-function exampleValue({ defaultExpression }: ColumnRules): string {
-  const { word, literal } = simpleConstantPattern.exec(defaultExpression ?? '')?.groups ?? {};
+function exampleValue({ defaultValue }: DefinedColumn): string {
+  const { word, literal } = simpleConstantPattern.exec(defaultValue.map(({ text }) => text).join(''))?.groups ?? {};
   if (word !== undefined) return word;
   return literal?.toLowerCase() ?? 'VALUE';
 }

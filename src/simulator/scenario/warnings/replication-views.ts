@@ -3,7 +3,8 @@
 import type { Span } from '../../../common/model/diagnostic.ts';
 import type { LocalText } from '../../../common/model/text.ts';
 import { listCommands } from '../../../servers/postgres/sql/commands.ts';
-import { isName } from '../../../servers/postgres/sql/defined-tables.ts';
+import { isName } from '../../../servers/postgres/sql/names.ts';
+import { createWordFilter } from '../../../servers/postgres/sql/phrases.ts';
 import { programOf } from '../../programs/registry.ts';
 import { resolveVariant } from '../../programs/resolve-variant.ts';
 import type { Scenario } from '../scenario.ts';
@@ -13,6 +14,8 @@ import type { ProcessSpec } from '../setup.ts';
 const slotObject = /^pg_\w*_slot/;
 /** These list the connections of both slots and replicas. */
 const connectionView = /^pg_stat_(?:replication|wal_receiver)$/;
+
+const mayNameCatalog = createWordFilter('pg_*');
 
 const texts = {
   slot: (name: string, process: string) => ({
@@ -27,7 +30,7 @@ const texts = {
 
 /** Finds the first view or function in `sql` that would show a slot or a replica of the scenario on a real server. */
 export function findReplicationView(sql: string, scenario: Scenario): (Span & { readonly why: LocalText }) | null {
-  if (!/pg_/i.test(sql)) return null;
+  if (!mayNameCatalog(sql)) return null;
   for (const { tokens, toEdit } of listCommands(sql)) {
     for (const token of tokens) {
       const why = isName(token) && explainName(token.value, scenario);

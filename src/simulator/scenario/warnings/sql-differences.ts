@@ -6,6 +6,7 @@ import { findExposureInDefinition, findExposureInSession } from '../../../server
 import { SchemaMap, SchemaRegistry } from '../../../servers/postgres/schemas/schema-map.ts';
 import { listCommands } from '../../../servers/postgres/sql/commands.ts';
 import { findRoleEffect } from '../../../servers/postgres/sql/ignored-roles.ts';
+import { createWordFilter } from '../../../servers/postgres/sql/phrases.ts';
 import type { ParsedScenario } from '../grammar/scenario.ts';
 import { locateInFiles } from '../link/schema-source.ts';
 import type { Scenario } from '../scenario.ts';
@@ -14,8 +15,8 @@ import { findReplicaDifference } from './replica-differences.ts';
 import { findReplicationView } from './replication-views.ts';
 
 /** Quick filters, which spare most scenarios the lexer. */
-const mayUseRoles = /policy|current_user|session_user|current_role|search_path/i;
-const mayShowNames = /pg_|schema|search_path|reg[a-z]+\b|format_type|current_(?:database|catalog)/i;
+const mayUseRoles = createWordFilter('*policy* current_user session_user current_role search_path');
+const mayShowNames = createWordFilter('*pg_* *schema* search_path *reg* format_type current_database current_catalog');
 
 interface CustomSchema {
   readonly source: SchemaSource & { readonly kind: 'custom' };
@@ -42,7 +43,7 @@ export function warnOfSqlDifferences(
   warnOfReplicaDifferences(customSchemas, scenario, reader);
   warnOfReplicationViews(customSchemas, scenario, reader);
   for (const schema of customSchemas) {
-    const exposure = mayShowNames.test(schema.source.sql) ? findExposureInDefinition(schema.schemas) : null;
+    const exposure = mayShowNames(schema.source.sql) ? findExposureInDefinition(schema.schemas) : null;
     if (!exposure) continue;
     const { span, ...place } = locate(schema, exposure, reader);
     reader.report('server-difference', span, { why: exposure.why, word: exposure.word, ...place });
@@ -53,7 +54,7 @@ export function warnOfSqlDifferences(
     (one, other) => other.realNames.size - one.realNames.size,
   );
   for (const text of reader.sqlTexts) {
-    const exposure = mayShowNames.test(text.value)
+    const exposure = mayShowNames(text.value)
       ? findExposureInSession(listCommands(text.value), largest, databases)
       : null;
     if (exposure)
@@ -63,7 +64,7 @@ export function warnOfSqlDifferences(
 
 /** Warns once, about the first object that the scenario may reach. */
 function warnOfIgnoredRole(customSchemas: readonly CustomSchema[], { processes }: Scenario, reader: Reader): void {
-  for (const schema of customSchemas.filter(({ source }) => mayUseRoles.test(source.sql))) {
+  for (const schema of customSchemas.filter(({ source }) => mayUseRoles(source.sql))) {
     const { commands, database } = schema.schemas;
     const sessionWords = reader.sqlTexts.flatMap(({ value }) => value.toLowerCase().split(/[^\p{L}\d_$]+/u));
     // Functions, triggers and views reach other objects.

@@ -58,10 +58,7 @@ export const warnings: { readonly [C in keyof WarningArgs]: (args: WarningArgs[C
         'not-flyway':
           'the folder has Flyway migrations, whose names look like V2__name.sql; rename it, or list it in "schema"',
         'not-read': `the folder has migrations of ${tool}, which does not run this file; if it must run, list it in "schema"`,
-        changelog:
-          'only the SQL files of Liquibase run, in the order of their names; if this changelog does more, list the files in "schema", or use the output of "pg_dump --schema-only"',
         'looks-down': 'it looks like a down migration; if it must run, rename it or list it in "schema"',
-        'not-sql': 'only .sql files run; use the output of "pg_dump --schema-only", or list its SQL in "schema"',
       }[why]
     }`,
   'unused-label': ({ label }) =>

@@ -79,7 +79,8 @@ function findUnfinishedRows(table: Table, isQueue: boolean, { differences, expec
 function findTimesInWork(table: Table, row: Row, isQueue: boolean, run: StalledRun): WaitingTime[] {
   const { firstVersion, writtenAt } = traceRow(table, row, run.journal.timeline);
   const sink = { kind: 'table', name: table.name } as const;
-  const isCleanup = (shape: string) => run.roles.kindOf(sink) === 'outbox' && /^delete$/i.test(statementVerb(shape));
+  const isCleanup = (shape: string) =>
+    run.roles.kindOf(sink) === 'outbox' && statementVerb(shape).toLowerCase() === 'delete';
   const times = findClockTimes(table, row, run.state.period.from, run.baselineValues);
   const timesWithExpiryCheck = times.filter((time) =>
     findExpiryChecks(run.journal.statementTimes, time).some(({ shape }) => !isCleanup(shape)),

@@ -1,7 +1,10 @@
 import type { LogRecord } from '../../../common/model/record.ts';
+import { summarizeSql } from '../../../servers/postgres/sql/summary.ts';
+import { listSqlWrites } from '../../../servers/postgres/sql/writes.ts';
 import { serverErrors } from '../../../servers/wire/postgres-proxy/real-errors.ts';
 import { stubErrors } from '../../harness/stub-server.ts';
 import { matchesCall } from '../../model/call-paths.ts';
+import { qualifyStatement, splitStatement } from '../../model/database-names.ts';
 import { carriesInput } from '../../model/inputs.ts';
 import type { PermanentErrorFault, RefusedSend, RefusedWrite } from '../../model/schedule.ts';
 import { callTexts, isInput, isSameSideEffect, recordTexts, type SentTexts } from '../../model/side-effect.ts';
@@ -10,8 +13,6 @@ import type { UntimedEvent } from '../../model/timeline.ts';
 import { outageAttempts } from '../../model/timing.ts';
 import { Injection, type InjectionContext } from './injection.ts';
 
-/** The start of an INSERT up to its table name, with an optional `database: ` prefix. */
-const insertTargetPattern = /^(?:[\w-]+: )?insert into [^\s(]+/i;
 /** Ids, times and counters, which may change from one attempt to the next. */
 const uuidOrWordWithDigit = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\b(?=[a-z_]*\d)\w+/gi;
 const always = Number.POSITIVE_INFINITY;
@@ -33,7 +34,6 @@ export class PermanentErrorInjection extends Injection {
 
   /** An INSERT is matched by table, because batching changes its text. */
   #refuseWrite({ shape, value }: RefusedWrite): void {
-    const writeTarget = (text: string) => insertTargetPattern.exec(text)?.[0] ?? text;
     const error = Number.isNaN(Number(value)) ? serverErrors.badText : serverErrors.badNumber;
     this.context.harness.servers.watchers.push({
       statement: (statement) => {
@@ -103,4 +103,11 @@ export function isRetry(texts: SentTexts, first: SentTexts, mayVary: boolean): b
   const normalize = (parts: SentTexts) =>
     JSON.stringify(parts.map((text) => (mayVary ? text?.replace(uuidOrWordWithDigit, '0') : text)));
   return normalize(texts) === normalize(first);
+}
+
+/** The table of a normalized INSERT, and the whole text of any other statement. */
+function writeTarget(shape: string): string {
+  const { database, sql } = splitStatement(shape);
+  const [write] = summarizeSql(sql).verb === 'insert' ? listSqlWrites(sql) : [];
+  return write ? qualifyStatement(database, `${write.schema}.${write.table}`) : shape;
 }

@@ -66,7 +66,9 @@ function listRemovals({ file: { text }, scenario }: LoadedScenario): [string, Pa
       });
     }
     return findDefinedTables(start).tables.flatMap(({ name, columns }): [string, PartTexts][] => {
-      const checkedColumns = checks.includes(name) ? (columns ?? []).filter((column) => solution.includes(column)) : [];
+      const checkedColumns = checks.includes(name)
+        ? (columns ?? []).map((column) => column.name).filter((column) => solution.includes(column))
+        : [];
       const drops = checkedColumns.map((column) => [`column ${name}.${column}`, `ALTER TABLE ${name} DROP ${column}`]);
       const withoutTable = solution.replace(new RegExp(`CREATE TABLE ${name} [^;]*;`), '');
       return [

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { definesCode, effectsOf, transactionCommandOf } from '../../../../src/explore/reply-cache/statement-effects.ts';
+import {
+  definesCode,
+  effectsOf,
+  transactionCommandOf,
+} from '../../../../src/servers/postgres/sql/statement-effects.ts';
 
 describe('a statement may leave session state', () => {
   it.each([

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { summarizeSql } from '../../../../src/servers/postgres/sql/summary.ts';
 import { sqlText } from '../../../../src/simulator/report/narration/sql.ts';
-import { summarizeSql } from '../../../../src/simulator/scenario/sql-summary.ts';
 
 test.each([
   ['START TRANSACTION', 'begin', null],

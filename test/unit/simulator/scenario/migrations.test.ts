@@ -86,8 +86,8 @@ describe('a folder of migrations', () => {
   });
 
   test('names a migration in another language, unless it only wraps SQL', () => {
-    const files = { 'db/1_a.js': '', 'db/sqls/1_a-up.sql': create, 'db/2_b.go': '', 'db/embed.go': '', 'db/1.md': '' };
-    expect(load('db', readAttached(files))).toEqual(['db/sqls/1_a-up.sql', 'not-sql db/2_b.go']);
+    const files = { 'db/1_a.js': '', 'db/sqls/1_a-up.sql': create, 'db/embed.go': '', 'db/1.md': '' };
+    expect(load('db', readAttached(files))).toEqual(['db/sqls/1_a-up.sql']);
   });
 
   test('is listed by show', () => {
@@ -187,9 +187,36 @@ describe("a tool's folder", () => {
     expect(loadFiles({ ...flywayWith('shouldExecute=false'), 'V2__b.sql': create })).toEqual(['db/V2__b.sql']);
   });
 
-  test('names a Liquibase changelog that may have another order', () => {
-    const files = { 'a.sql': `${liquibase}\n${create}`, 'root.xml': '<databaseChangeLog><include file="a.sql"/>' };
-    expect(loadFiles(files)).toEqual(['db/a.sql', 'changelog db/root.xml']);
+  const changelog = (entry: string) => `databaseChangeLog:\n  - ${entry}`;
+  test.each([
+    ['root.xml', '<databaseChangeLog><include file="a.sql"/>', ' of Liquibase'],
+    ['db.changelog-master.xml', '<databaseChangeLog><changeSet id="1"><sqlFile path="a.sql"/>', ' of Liquibase'],
+    ['changes/002-unique.yaml', changelog('changeSet: { id: 2 }'), ' of Liquibase'],
+    ['master.yaml', changelog('includeAll: { path: elsewhere/ }'), ' of Liquibase'],
+    ['master.yaml', changelog('includeAll: { path: ./, endsWithFilter: a.sql }'), ' of Liquibase'],
+    ['versions/ae1027a6acf1_base.py', 'from alembic import op', ' of Alembic'],
+    ['2_b.go', 'import "github.com/pressly/goose/v3"', ' of goose'],
+    ['V2__Backfill.java', 'import org.flywaydb.core.api.migration.BaseJavaMigration;', ' of Flyway'],
+    ['02-roles.sh', 'psql', ''],
+  ])('is refused if it has %s, with or without SQL files', (path, text, tool) => {
+    const problem = `db/${path}: this is a migration${tool} that inbox-sim cannot run, so the schema would be incomplete`;
+    expect([loadFiles({ 'a.sql': create, [path]: text }), loadFiles({ [path]: text })]).toEqual([[problem], [problem]]);
+  });
+
+  test.each(['changes/', 'classpath:db/changelog/changes'])('runs only what includeAll finds in %s', (path) => {
+    const master = changelog(`includeAll: { path: "${path}" }`);
+    const files = { 'master.yaml': master, 'changes/001.sql': create, 'testdata/demo.sql': drop };
+    expect(loadFiles(files)).toEqual(['db/changes/001.sql']);
+  });
+
+  const journal = (...tags: string[]) => JSON.stringify({ entries: tags.map((tag) => ({ tag })) });
+  test.each([
+    [journal('0001_b', '0000_a'), ['db/0001_b.sql', 'db/0000_a.sql']],
+    [journal('0000_a'), ['db/0000_a.sql', 'not-read db/0001_b.sql']],
+    [journal('0002_c'), ['db/meta/_journal.json: the journal of Drizzle lists 0002_c.sql, which is not in the folder']],
+    ['<<<<<<< HEAD', ['db/meta/_journal.json: this journal of Drizzle is not JSON with a list "entries"']],
+  ])("follows Drizzle's journal %s", (text, expected) => {
+    expect(loadFiles({ '0000_a.sql': create, '0001_b.sql': create, 'meta/_journal.json': text })).toEqual(expected);
   });
 
   test('is not recognized by a marker in a string, or by one name among many', () => {

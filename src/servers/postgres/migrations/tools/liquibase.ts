@@ -4,11 +4,13 @@ import { blankOut } from '../../sql/blank-out.ts';
 import { type Span, tokenize } from '../../sql/lexer.ts';
 import { planByName } from '../plain.ts';
 import { migrationProblems } from '../texts.ts';
-import { downName, type Folder, InvalidMigration, isSql, type Line, listLines, type Tool } from '../tool.ts';
+import { baseName, downName, type Folder, InvalidMigration, isSql, type Line, listLines, type Tool } from '../tool.ts';
 import { joinParts, joinWholeFile, type Part } from '../transactions.ts';
 
 const name = 'Liquibase';
 const header = /^\s*--\s*liquibase\s*formatted/i;
+const changelogName = /change|master|liquibase|root|(?:^|\/)V?\d[^/]*$/i;
+const beyondIncludeAll = /\b(?:changeSet|include|\w*[fF]ilter|m(?:in|ax)Depth|resourceComparator|ignore|property)\b/;
 const changesetStart = /^\s*--\s*changeset\s/i;
 const unsupportedDirective =
   /^--\s*(?:property(?=\s+\w+:)|precondition-\S+|include(?=\s+file:)|includeAll(?=\s+path:)|ignoreLines:(?!start$|end$|\d+$)\w+$)/i;
@@ -18,26 +20,43 @@ const unsupportedAttribute =
 
 export const liquibase: Tool = {
   name,
-  recognizes: (folder) =>
-    folder.paths.some((path) => isSql(path) && !downName.test(path) && header.test(folder.text(path))),
+  recognizes: (folder) => hasFormattedSql(folder) || listChangelogs(folder).length > 0,
   select(folder) {
     const { applied } = planByName(folder.paths.filter(isSql), folder);
-    // Only a root changelog defines an order, and `includeAll` compares paths as text.
-    const includesAll = listChangelogs(folder).length > 0 && listUnreadChangelogs(folder).length === 0;
-    return includesAll ? applied.sort() : applied;
+    const [changelog, other] = listChangelogs(folder);
+    if (changelog === undefined) return applied;
+    const included = other === undefined ? findIncludedFolder(changelog, folder) : null;
+    if (included === null) throw new InvalidMigration(migrationProblems.notSql(name), { path: changelog });
+    // `includeAll` compares paths as text.
+    return applied.filter((path) => path.startsWith(included)).sort();
   },
   read: (text) => (header.test(text) ? readChangelog(text) : joinWholeFile(text)),
 };
 
+function hasFormattedSql(folder: Folder): boolean {
+  return folder.paths.some((path) => isSql(path) && !downName.test(path) && header.test(folder.text(path)));
+}
+
+/** The changelogs in other formats. A page embeds every file that is read, so only likely ones are. */
 function listChangelogs(folder: Folder): string[] {
-  return folder.paths.filter(
-    (path) => /\.(?:xml|ya?ml|json)$/i.test(path) && folder.text(path).includes('databaseChangeLog'),
+  const candidates = folder.paths.filter((path) => /\.(?:xml|ya?ml|json)$/i.test(path));
+  const isLiquibaseFolder = candidates.length > 0 && hasFormattedSql(folder);
+  return candidates.filter(
+    (path) => (isLiquibaseFolder || changelogName.test(path)) && folder.text(path).includes('databaseChangeLog'),
   );
 }
 
-/** Returns the changelogs in other formats that do more than `includeAll`. */
-export function listUnreadChangelogs(folder: Folder): string[] {
-  return listChangelogs(folder).filter((path) => /\b(?:changeSet|include)\b/.test(folder.text(path)));
+/** Returns the prefix of the files that a changelog includes, or null unless it only has one plain `includeAll`. */
+function findIncludedFolder(changelog: string, folder: Folder): string | null {
+  const text = folder.text(changelog);
+  const [match, secondMatch] = text.matchAll(/\bpath["']?\s*[:=]\s*["']?(?:classpath\*?:)?([^\s"',}]+)/g);
+  if (!match?.[1] || secondMatch || beyondIncludeAll.test(text)) return null;
+  const base = changelog.slice(0, -baseName(changelog).length);
+  const segments = match[1].split('/').filter((segment) => segment !== '' && segment !== '.');
+  if (segments.length === 0) return base;
+  // The path may start at the class path, which is somewhere above the folder.
+  const prefixes = segments.map((_, index) => `${base}${segments.slice(index).join('/')}/`);
+  return prefixes.find((prefix) => folder.paths.some((path) => path.startsWith(prefix))) ?? null;
 }
 
 function readChangelog(original: string): string {

@@ -68,8 +68,8 @@ function startsSql(token: Token, line: string): boolean {
 function continuesStatement({ tokens }: Statement, index: number, line: string, source: Source): boolean {
   const before = tokens.slice(0, index);
   const [token, next] = tokens.slice(index);
-  const { depth, openCases, topLevelWords } = scanNesting(before);
-  if (!token || depth > 0 || openCases > 0 || expectsMore(before) || isWord(tokens[0], 'create', 'alter', 'do'))
+  const { isInBrackets, openCases, topLevelWords } = scanNesting(before);
+  if (!token || isInBrackets || openCases > 0 || expectsMore(before) || isWord(tokens[0], 'create', 'alter', 'do'))
     return true;
   if (falseContinuationPattern.test(line)) return token.value === 'on' && topLevelWords.includes('join');
   if (token.kind !== 'word') return token.kind !== 'other';

@@ -1,12 +1,11 @@
 // Misspelled keywords, and tables and columns that the schema lacks.
 
 import { findIntended } from '../../../../common/yaml/intended-word.ts';
-import { isName } from '../../../../servers/postgres/sql/defined-tables.ts';
 import type { Token } from '../../../../servers/postgres/sql/lexer.ts';
+import { isName } from '../../../../servers/postgres/sql/names.ts';
 import { isOperator, isWord } from '../../../../servers/postgres/sql/split.ts';
-import { scanNesting } from '../split.ts';
+import { endsInBrackets } from '../../../../servers/postgres/sql/tree.ts';
 import { continuesSql, expectsMore, isNamePrefix } from '../sql-words.ts';
-import { readInsert } from './insert.ts';
 import { comparisonPattern } from './placeholders.ts';
 import type { Finding, Source, Statement } from './source.ts';
 import { commonKeywords, isKeyword, schemaKeywords } from './vocabulary.ts';
@@ -116,7 +115,7 @@ function namesTable(tokens: readonly Token[], index: number): boolean {
   // FROM is also a part of IS DISTINCT FROM, and of functions such as `extract`.
   const before = tokens.slice(0, index);
   const verbIndex = before.findLastIndex((token) => isWord(token, 'select', 'insert', 'update', 'delete'));
-  return !isWord(tokens[index - 2], 'distinct') && scanNesting(before.slice(verbIndex)).depth <= 0;
+  return !isWord(tokens[index - 2], 'distinct') && !endsInBrackets(before.slice(verbIndex));
 }
 
 function* findUnknownColumns(statement: Statement, tables: readonly string[], source: Source): Iterable<Finding> {
@@ -127,7 +126,7 @@ function* findUnknownColumns(statement: Statement, tables: readonly string[], so
   const aliases = tokens
     .filter((_, index) => !isOperand(index) || isOperator(tokens[index + 1], '('))
     .map(({ value }) => value);
-  const values = readInsert(statement, source)?.values.flat() ?? [];
+  const values = source.readInsert(statement)?.values.flat() ?? [];
   for (const [index, token] of tokens.entries()) {
     const { value } = token;
     const previous = tokens[index - 1];
@@ -148,7 +147,7 @@ function* findUnknownColumns(statement: Statement, tables: readonly string[], so
       yield { at: token, cause: texts.field(meant), fix: `:${meant}` };
     else if (isValue && !meant)
       yield { at: token, cause: texts.text(token.text), fix: `'${token.text.replaceAll('"', '')}'` };
-    else if (tables.length > 0 && !(isWord(next, 'from') && scanNesting(tokens.slice(0, index)).depth > 0))
+    else if (tables.length > 0 && !(isWord(next, 'from') && endsInBrackets(tokens.slice(0, index))))
       yield {
         at: token,
         cause: texts.column(token.text.replaceAll('"', ''), tables.join(', '), columns.join(', ')),

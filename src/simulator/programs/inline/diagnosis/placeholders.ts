@@ -4,7 +4,6 @@ import { findIntended } from '../../../../common/yaml/intended-word.ts';
 import type { Span, Token } from '../../../../servers/postgres/sql/lexer.ts';
 import { isOperator, isWord } from '../../../../servers/postgres/sql/split.ts';
 import { expectsMore, isNamePrefix } from '../sql-words.ts';
-import { readInsert } from './insert.ts';
 import { parameterTexts } from './parameter-texts.ts';
 import { type Finding, type Source, spanOf, spanOfMatch } from './source.ts';
 
@@ -59,7 +58,7 @@ function isTableName(word: string, before: readonly Token[], tokens: readonly To
 
 /** The field that has the name of the column which the value is compared with, or inserted into. */
 function guessName({ start }: Span, source: Source): string | undefined {
-  const insert = readInsert(source.statementAt(start), source);
+  const insert = source.readInsert(source.statementAt(start));
   const position =
     insert?.values.findIndex((value) =>
       value.slice(0, value[0]?.value === 'f' ? 2 : 1).some((token) => token.start === start),
@@ -104,7 +103,7 @@ export function* findMisspelledParameters(source: Source): Iterable<Finding> {
 
 export function* findMissingColons(source: Source): Iterable<Finding> {
   for (const statement of source.statements) {
-    for (const [token, next] of readInsert(statement, source)?.values ?? []) {
+    for (const [token, next] of source.readInsert(statement)?.values ?? []) {
       const name = token?.kind === 'word' && !next && findIntended(token.value, source.parameters);
       if (name && !isWord(token, 'true', 'false', 'null', 'default'))
         yield { at: token, cause: parameterTexts.noColon(name), fix: `:${name}` };

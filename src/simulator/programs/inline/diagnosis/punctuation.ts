@@ -2,6 +2,7 @@
 
 import type { Token } from '../../../../servers/postgres/sql/lexer.ts';
 import { isWord } from '../../../../servers/postgres/sql/split.ts';
+import { endsInBrackets, toTree } from '../../../../servers/postgres/sql/tree.ts';
 import { reservedWords } from '../commands.ts';
 import { expectsMore, sqlVerbs } from '../sql-words.ts';
 import { type Finding, type Source, spanOfMatch } from './source.ts';
@@ -64,7 +65,10 @@ function isArithmetic(source: Source, offset: number): boolean {
     return next.kind === 'operator'
       ? next.text !== ':' && /^[\w']+$/.test(operand.text)
       : isWord(next, 'from', 'where', 'as');
-  return operand.kind !== 'word' || source.schema.tables.some(({ columns }) => columns?.includes(operand.value));
+  return (
+    operand.kind !== 'word' ||
+    source.schema.tables.some(({ columns }) => columns?.some(({ name }) => name === operand.value))
+  );
 }
 
 /** Such as `cursor.execute("INSERT ...")`. */
@@ -94,14 +98,12 @@ export function* findOpenQuote({ tokens, text }: Source): Iterable<Finding> {
 
 export function* findUnbalancedBrackets(source: Source): Iterable<Finding> {
   for (const { tokens } of source.statements) {
-    const open: Token[] = [];
-    for (const token of tokens) {
-      if (token.text === '(' || token.text === '[') open.push(token);
-      if ((token.text !== ')' && token.text !== ']') || open.pop()) continue;
+    const nodes = toTree(tokens);
+    for (const token of nodes.filter(({ text }) => text === ')' || text === ']')) {
       const isDoubled = source.text[token.start - 1] === token.text;
       yield { at: token, cause: texts.stray(token.text), fix: isDoubled ? '' : undefined };
     }
-    const [bracket] = open;
+    const bracket = endsInBrackets(tokens) && tokens.find(({ start }) => start === nodes.at(-1)?.start);
     if (!bracket) continue;
     const closing = bracket.text === '(' ? ')' : ']';
     const end = findListEnd(tokens.slice(tokens.indexOf(bracket)), source);

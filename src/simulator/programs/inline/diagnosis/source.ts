@@ -4,6 +4,7 @@ import type { LocalText } from '../../../../common/model/text.ts';
 import { type DefinedTables, findDefinedTables } from '../../../../servers/postgres/sql/defined-tables.ts';
 import { type Span, type Token, tokenize } from '../../../../servers/postgres/sql/lexer.ts';
 import { isOperator, isWord } from '../../../../servers/postgres/sql/split.ts';
+import { type InsertedRow, readInsertedRow } from '../../../../servers/postgres/sql/writes.ts';
 import { matchCommand } from '../code.ts';
 import type { CodeRole, Command } from '../commands.ts';
 import { splitInstructions } from '../split.ts';
@@ -97,7 +98,14 @@ export class Source {
   }
 
   columnsOf(table: string | undefined): readonly string[] | null {
-    return (this.schema.complete && this.schema.tables.find(({ name }) => name === table)?.columns) || null;
+    const columns = this.schema.complete ? this.schema.tables.find(({ name }) => name === table)?.columns : null;
+    return columns?.map(({ name }) => name) ?? null;
+  }
+
+  /** Without a column list, the columns are those of the table. */
+  readInsert(statement: Statement | undefined): (InsertedRow & { readonly hasColumnList: boolean }) | null {
+    const row = readInsertedRow(statement?.tokens ?? []);
+    return row && { ...row, columns: row.columns ?? this.columnsOf(row.table), hasColumnList: row.columns !== null };
   }
 }
 
@@ -145,7 +153,8 @@ function listReturnedNames({ tokens }: Statement, { tables }: Schema): string[] 
     else if (isWord(token, 'from', 'where') && !isWord(previous, 'distinct')) isListAtDepth[0] = false;
     else if (!isListAtDepth[0] || isOperator(previous, ':') || isWord(token, 'as')) continue;
     else if (token.kind === 'word' || token.kind === 'identifier') names.push(token.value);
-    else if (isOperator(token, '*')) names.push(...tables.flatMap(({ columns }) => columns ?? []));
+    else if (isOperator(token, '*'))
+      names.push(...tables.flatMap(({ columns }) => columns ?? []).map(({ name }) => name));
   }
   return names;
 }

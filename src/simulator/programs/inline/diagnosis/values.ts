@@ -3,7 +3,6 @@
 import { findIntended } from '../../../../common/yaml/intended-word.ts';
 import { isWord } from '../../../../servers/postgres/sql/split.ts';
 import { isNamePrefix } from '../sql-words.ts';
-import { readInsert } from './insert.ts';
 import { type Finding, type Source, spanOf, spanOfMatch } from './source.ts';
 
 const texts = {
@@ -39,7 +38,7 @@ const texts = {
 
 export function* findMisplacedValues(source: Source): Iterable<Finding> {
   for (const statement of source.statements) {
-    const insert = readInsert(statement, source);
+    const insert = source.readInsert(statement);
     if (!insert?.columns || insert.values.flat().length === 0) continue;
     const { table, columns, values, hasColumnList } = insert;
     const at = spanOf(values.flat());
@@ -62,7 +61,8 @@ export function* findMisplacedValues(source: Source): Iterable<Finding> {
 
 export function* findMisusedColumns(source: Source): Iterable<Finding> {
   const { masked, context, schema } = source;
-  const tablesWith = (column: string) => schema.tables.filter(({ columns }) => columns?.includes(column));
+  const tablesWith = (column: string) =>
+    schema.tables.filter(({ columns }) => columns?.some(({ name }) => name === column));
   for (const match of masked.matchAll(/[01]\b(?<=(?<![:\w])(\w+) *(?:=|!=|<>) *.)/g)) {
     const [digit, column = ''] = match;
     const booleans = context.schema?.match(new RegExp(`\\b${column}\\s+bool`, 'gi'));
@@ -90,7 +90,7 @@ export function* findMisusedColumns(source: Source): Iterable<Finding> {
 export function* findAmbiguousColumns(source: Source): Iterable<Finding> {
   for (const statement of source.statements) {
     const { tokens } = statement;
-    const table = isWord(tokens[0], 'insert') && readInsert(statement, source)?.table;
+    const table = isWord(tokens[0], 'insert') && source.readInsert(statement)?.table;
     const start = tokens.findIndex((token) => isWord(token, 'set'));
     if (!table || start < 0) continue;
     for (const [index, token] of tokens.entries()) {

@@ -4,12 +4,12 @@ import { ACTOR_STEPS } from '../../../../common/model/names.ts';
 import { parseSessionName, sessionName } from '../../../../common/model/session-name.ts';
 import { type Located, type Reader, sourceOf, spanOf } from '../../../../common/yaml/reader.ts';
 import { type Rule, text } from '../../../../common/yaml/rules.ts';
+import { summarizeSql } from '../../../../servers/postgres/sql/summary.ts';
 import { walPositionFunctions } from '../../../../servers/postgres/sql/unrepeatable.ts';
 import { reportMistypedStep } from '../../link/mistyped-step.ts';
 import { reportCutByComment, reportOperationAsSql } from '../../link/not-sql.ts';
 import { linkStatement } from '../../link/statement.ts';
 import { findByName } from '../../link/symbol-table.ts';
-import { summarizeSql } from '../../sql-summary.ts';
 import { defineActorStep, REQUEST_KEYS, RESTRICTED_MODIFIERS } from '../step-type.ts';
 
 /** Accepts any scalar, even an empty one, because `link` gives better errors for text that is not SQL. */

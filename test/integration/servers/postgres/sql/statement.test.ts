@@ -253,7 +253,7 @@ describe('findDefinedTables', () => {
       CREATE TABLE part PARTITION OF q FOR VALUES IN (1); CREATE TABLE gone(a int); DROP TABLE IF EXISTS gone, nothing;
       CREATE TABLE heir(b int) INHERITS (inbox); CREATE INDEX ON inbox(n); INSERT INTO inbox VALUES ('create table x')`;
     const { tables, complete } = findDefinedTables(text);
-    expect(tables.map(({ name, columns }) => [name, columns])).toEqual([
+    expect(tables.map(({ name, columns }) => [name, columns?.map((column) => column.name) ?? null])).toEqual([
       ['inbox', ['event_id', 'At', 'n']],
       ['Own T', ['a']],
       ['copied', null],
@@ -265,7 +265,7 @@ describe('findDefinedTables', () => {
   });
 
   it.each([
-    ['CREATE TABLE a(b int); ALTER TABLE a ADD c int', [['a', null]], true],
+    ['CREATE TABLE a(b int); ALTER TABLE a ADD c int', [['a', ['b', 'c']]], true],
     ['CREATE TABLE a(b int); ALTER TABLE a ADD CONSTRAINT c CHECK (b > 0)', [['a', ['b']]], true],
     ['CREATE TABLE a(b int); ALTER TABLE a RENAME TO c', [['a', null]], false],
     [
@@ -278,7 +278,9 @@ describe('findDefinedTables', () => {
     ['', [], true],
   ])('follows %s', (text, tables, complete) => {
     const found = findDefinedTables(text);
-    expect(found.tables.map(({ name, columns }) => [name, columns])).toEqual(tables);
+    expect(found.tables.map(({ name, columns }) => [name, columns?.map((column) => column.name) ?? null])).toEqual(
+      tables,
+    );
     expect(found.complete).toEqual(complete);
   });
 });

@@ -1,9 +1,12 @@
 // What a statement may do besides what its reply shows. Every answer is conservative: a wrong "may" only costs time.
 
-import { functionNameAt, isDynamicSql, someCodeToken } from '../../servers/postgres/sql/code.ts';
-import type { Token } from '../../servers/postgres/sql/lexer.ts';
-import { settingAt } from '../../servers/postgres/sql/setting-changes.ts';
-import { isOperator, isWord, splitStatements } from '../../servers/postgres/sql/split.ts';
+import { functionNameAt, isDynamicSql, someCodeToken } from './code.ts';
+import type { Token } from './lexer.ts';
+import { consistsOf } from './phrases.ts';
+import { settingAt } from './setting-changes.ts';
+import { isOperator, isWord, splitStatements } from './split.ts';
+import { cacheByText } from './text-cache.ts';
+import { bracketsAt, listItems } from './tree.ts';
 
 export interface StatementEffects {
   /** Whether it only reads, writes and locks rows, unless the database has functions. */
@@ -38,16 +41,8 @@ const sideEffectFunction = /^(?:set_config|pg_notify)$|advisory/;
 const counterFunction = /^(?:nextval|setval)$|uuid|seeded_/;
 const hashFunction = /^(?:hashtext|md5|concat)/;
 
-const cache = new Map<string, StatementEffects>();
-const maxCacheEntries = 1000;
-
 /** Also works for a database definition, whose function bodies it inspects. */
-export function effectsOf(text: string): StatementEffects {
-  if (cache.size === maxCacheEntries) cache.clear();
-  const effects = cache.get(text) ?? analyze(text);
-  cache.set(text, effects);
-  return effects;
-}
+export const effectsOf = cacheByText(analyze, Number.POSITIVE_INFINITY);
 
 function analyze(text: string): StatementEffects {
   const firstWord = splitStatements(text)[0]?.tokens.find((token) => !isOperator(token, '('));
@@ -133,23 +128,8 @@ function localSettingAt(tokens: readonly Token[], tokenIndex: number): string | 
     return nameParts.map(({ value }) => value.toLowerCase()).join('');
   }
   if (functionNameAt(tokens, tokenIndex) !== 'set_config') return null;
-  const [firstArgument, afterFirstArgument] = tokens.slice(nameStart);
-  if (firstArgument?.kind !== 'string' || !isOperator(afterFirstArgument, ',')) return null;
-  const closing = findClosingParenthesis(tokens, tokenIndex + 1);
-  const endsWithTrue = isOperator(tokens[closing - 2], ',') && isWord(tokens[closing - 1], 'true');
-  return endsWithTrue ? firstArgument.value.toLowerCase() : null;
-}
-
-/** Returns -1 if the parenthesis at `opening` is never closed. */
-function findClosingParenthesis(tokens: readonly Token[], opening: number): number {
-  let depth = 0;
-  for (let index = opening; index < tokens.length; index++) {
-    if (isOperator(tokens[index], '(')) depth++;
-    if (!isOperator(tokens[index], ')')) continue;
-    depth--;
-    if (depth === 0) return index;
-  }
-  return -1;
+  const [name = [], , isLocal = []] = listItems(bracketsAt(tokens, tokenIndex + 1));
+  return consistsOf(name, '<string>') && consistsOf(isLocal, 'true') ? (name[0]?.value.toLowerCase() ?? null) : null;
 }
 
 /** Whether a definition has functions or rules, which can write or lock without the calling statement showing it. */

@@ -1,5 +1,5 @@
-import { splitStatements } from '../../servers/postgres/sql/split.ts';
-import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.ts';
+import { toSpaces } from './blank-out.ts';
+import { splitStatements } from './split.ts';
 
 /** One statement of a file that was written for psql. */
 export interface ScriptStatement {
@@ -10,6 +10,11 @@ export interface ScriptStatement {
   readonly data: string;
   /** Whether the statement ends with `\gexec`, which runs each value in its result as a statement. */
   readonly runsResult: boolean;
+}
+
+interface SkippedCommand {
+  readonly kind: 'client' | 'database';
+  readonly statement: string;
 }
 
 /** The groups are the COPY FROM STDIN statement, the rest of its line, the data, and the `\.` that ends the data. */
@@ -25,10 +30,8 @@ const skippedMetaCommands =
 /** `\connect` or `\set`, with its first argument if that is a plain word. The group is the command's name. */
 const reportedMetaCommand = /\\(c|connect|set)\b(?:[ \t]+\w+(?=[\s;]|$))?/;
 
-const blankOut = (text: string) => text.replaceAll(/[^\n]/g, ' ');
-
 /** Splits a psql script into statements. Non-SQL text is replaced with spaces, so offsets still refer to `file`. */
-export function parsePsqlScript(file: string, onRewrite: (rewrite: Rewrite) => void): ScriptStatement[] {
+export function parsePsqlScript(file: string, onRewrite: (rewrite: SkippedCommand) => void): ScriptStatement[] {
   const dataByEnd = new Map<number, string>();
   const gexecOffsets: number[] = [];
   const sql = file
@@ -36,7 +39,7 @@ export function parsePsqlScript(file: string, onRewrite: (rewrite: Rewrite) => v
     .replace(copyBlock, (whole: string, copy: string, _rest: string, data: string, _end: string, offset: number) => {
       const withoutSemicolon = copy.slice(0, -1).trimEnd();
       dataByEnd.set(offset + withoutSemicolon.length, data);
-      return copy + blankOut(whole.slice(copy.length));
+      return copy + toSpaces(whole.slice(copy.length));
     })
     .replace(skippedMetaCommands, (line: string) => {
       // Report only the start of the line, because the rest may contain a password. Other meta-commands do not affect
@@ -44,7 +47,7 @@ export function parsePsqlScript(file: string, onRewrite: (rewrite: Rewrite) => v
       const [statement, name] = reportedMetaCommand.exec(line) ?? [];
       if (statement && !/ON_ERROR_STOP/i.test(statement))
         onRewrite({ kind: name === 'set' ? 'client' : 'database', statement });
-      return blankOut(line);
+      return toSpaces(line);
     })
     .replace(/\\gexec\b/g, (command: string, offset: number) => {
       gexecOffsets.push(offset);
