@@ -4,6 +4,9 @@ import type { Fault } from '../../common/model/fault.ts';
 import type { Operation } from '../../common/model/names.ts';
 import type { DatabaseServer } from '../../servers/postgres/database.ts';
 import { type BugPatternKind, findBugPatterns } from '../../simulator/bug-patterns/bug-patterns.ts';
+import { extractDeliveries } from '../../simulator/bug-patterns/deliveries.ts';
+import { reliesOnSelect } from '../../simulator/bug-patterns/detectors.ts';
+import { casesWithEveryFault } from '../../simulator/catalog/check-lessons.ts';
 import { canBuiltInRun } from '../../simulator/engine/external-handler/built-in-reference.ts';
 import { type CheckedInvariant, type Run, runBranch } from '../../simulator/engine/run.ts';
 import { StepRefused } from '../../simulator/engine/step-runner.ts';
@@ -132,7 +135,7 @@ export async function gradeLesson(
     if (kind === 'test-case') queue.push(...retryVariations(variation, run));
     if (!isUnchanged(variation)) continue;
     // A correct program relies on the unique key, so only one that relies on a SELECT is tested without that key.
-    if (firstVariationByBug.has('select-then-insert')) {
+    if (extractDeliveries(run.trace).some(reliesOnSelect)) {
       queue.unshift(...keylessVariations);
       keylessVariations = [];
     }
@@ -154,7 +157,8 @@ export async function gradeLesson(
 
 function planVariations(lesson: Scenario, branch: number, run: Run, options: GradeOptions): Variation[] {
   const { kind, everyFault, faultsOf = () => [] } = options;
-  if (kind === 'test-case') return lesson.id === 'each-fault' ? lastStepVariations(branch, run, faultsOf) : [];
+  if (kind === 'test-case')
+    return casesWithEveryFault.includes(lesson.id) ? lastStepVariations(branch, run, faultsOf) : [];
   return [
     ...extraVariations(branch, run),
     ...autocommitVariations(lesson, branch, run),

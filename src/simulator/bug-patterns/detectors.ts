@@ -2,6 +2,8 @@
 
 import { isApplied } from '../../common/model/names.ts';
 import { closesSession, parseRowCount, uniqueViolation } from '../../common/model/sql.ts';
+import { codeTokens, isString } from '../../servers/postgres/sql/code.ts';
+import { hasPhrase } from '../../servers/postgres/sql/phrases.ts';
 import type { OperationDone } from '../trace/event.ts';
 import { isSameValue } from '../trace/values/value-type.ts';
 import type { Delivery } from './deliveries.ts';
@@ -40,10 +42,6 @@ type Detection = DeliveryBug | null;
 
 const constraintViolationClass = '23';
 const foreignKeyViolation = '23503';
-
-const notExistsPattern = /\bnot\s+exists\b/i;
-const fromClausePattern = /\bfrom\b/i;
-const stringLiteralPattern = /'([^']*)'/g;
 
 /** Root causes are listed before their symptoms, because only the first match is reported for a delivery. */
 const detectors = [
@@ -99,7 +97,7 @@ function detectWrongKey({ record, key, statements, commits }: Delivery): Detecti
 
 /** Returns a statement's parameters and string literals, because some drivers inline the parameters. */
 function statementValues({ sql }: OperationDone): string[] {
-  const literals = [...(sql?.text ?? '').matchAll(stringLiteralPattern)].map(([, value]) => value);
+  const literals = codeTokens(sql?.text ?? '').flatMap((token) => (isString(token) ? token.value : []));
   return [...(sql?.values ?? []), ...literals].filter((value) => value != null);
 }
 
@@ -139,19 +137,32 @@ function detectTransactionBug({ statements, commits, outcome, wasStored }: Deliv
   return firstCommitHasOnly('effect') || save?.error?.code === foreignKeyViolation ? 'no-inbox' : null;
 }
 
-function detectMishandledDuplicate({ statements, commits, outcome, storedRows }: Delivery): Detection {
+/** Whether a check for the inbox row let a duplicate through, which then hit the unique key or was stored again. */
+export function reliesOnSelect(delivery: Delivery): boolean {
+  const { statements, commits, storedRows } = delivery;
+  const marker = statements.findLast(({ name }) => name === 'tryInbox');
+  if (!marker) return false;
+  const isQueryBeforeMarker = ({ id, name, sql }: OperationDone) =>
+    id < marker.id && name === 'sql' && hasPhrase(sql?.text ?? '', 'from');
+  const checksBeforeInsert = hasPhrase(marker.sql?.text ?? '', 'not exists') || statements.some(isQueryBeforeMarker);
+  return (
+    checksBeforeInsert && (findRejectedDuplicate(delivery) !== undefined || (storedRows > 1 && commits.length > 0))
+  );
+}
+
+/** Any later failure, even of the cleanup, is a reason to answer unknown. So only the last one counts. */
+function findRejectedDuplicate({ statements, outcome }: Delivery): OperationDone | undefined {
+  const failure = statements.findLast(hasFailed);
+  return outcome === 'unknown' && failure && findsExistingKey(failure) ? failure : undefined;
+}
+
+function detectMishandledDuplicate(delivery: Delivery): Detection {
+  const { statements, outcome } = delivery;
   const marker = statements.findLast(({ name }) => name === 'tryInbox');
   if (!marker) return null;
-  // Any later failure, even of the cleanup, is a reason to answer unknown.
-  const failure = statements.findLast(hasFailed);
-  const hitsUniqueKey = outcome === 'unknown' && failure !== undefined && findsExistingKey(failure);
-  const addsSecondRow = storedRows > 1 && commits.length > 0;
-  const text = marker.sql?.text ?? '';
-  const isQueryBeforeMarker = ({ id, name, sql }: OperationDone) =>
-    id < marker.id && name === 'sql' && fromClausePattern.test(sql?.text ?? '');
-  const checksBeforeInsert = notExistsPattern.test(text) || statements.some(isQueryBeforeMarker);
-  if (checksBeforeInsert && (hitsUniqueKey || addsSecondRow)) return 'select-then-insert';
-  if (hitsUniqueKey) return failure === marker ? 'duplicate-is-error' : 'saves-duplicate';
+  if (reliesOnSelect(delivery)) return 'select-then-insert';
+  const failure = findRejectedDuplicate(delivery);
+  if (failure) return failure === marker ? 'duplicate-is-error' : 'saves-duplicate';
   const insertedNoRow = marker.result?.kind === 'sql' && parseRowCount(marker.result.tag) === 0;
   return insertedNoRow && outcome === 'unknown' && !statements.some(hasFailed) ? 'no-rows-is-error' : null;
 }

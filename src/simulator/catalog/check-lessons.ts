@@ -20,9 +20,12 @@ export const gradedLessons: readonly string[] = [
   'concurrent-duplicate',
 ];
 
+/** The test cases that `check` repeats with each fault at each statement of a branch's last step. */
+export const casesWithEveryFault: readonly string[] = ['each-fault'];
+
 /** Extra scenarios for cases that the lessons do not cover. The build copies them from `../../course/check/trials` to `dist`. */
 export const testCases: readonly string[] = [
-  'each-fault',
+  ...casesWithEveryFault,
   'retries-run-out',
   'again-without-restart',
   'error-in-a-race',

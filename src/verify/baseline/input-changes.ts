@@ -1,7 +1,7 @@
 // What each input of the baseline did, taken from the states before and after it.
 
 import type { LogRecord } from '../../common/model/record.ts';
-import type { Row } from '../../common/model/sql.ts';
+import type { Row, RowChange } from '../../common/model/sql.ts';
 import type { Roles } from '../compare/roles/roles.ts';
 import type { InputEffects } from '../model/input-effects.ts';
 import type { Call, State, Table } from '../model/state.ts';
@@ -16,12 +16,19 @@ export interface InputChanges {
   readonly rows: readonly NetRowChange[];
   readonly records: readonly LogRecord[];
   readonly calls: readonly Call[];
+  /** The table of each row that the input committed, in commit order. */
+  readonly writeOrder: readonly string[];
+}
+
+interface InputCheckpoint {
+  readonly state: State;
+  readonly sideEffects?: readonly { readonly rows: readonly RowChange[] }[];
 }
 
 /** The first checkpoint precedes the first input. Tables with only background or library data are left out. */
-export function findInputChanges(checkpoints: readonly { readonly state: State }[], roles: Roles): InputChanges[] {
+export function findInputChanges(checkpoints: readonly InputCheckpoint[], roles: Roles): InputChanges[] {
   const skippedTables = roles.tablesWithRole('background', 'tooling');
-  return checkpoints.slice(1).map(({ state }, index) => {
+  return checkpoints.slice(1).map(({ state, sideEffects = [] }, index) => {
     const previous = checkpoints[index]?.state ?? state;
     return {
       rows: state.tables
@@ -29,6 +36,7 @@ export function findInputChanges(checkpoints: readonly { readonly state: State }
         .flatMap((table) => diffRows(table, previous.tables.find(({ name }) => name === table.name)?.rows ?? [])),
       records: state.records.slice(previous.records.length),
       calls: state.calls.slice(previous.calls.length),
+      writeOrder: sideEffects.flatMap(({ rows }) => rows.map(({ table }) => table)),
     };
   });
 }

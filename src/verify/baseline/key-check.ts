@@ -65,7 +65,7 @@ function findSplitEntity(topic: string, inputs: readonly InputChanges[], roles: 
 function findPublishedChanges(
   topic: string,
   input: number,
-  { rows, records }: InputChanges,
+  { rows, records, writeOrder }: InputChanges,
   roles: Roles,
 ): PublishedChange[] {
   const candidates = records
@@ -76,8 +76,11 @@ function findPublishedChanges(
     const sink = { kind: 'table', name: table.name } as const;
     return !roles.holdsOnlyMessages(sink) && !isIgnoredRole(roles.sinkRole(sink, table));
   };
+  // A consumer of the events may keep a copy of the row, which it writes later than the source.
+  const writtenAt = ({ table }: NetRowChange) => writeOrder.indexOf(table.name);
   return rows
     .filter(isBusinessData)
+    .sort((one, other) => writtenAt(one) - writtenAt(other))
     .slice(0, maxItems)
     .flatMap((change) => {
       const row = rowEntry(change.table, change.after ?? change.before ?? []);

@@ -6,6 +6,7 @@ import { faultedInput, isOverlapWorkload, type SideEffect } from '../model/sched
 import { isInput, isSameSideEffect, toSideEffect } from '../model/side-effect.ts';
 import { isFaultEvent, type TimelineEvent } from '../model/timeline.ts';
 import { type BugOrigin, findBugOrigin } from '../origin/bug-origin.ts';
+import { findCarriedInputs } from '../origin/difference-inputs.ts';
 import { areDifferent } from '../origin/operations.ts';
 import type { Service } from '../service-file/service.ts';
 import { scheduleFinding } from '../verdict/symptoms.ts';
@@ -105,6 +106,27 @@ export class CauseContext {
   get isMissing(): boolean {
     const { origin, effect } = this;
     return this.lacksWork && origin !== null && effect !== null && origin.surplusOf(effect) < 0;
+  }
+
+  /** The inputs whose own values are in what is missing; none if no value tells. */
+  get missingInputs(): number[] {
+    const missing = this.finding?.differences.filter(({ kind }) => kind === 'missing') ?? [];
+    return [...new Set(missing.flatMap((difference) => findCarriedInputs(difference, this.service)))];
+  }
+
+  /** Whether only the work of later inputs than the faulted one is missing. An earlier one's values may just be reused. */
+  get lacksOnlyLaterWork(): boolean {
+    const [fault] = this.result.schedule.faults;
+    const { missingInputs } = this;
+    if (!this.isSerial || !fault || missingInputs.length === 0) return false;
+    return missingInputs.every((input) => input > faultedInput(fault));
+  }
+
+  /** How often the operation has the side effect that went wrong for one input, as a fan-out has it several times. */
+  get effectsPerInput(): number {
+    return (
+      1 + [...this.earlierEffects, ...this.laterEffects].filter((other) => isSameSideEffect(other, this.effect)).length
+    );
   }
 
   /** The record that the operation handles, if it is a consumer: the input, or the event that the service produced. */

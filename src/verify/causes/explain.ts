@@ -1,4 +1,5 @@
 import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
+import type { SideEffect } from '../model/schedule.ts';
 import type { Service } from '../service-file/service.ts';
 import { scheduleSeverity } from '../verdict/severity.ts';
 import { type BugName, bugScopes, type Cause } from './cause.ts';
@@ -48,4 +49,16 @@ export function listFittingCauses(result: ScheduleResult, summary: BaselineSumma
   });
   const general = explanations.filter((explanation) => scopeOf(explanation) === 'service');
   return general.length > 0 ? general : explanations;
+}
+
+/** Returns a call or an event that went out, although the COMMIT that follows it in the baseline never took effect. */
+export function findUncommittedSend(
+  result: ScheduleResult,
+  summary: BaselineSummary,
+  service: Service,
+): SideEffect | null {
+  const context = new CauseContext(result, summary, service);
+  const sent =
+    context.role !== 'relay' && facts.isWrite(context) && facts.neverApplied(context) && facts.sentFirst(context);
+  return sent && !facts.committedPart(context) ? sent.effect : null;
 }

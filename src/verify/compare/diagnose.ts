@@ -1,22 +1,20 @@
-import { findRow, isUnchangedRow } from './checkpoint-rows.ts';
+import { findRow } from './checkpoint-rows.ts';
 import { hasLostOtherRecord } from './dead-letter-scope.ts';
-import type { DiagnosisInput } from './diagnosis-input.ts';
+import { type DiagnosisInput, isOutbox, isRow, MAX_CHANGED_ROWS, sinkOf } from './diagnosis-input.ts';
 import type { Diagnosis, Sink } from './difference.ts';
 import { type Entry, type Leaf, sinkKey } from './entries.ts';
-import { type Cell, cellIds, type Fact } from './facts.ts';
+import { cellIds } from './facts.ts';
 import { findFailedJobs } from './failed-jobs.ts';
 import type { ChangedField, Mismatch } from './mismatches.ts';
+import { findPhantom, phantomEventFilter } from './phantoms.ts';
 import { isInputData } from './roles/input-data.ts';
 import { scanTokens } from './scan.ts';
 
-/** The limit on changed rows, because a diagnosis looks up each of them in two states. */
-const MAX_CHANGED_ROWS = 200;
 /** A few words without digits, such as `payment failed`. */
 const STATUS_TEXT = /^[\p{L}_. -]{2,40}$/u;
 
-const sinkOf = ({ fact }: Mismatch): string => sinkKey(fact.entry.sink);
-const isRow = ({ fact }: Mismatch): boolean => fact.entry.table !== null;
-const isOutbox = (sink: Sink, { roles }: DiagnosisInput): boolean => roles.kindOf(sink).endsWith('outbox');
+const isTouched = (mismatch: Mismatch, { touchedSinks }: DiagnosisInput): boolean =>
+  touchedSinks.some((sink) => sinkKey(sink) === sinkOf(mismatch));
 const holdsMessages = (sink: Sink, evidence: DiagnosisInput): boolean =>
   isOutbox(sink, evidence) || evidence.roles.kindOf(sink) === 'inbox';
 
@@ -44,22 +42,25 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
   );
   if (summary.isCertainlyTooFar || duplicates.length > 0) return { name: 'duplicated' };
 
-  if (phantoms.size > 0) return { name: 'half-done', event: 'phantom' };
-  if (summary.isPossiblyTooFar && missing.length === 0 && !summary.isCertainlyShort) return { name: 'duplicated' };
+  const setback = diagnoseSetback(evidence, summary, missing);
+  const diagnosis = setback ?? diagnoseByCounts(evidence, { missing, extra, summary, isSurplus });
+  const byCounts = setback ? null : diagnosis;
+  const lacksNewRow = missing.some((mismatch) => isTouched(mismatch, evidence)) || summary.isCertainlyShort;
+  return findPhantom({ evidence, refersToMissingRow: phantoms.size > 0, byCounts, lacksNewRow, extra }) ?? diagnosis;
+}
 
+/** Recognizes a value that went too far, and work that the service has parked or rejected. */
+function diagnoseSetback(
+  evidence: DiagnosisInput,
+  summary: DeviationSummary,
+  missing: readonly Mismatch[],
+): Diagnosis | null {
+  if (summary.isPossiblyTooFar && missing.length === 0 && !summary.isCertainlyShort) return { name: 'duplicated' };
   const lacksWork = missing.length > 0 || summary.isCertainlyShort || summary.isPossiblyShort;
   const deadLetters = [...findDeadLetters(evidence, lacksWork), ...findFailedJobs(evidence)];
   const [deadLetter] = deadLetters;
-  if (deadLetter && !hasLostOtherRecord(deadLetters, evidence)) return { name: 'parked', sink: deadLetter.sink };
-  if (!deadLetter && mismatches.some((mismatch) => isRejectedStatus(mismatch, evidence))) return { name: 'different' };
-  if (isPublishedWithoutWrites(evidence)) return { name: 'half-done', event: 'phantom' };
-  const diagnosis = diagnoseByCounts(evidence, { missing, extra, summary, isSurplus });
-  const touchedSinks = evidence.touchedSinks.filter(
-    (sink) => !isOutbox(sink, evidence) || !evidence.roles.holdsOnlyMessages(sink),
-  );
-  if (diagnosis.name === 'lost' && isPublishedWithoutWrites({ ...evidence, touchedSinks }))
-    return { name: 'half-done', event: 'phantom', isFromOutbox: true };
-  return diagnosis;
+  if (deadLetter) return hasLostOtherRecord(deadLetters, evidence) ? null : { name: 'parked', sink: deadLetter.sink };
+  return evidence.mismatches.some((mismatch) => isRejectedStatus(mismatch, evidence)) ? { name: 'different' } : null;
 }
 
 interface MismatchCounts {
@@ -71,10 +72,8 @@ interface MismatchCounts {
 
 /** Classifies a difference by which sinks have too little or too much. */
 function diagnoseByCounts(evidence: DiagnosisInput, { missing, extra, summary, isSurplus }: MismatchCounts): Diagnosis {
-  const { mismatches, touchedSinks } = evidence;
+  const { touchedSinks } = evidence;
   const sinksWithMissing = new Set(missing.map(sinkOf));
-  const touchedKeys = new Set(touchedSinks.map(sinkKey));
-  const isTouched = (mismatch: Mismatch) => touchedKeys.has(sinkOf(mismatch));
   const lacksWork =
     missing.some((mismatch) => isRow(mismatch) && !isOutbox(mismatch.fact.entry.sink, evidence)) ||
     summary.isCertainlyShort;
@@ -84,22 +83,12 @@ function diagnoseByCounts(evidence: DiagnosisInput, { missing, extra, summary, i
     const hasRows = touchedSinks.some(({ kind }) => kind === 'table') && !lacksWork && !summary.isPossiblyShort;
     return isInOutbox || hasRows ? { name: 'half-done', event: 'lost' } : { name: 'lost' };
   }
-  if (lacksWork || missing.length > 0 || (summary.isPossiblyShort && extra.length === 0)) {
-    const hasEvent =
-      touchedSinks.some(({ kind }) => kind === 'topic') &&
-      mismatches.every((mismatch) => isRow(mismatch) || mismatch.kind === 'changed');
-    const lacksNewRow = missing.some(isTouched) || summary.isCertainlyShort;
-    return hasEvent && lacksNewRow && !touchedSinks.some((sink) => isOutbox(sink, evidence))
-      ? { name: 'half-done', event: 'phantom' }
-      : { name: 'lost' };
-  }
-  if (extra.some((mismatch) => isTouched(mismatch) && isSurplus(mismatch)))
+  if (missing.length > 0 || summary.isCertainlyShort || (summary.isPossiblyShort && extra.length === 0))
+    return { name: 'lost' };
+  if (extra.some((mismatch) => isTouched(mismatch, evidence) && isSurplus(mismatch)))
     return hasRowsWithoutEvents(evidence)
       ? { name: 'half-done', event: 'lost', isOfFailedRequest: true }
       : { name: 'duplicated' };
-  const hasOnlyExtraEvents =
-    extra.length > 0 && !mismatches.some(isRow) && extra.every(({ fact }) => fact.entry.call === null);
-  if (hasOnlyExtraEvents && touchedSinks.length === 0) return { name: 'half-done', event: 'phantom' };
   return { name: 'different' };
 }
 
@@ -119,59 +108,6 @@ function hasRowsWithoutEvents(evidence: DiagnosisInput): boolean {
     mismatch.kind === 'extra' && isRow(mismatch) && !isMessageTable(mismatch.fact.entry.sink);
   const hasOtherInput = mismatches.some(({ fact }) => fact.entry.leaves.some(isOfOtherInput));
   return touchedSinks.some(isEventSink) && mismatches.every(isNewRow) && hasOtherInput;
-}
-
-/**
- * Whether one of the input's events was published although none of its writes committed. An event that the service
- * consumes itself does not count, because the writes may be meant to follow it.
- */
-function isPublishedWithoutWrites(evidence: DiagnosisInput): boolean {
-  const { mismatches, undeleted, touchedSinks, before, after, readTopics } = evidence;
-  const isUndone = (mismatch: Mismatch) => {
-    if (mismatch.kind === 'missing') return findRow(after, mismatch.fact.entry) !== undefined;
-    return undeleted.has(mismatch) || isUnchangedRow(mismatch, before);
-  };
-  const undoneRowsBySink = Map.groupBy(mismatches.filter(isRow).slice(0, MAX_CHANGED_ROWS).filter(isUndone), sinkOf);
-  const mismatchesBySink = Map.groupBy(mismatches, sinkOf);
-  const writes = touchedSinks.filter(({ kind }) => kind === 'table');
-  const events = touchedSinks.filter(({ kind, name }) => kind === 'topic' && !readTopics.includes(name));
-  const areAllWritesUndone = [...Map.groupBy(writes, sinkKey)].every(
-    ([table, tableWrites]) => (undoneRowsBySink.get(table)?.length ?? 0) >= tableWrites.length,
-  );
-  const isAnyEventPublished = [...Map.groupBy(events, sinkKey)].some(
-    ([topic, topicEvents]) => (mismatchesBySink.get(topic)?.length ?? 0) < topicEvents.length,
-  );
-  return writes.length > 0 && areAllWritesUndone && isAnyEventPublished;
-}
-
-/**
- * Returns a predicate for phantom events. A phantom refers to a missing row, in a field that refers to stored rows in
- * the baseline.
- */
-function phantomEventFilter(evidence: DiagnosisInput): (mismatch: Mismatch) => boolean {
-  const { expected, found } = evidence;
-  const storedIds = (facts: readonly Fact[]) =>
-    new Set(
-      facts.flatMap(({ entry, cells }) =>
-        entry.table === null || evidence.roles.holdsOnlyMessages(entry.sink) ? [] : cells.flatMap(cellIds),
-      ),
-    );
-  const expectedStoredIds = storedIds(expected);
-  const foundStoredIds = storedIds(found);
-  const referenceFields = new Set(
-    expected.flatMap(({ entry, cells }) =>
-      cells
-        .filter((cell) => cellIds(cell).some((id) => expectedStoredIds.has(id)))
-        .map(({ leaf }) => `${sinkKey(entry.sink)} ${leaf.field}`),
-    ),
-  );
-  const refersToMissingRow = (entry: Entry, cell: Cell) => {
-    if (!referenceFields.has(`${sinkKey(entry.sink)} ${cell.leaf.field}`)) return false;
-    const ids = cellIds(cell);
-    return ids.length > 0 && !ids.some((id) => foundStoredIds.has(id));
-  };
-  return ({ fact: { entry, cells } }) =>
-    entry.sink.kind === 'topic' && cells.some((cell) => refersToMissingRow(entry, cell));
 }
 
 /** A stored message also counts as a dead letter if it was never processed. */

@@ -2,6 +2,7 @@ import type { State } from '../model/state.ts';
 import type { Input } from '../service-file/service.ts';
 import type { Sink } from './difference.ts';
 import type { Entry } from './entries.ts';
+import { sinkKey } from './entries.ts';
 import type { Fact } from './facts.ts';
 import type { Matching } from './matching.ts';
 import type { Mismatch } from './mismatches.ts';
@@ -26,3 +27,10 @@ export interface DiagnosisInput {
   /** The topics that the service consumes. */
   readonly readTopics: readonly string[];
 }
+
+/** The limit on changed rows, because a diagnosis looks up each of them in two states. */
+export const MAX_CHANGED_ROWS = 200;
+
+export const sinkOf = ({ fact }: Mismatch): string => sinkKey(fact.entry.sink);
+export const isRow = ({ fact }: Mismatch): boolean => fact.entry.table !== null;
+export const isOutbox = (sink: Sink, { roles }: DiagnosisInput): boolean => roles.kindOf(sink).endsWith('outbox');

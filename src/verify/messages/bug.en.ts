@@ -34,6 +34,8 @@ export const bug = {
     'not-confirmed': 'The final state may differ from the baseline',
   },
   blockedByPermanentError: 'Later inputs are blocked',
+  sentWithoutCommit: 'A request goes out for work that is never committed',
+  tookEffect: (sideEffect: string) => `${sideEffect} took effect all the same`,
   stale: 'A stale value remains',
   inputsReordered: 'Inputs take effect out of order',
   sentence: (impact: string, faultDescription: string, isOverlap: boolean) =>

@@ -33,6 +33,8 @@ export const bug: typeof en = {
     'not-confirmed': 'Итоговое состояние может отличаться от эталонного',
   },
   blockedByPermanentError: 'Следующие входы блокируются',
+  sentWithoutCommit: 'Запрос уходит, а его работа так и не коммитится',
+  tookEffect: (sideEffect) => `при этом ${sideEffect} выполнился`,
   stale: 'Остаётся устаревшее значение',
   inputsReordered: 'Входы применяются не по порядку',
   sentence: (impact, faultDescription, isOverlap) => `${impact}${isOverlap ? ':' : ', когда'} ${faultDescription}.`,

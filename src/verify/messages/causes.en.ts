@@ -12,6 +12,7 @@ type FactTexts = Readonly<Record<'effect' | 'name' | 'number' | 'failure', strin
 const facts: Partial<Record<FactName, (details: FactTexts) => string>> = {
   failedOnce: ({ effect }) => `${effect} failed.`,
   failedRepeatedly: ({ effect, number }) => `${effect} failed ${number} times.`,
+  readDuringOutage: () => 'The service read the record while PostgreSQL was down.',
   delayed: ({ effect }) => `${effect} was delayed.`,
   temporaryError: ({ name }) =>
     name ? `Kafka clients do not retry ${name}, but a later attempt would have succeeded.` : 'The error was temporary.',
@@ -45,7 +46,10 @@ const facts: Partial<Record<FactName, (details: FactTexts) => string>> = {
     `The service repeated ${effect}, and the idempotency key changed between the attempts${other ? `: "${one}" and "${other}"` : ''}.`,
   republishedWithNewId: ({ name }) => `The service published the event to ${name} again, with another id or timestamp.`,
   otherValues: ({ name }) => `The service then wrote other values to ${name} than in the baseline.`,
-  neverApplied: ({ effect }) => `${effect} never took effect for this input.`,
+  neverApplied: ({ effect, number }) =>
+    number
+      ? `${effect} took effect for this input fewer than the ${number} times that it does in the baseline.`
+      : `${effect} never took effect for this input.`,
   committedPart: ({ effect }) => `The service had executed ${effect}.`,
   committedOutboxRow: ({ name }) => `The service committed a row in ${name}, and its event was published.`,
   sentFirst: ({ effect }) => `The service had executed ${effect}.`,
@@ -91,6 +95,8 @@ const facts: Partial<Record<FactName, (details: FactTexts) => string>> = {
   stoppedReading: () => 'The service keeps running, but receives no more records.',
   resumedWithoutOffset: ({ name }) =>
     `The group had no committed offset in ${name}, and after the restart it started past an unfinished record.`,
+  unreadWithoutGroup: ({ name, number }) =>
+    `The service reads ${name} without a consumer group. The work of input ${number} is missing, and after its restart the service did not read that record.`,
   resumedPastOffset: ({ name }) => `The group had a committed offset in ${name}, but resumed further on.`,
   resumedAtEnd: ({ name }) => `The consumer then never read the records that still exist in ${name}.`,
   readAgainAfterRestart: () => 'The record was finished only after the restart had delivered it again.',
@@ -117,6 +123,8 @@ const advice: Readonly<Record<CauseName, string>> = {
     'Make sure that no retry or recovery job selects a row in a final state, and limit the number of attempts.',
   'starts-at-latest':
     'Start such a group at the earliest offset: set auto.offset.reset=earliest (fromBeginning: true in kafkajs), and do not seek to the end at startup.',
+  'no-group':
+    'A consumer that has no stored position starts at the end of the log by default. Set group.id and auto.offset.reset=earliest, and commit each offset after its work. If you store offsets yourself, do so in the transaction of that work.',
   'resets-to-latest':
     'Continue from the earliest offset in that case: set auto.offset.reset=earliest (fromBeginning: true in kafkajs), and do not seek to the end at startup.',
   'ignores-offset':

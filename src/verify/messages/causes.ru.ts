@@ -3,6 +3,7 @@ import type { causes as en } from './causes.en.ts';
 const facts: typeof en.facts = {
   failedOnce: ({ effect }) => `Запрос ${effect} не прошёл.`,
   failedRepeatedly: ({ effect, number }) => `Запрос ${effect} не прошёл, попыток: ${number}.`,
+  readDuringOutage: () => 'Сервис прочитал запись, пока PostgreSQL был недоступен.',
   delayed: ({ effect }) => `Запрос ${effect} задержался.`,
   temporaryError: ({ name }) =>
     name ? `Клиенты Kafka не ретраят ${name}, но повторная попытка позже прошла бы.` : 'Ошибка была временной.',
@@ -35,7 +36,10 @@ const facts: typeof en.facts = {
     `Сервис повторил ${effect}, и ключ идемпотентности между попытками изменился${other ? `: "${one}" и "${other}"` : ''}.`,
   republishedWithNewId: ({ name }) => `Сервис снова опубликовал событие в ${name}, с другим id или временем.`,
   otherValues: ({ name }) => `После этого сервис записал в ${name} не те значения, что в эталонном прогоне.`,
-  neverApplied: ({ effect }) => `Для этого входа ${effect} так и не выполнился.`,
+  neverApplied: ({ effect, number }) =>
+    number
+      ? `Для этого входа ${effect} выполнился меньше раз, чем в эталонном прогоне (${number}).`
+      : `Для этого входа ${effect} так и не выполнился.`,
   committedPart: ({ effect }) => `Сервис уже выполнил ${effect}.`,
   committedOutboxRow: ({ name }) => `Сервис закоммитил строку в ${name}, и её событие опубликовано.`,
   sentFirst: ({ effect }) => `Сервис уже выполнил ${effect}.`,
@@ -77,6 +81,8 @@ const facts: typeof en.facts = {
   stoppedReading: () => 'Сервис работает, но записей больше не получает.',
   resumedWithoutOffset: ({ name }) =>
     `У группы не было закоммиченного offset в ${name}, и после рестарта она начала дальше необработанной записи.`,
+  unreadWithoutGroup: ({ name, number }) =>
+    `Сервис читает ${name} без консьюмер-группы. Работа входа ${number} не сделана, а после рестарта сервис эту запись не прочитал.`,
   resumedPastOffset: ({ name }) => `У группы был закоммиченный offset в ${name}, но она продолжила дальше него.`,
   resumedAtEnd: ({ name }) => `После этого консьюмер так и не прочитал записи, которые остались в ${name}.`,
   readAgainAfterRestart: () => 'Запись обработалась, только когда пришла заново после рестарта.',
@@ -102,6 +108,8 @@ const advice: typeof en.advice = {
     'Проверьте, что ретраи и восстановление не выбирают строки в финальном статусе, и ограничьте число попыток.',
   'starts-at-latest':
     'Такая группа должна начинать с самого раннего offset: задайте auto.offset.reset=earliest (в kafkajs — fromBeginning: true) и не делайте seek в конец при запуске.',
+  'no-group':
+    'Консьюмер без сохранённой позиции по умолчанию начинает с конца лога. Задайте group.id и auto.offset.reset=earliest и коммитьте offset после обработки записи. Если храните offset сами, пишите его в той же транзакции, что и данные.',
   'resets-to-latest':
     'В таком случае продолжайте с самого раннего offset: задайте auto.offset.reset=earliest (в kafkajs — fromBeginning: true) и не делайте seek в конец при запуске.',
   'ignores-offset':

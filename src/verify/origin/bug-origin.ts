@@ -79,15 +79,17 @@ const sentInputs = ({ timeline }: ScheduleResult): number[] => [
   ...new Set(timeline.flatMap((event) => (event.kind === 'input' ? event.index : []))),
 ];
 
-/** Copies of inputs have no side effects in the baseline to compare with, so nothing counts as a surplus there. */
+/** A copy of an input should have the side effects of that input. Among many copies, batches make the counts meaningless. */
 function countSurplus(result: ScheduleResult, { faultPoints }: BaselineSummary): BugOrigin['surplusOf'] {
   const { way } = result.schedule.workload;
   if (way === 'long-backlog' || way === 'stress') return () => 0;
-  const inputs = sentInputs(result);
+  const inputs = result.timeline.filter((event) => event.kind === 'input');
+  const countSent = (input: number) =>
+    new Set(inputs.filter(({ index }) => index === input).map(({ copy }) => copy)).size;
   const surplusByKey = new Map<string, number>();
   const add = (effect: SideEffect, count: number) =>
     surplusByKey.set(sideEffectKey(effect), (surplusByKey.get(sideEffectKey(effect)) ?? 0) + count);
-  for (const { input, change } of faultPoints) if (inputs.includes(input)) add(change, -1);
+  for (const { input, change } of faultPoints) add(change, -countSent(input));
   for (const effect of sideEffectsIn(result.timeline)) add(effect, 1);
   return (effect) => surplusByKey.get(sideEffectKey(effect)) ?? 0;
 }

@@ -1,6 +1,7 @@
 // The content of one bug's report entry, shared by the text and HTML reports. The text is not escaped yet.
 
 import type { Explanation } from '../causes/explain.ts';
+import { findUncommittedSend } from '../causes/explain.ts';
 import type { Difference } from '../compare/difference.ts';
 import { ignoreEntriesFor } from '../compare/roles/comparison-rules.ts';
 import { databaseCount } from '../model/database-names.ts';
@@ -105,8 +106,11 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
     (other) => `${entryName(other, baselineSummary, view)} (${other.schedule.id})`,
   );
   const hasConcurrentInputs = isOverlapWorkload(schedule.workload) || schedule.workload.way === 'stress';
+  // The comparison lists only the missing rows, because the baseline has the call too.
+  const uncommittedSend = impact === 'lost' ? findUncommittedSend(representative, baselineSummary, view.service) : null;
+  const impactSentence = uncommittedSend ? words.bug.sentWithoutCommit : impactText(representative, impact, view);
   const sentences = [
-    words.bug.sentence(impactText(representative, impact, view), faultDescription, hasConcurrentInputs),
+    words.bug.sentence(impactSentence, faultDescription, hasConcurrentInputs),
     outcomeRemark(representative, view),
     finding?.skipped && words.policies.jump(finding.skipped),
     reproductionText(schedule, view),
@@ -120,7 +124,10 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
     name: entryName(representative, baselineSummary, view),
     sentence: sentences.filter(Boolean).join(' '),
     facts: [
-      ...optionalFact('difference', 'data', differenceTexts(differences, view)),
+      ...optionalFact('difference', 'data', [
+        ...differenceTexts(differences, view),
+        uncommittedSend && words.bug.tookEffect(sideEffectText(uncommittedSend, view)),
+      ]),
       ...optionalFact('origin', 'prose', describeOrigins(origin, processes, view)),
       ...optionalFact('story', 'prose', [finding && briefTimeline(representative, finding.input, view)]),
       ...collectEvidence(representative, baselineSummary, view, processes),

@@ -31,7 +31,7 @@ function factSentence({ fact, name = '', number, failure, values = [] }: ShownFa
     view.words.causes.facts[fact]?.({
       effect,
       name,
-      number: String(number),
+      number: String(number ?? ''),
       failure: failure ? failureText(failure, view) : '',
       values: values.map((value) => ellipsize(value, maxValueLength)),
     }) ?? '';

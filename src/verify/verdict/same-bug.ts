@@ -71,6 +71,13 @@ export function isConsequence({ result, explanation }: Symptom, failure: Symptom
   // A service that fails after any error of a call also gives up after a 429.
   if (impactName(result) === 'gives-up') return hitSameSideEffect(result, failure.result);
   if (failure.explanation?.bug !== 'ignored-error') return false;
+  // A handler that goes on after a failed request also goes on after a rejected one.
+  const [fault] = result.schedule.faults;
+  if (impactName(result) === 'ignores-refusal' && isRefusedSend(fault))
+    return (
+      failure.explanation.cause === 'goes-on' &&
+      isSameSideEffect(fault.send, firstFaultPoint(failure.result.schedule)?.change ?? null)
+    );
   // A consumer that skips a failed record also skips one whose dead letter fails.
   if (result.outcome.kind === 'poison') return explanation?.bug === 'dead-letter-write';
   // It loses the record only if it then commits a later offset. Otherwise, a restart delivers the record again.

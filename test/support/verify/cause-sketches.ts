@@ -88,6 +88,13 @@ export const causeSketches: Readonly<Record<CauseName, Sketch>> = {
     usual: [order, work, offset],
     steps: [does.record(), does.commit(rows.order), does.fault(order, 'lost-reply'), does.offset()],
   },
+  'no-group': {
+    ...lostAfterError,
+    usual: [order],
+    hasNoGroup: true,
+    differences: [differs.missing('table', 'orders')],
+    steps: [does.record(), does.error(order), does.exit, does.service('restarted')],
+  },
   'goes-on': {
     ...lostAfterError,
     usual: [call, work, offset],

@@ -218,6 +218,7 @@ export interface Sketch {
   readonly workload?: Workload;
   readonly hints?: BaselineSummary['hints'];
   readonly hasHelpers?: true;
+  readonly hasNoGroup?: true;
   /** Whether input 2 has the same side effects in the baseline. */
   readonly hasSecondInput?: true;
   readonly faults?: (faultPoint: FaultPoint) => Fault[];
@@ -263,7 +264,7 @@ export function made(sketch: Sketch) {
       isSentAhead || sketch.hasSecondInput
         ? [...faultPoints, ...faultPointsOf(usual, isSentAhead ? finding.input : 1)]
         : faultPoints,
-    groups: [{ group: 'stock', topics: ['orders'] }],
+    groups: sketch.hasNoGroup ? [] : [{ group: 'stock', topics: ['orders'] }],
     numbered: faultPoints,
     inputs: [
       ...Array(2).fill({ status: null, writes: ['UPDATE stock SET reserved = reserved + $1 WHERE product = $2'] }),

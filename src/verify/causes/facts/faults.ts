@@ -16,6 +16,15 @@ export function listFailedAttempts({ after, effect, origin }: CauseContext): Tim
   });
 }
 
+/** Returns the fetch of the record, if PostgreSQL was down at that time, and the missing work is a write. */
+export function findReadDuringOutage(context: CauseContext): TimelineEvent | undefined {
+  const [fault, ...rest] = context.after;
+  const isOutage = fault?.kind === 'server' && fault.server === 'postgres' && fault.what === 'away';
+  const duringOutage =
+    isOutage && context.effect?.kind === 'commit' ? eventsUntil(rest, ({ kind }) => kind === 'server') : [];
+  return duringOutage.find((event) => context.fetchDistances([event]).some((distance) => distance >= 0));
+}
+
 /** Returns the events while the side effect that went wrong was held, or null if it was not held. */
 export function eventsDuringHold({ after: [first, ...rest], effect }: CauseContext): readonly TimelineEvent[] | null {
   if (first?.kind !== 'fault' || first.fault !== 'held' || !isSameSideEffect(first.change, effect)) return null;
@@ -71,6 +80,7 @@ export const faultFacts = {
     const failure = describeLastFailure(context);
     return failure && failure.number > 1 && failure;
   },
+  readDuringOutage: (context) => findReadDuringOutage(context) !== undefined,
   delayed: (context) => eventsDuringHold(context) && describeFaulted(context, context.after[0]),
   temporaryError(context) {
     if (hasPoison(context) || !context.after.some(isError)) return false;

@@ -9,7 +9,7 @@ import { isTimeout, type TimelineEvent } from '../../model/timeline.ts';
 import { filledOutboxes } from '../../origin/operations.ts';
 import { isBusinessEffect } from '../../plan/fault-points.ts';
 import { type CauseContext, eventsUntil, type Fact, hasEffect, isError, isRestart } from '../cause-context.ts';
-import { eventsDuringHold, listFailedAttempts } from './faults.ts';
+import { eventsDuringHold, findReadDuringOutage, listFailedAttempts } from './faults.ts';
 
 /** An exit within this time after an offset commit belongs to the same shutdown. */
 const shutdownMilliseconds = 3000;
@@ -32,7 +32,7 @@ function findApplied({ earlierEffects, origin, events }: CauseContext, matches: 
 /** Returns the events from the last failed attempt to the record's offset commit, and those after that commit. */
 function splitAtAcknowledgment(context: CauseContext) {
   const { after, acknowledgesRecord } = context;
-  const lastAttempt = listFailedAttempts(context).at(-1);
+  const lastAttempt = listFailedAttempts(context).at(-1) ?? findReadDuringOutage(context);
   const index = after.findIndex(acknowledgesRecord);
   const commit = after[index];
   if (!lastAttempt || !commit || index < after.indexOf(lastAttempt) || context.before.some(acknowledgesRecord))
@@ -69,13 +69,15 @@ const isOfOneInput = (context: CauseContext): boolean => context.isSerial || isH
 export const lossFacts = {
   lacksWork: ({ lacksWork }) => lacksWork,
   neverApplied(context) {
-    const { isMissing, effect, origin, events } = context;
-    if (!isOfOneInput(context) || !isMissing || !effect) return false;
+    const { isMissing, effect, origin, events, effectsPerInput } = context;
+    if (!isOfOneInput(context) || !isMissing || !effect || context.lacksOnlyLaterWork) return false;
+    if (!hasEffect(events, effect)) return { effect };
     // If a call to another path took effect, only the path tells the two apart.
-    const path = hasEffect(events, effect) ? findMissingPath(origin?.differences ?? []) : undefined;
-    return { effect: effect.kind === 'call' && path ? { ...effect, path } : effect };
+    const path = findMissingPath(origin?.differences ?? []);
+    const isPathCalled = events.some((event) => event.kind === 'call' && event.call.path === path);
+    if (effect.kind === 'call' && path && !isPathCalled) return { effect: { ...effect, path } };
+    return effectsPerInput > 1 ? { effect, number: effectsPerInput } : { effect };
   },
-
   /** The missing work is still stored in an inbox, an outbox or a queue table. */
   stillStored(context) {
     const { finding, lacksWork } = context;
@@ -104,12 +106,17 @@ export const lossFacts = {
   offsetBeforeWork: ({ before, acknowledgesRecord, effect }) =>
     before.some(acknowledgesRecord) && !hasEffect(before, effect),
 
+  /** A request is no longer pending after its client has given up. */
   offsetWhileDelayed: (context) =>
-    context.faultKind === 'hold' && eventsDuringHold(context)?.some(context.acknowledgesRecord),
+    context.faultKind === 'hold' &&
+    !context.lacksOnlyLaterWork &&
+    eventsUntil(eventsDuringHold(context) ?? [], isTimeout).some(context.acknowledgesRecord),
 
   finishedLaterRecord(context) {
     const duringHold = eventsUntil(eventsDuringHold(context) ?? [], context.acknowledgesRecord);
-    return !context.isSerial && hasEffect(duringHold, context.effect);
+    // The other requests of a fan-out belong to the held record.
+    const count = duringHold.filter((event) => hasEffect([event], context.effect)).length;
+    return !context.isSerial && count >= context.effectsPerInput;
   },
 
   offsetThenExit: exitsAtOnce,
@@ -201,10 +208,11 @@ export const lossFacts = {
     const failure = duringHold ? after[0] : listFailedAttempts(context).at(-1);
     if (!failure) return false;
     const sinceFailure = duringHold ?? after.slice(after.indexOf(failure) + 1);
+    const isRestOfFanOut = (event: TimelineEvent) => context.effectsPerInput > 1 && hasEffect([event], context.effect);
     const next = eventsUntil(
       sinceFailure,
       (event) => context.isStop(event) || isRestart(event) || event.kind === 'fetched',
-    ).find((event) => sideEffectsIn([event]).some(isBusinessEffect));
+    ).find((event) => sideEffectsIn([event]).some(isBusinessEffect) && !isRestOfFanOut(event));
     const effect = next && laterEffects.find((later) => hasEffect([next], later));
     const hasWaited = !duringHold || (next !== undefined && next.at - failure.at >= minTimeoutMilliseconds);
     return effect && hasWaited && { effect };

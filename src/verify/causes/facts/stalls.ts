@@ -3,6 +3,8 @@
 import { outOfRangePattern } from '../../model/consumer-fault.ts';
 import { hasResumed } from '../../model/resumption.ts';
 import { isPoison } from '../../model/schedule.ts';
+import { isInput } from '../../model/side-effect.ts';
+import type { TimelineEvent } from '../../model/timeline.ts';
 import { isFaultEvent } from '../../model/timeline.ts';
 import { crashLoopExits } from '../../model/timing.ts';
 import { findCarriedInputs } from '../../origin/difference-inputs.ts';
@@ -39,7 +41,36 @@ function lacksWorkOfOtherInput({ finding, result, service }: CauseContext): bool
   });
 }
 
+/** Whether the service stopped, and afterwards never fetched the record that this input appended. */
+function isUnreadAfterStop({ timeline, isStop }: CauseContext, input: number): boolean {
+  const isInputEvent = ({ kind }: TimelineEvent) => kind === 'input';
+  const sentAt = timeline.findIndex((event) => event.kind === 'input' && event.index === input);
+  const [record] = eventsUntil(timeline.slice(sentAt + 1), isInputEvent).flatMap((event) =>
+    event.kind === 'broker' && event.event.kind === 'batch-appended' && isInput(event.event) ? event.event : [],
+  );
+  const stoppedAt = timeline.findIndex(isStop);
+  if (sentAt < 0 || stoppedAt < 0 || !record) return false;
+  const { topic, partition, batch } = record;
+  const isRead = (event: TimelineEvent) =>
+    event.kind === 'fetched' &&
+    event.topic === topic &&
+    event.partition === partition &&
+    event.start <= batch.baseOffset &&
+    batch.baseOffset <= event.offset;
+  return !timeline.slice(stoppedAt).some(isRead);
+}
+
 export const stallFacts = {
+  /** No group reads the topic of a lost input, and a restart did not bring its record back. */
+  unreadWithoutGroup(context) {
+    const { service, summary, lacksWork, missingInputs } = context;
+    if (!lacksWork || service.elsewhere.offsets) return false;
+    return missingInputs.flatMap((index) => {
+      const input = service.input[index];
+      if (input?.kind !== 'send' || summary.groups.some(({ topics }) => topics.includes(input.topic))) return [];
+      return isUnreadAfterStop(context, index) ? { name: input.topic, number: index + 1 } : [];
+    })[0];
+  },
   /** The timeline ends with exits of one process, and it got neither a record nor a fault between them. */
   exitsAtEveryStart(context) {
     const { timeline, finding, result } = context;

@@ -4,7 +4,7 @@ import type { Cause } from '../cause.ts';
 import { failed, failedOrDelayed, lostForAnotherReason } from './fact-groups.ts';
 
 /** All of these hold: the work failed, the consumer committed past the record, and the work is still missing. */
-const skippedAfterError = [failed, 'offsetAfterError', 'neverApplied'] as const;
+const skippedAfterError = [[...failed, 'readDuringOutage'], 'offsetAfterError', 'neverApplied'] as const;
 
 export const unretriedErrorCauses = {
   // After an error, the consumer commits the record's offset instead of retrying until the work succeeds.

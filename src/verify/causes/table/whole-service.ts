@@ -19,6 +19,13 @@ export const wholeServiceCauses = {
     bug: 'starts-at-latest',
     lesson: 'crash-before-first-commit',
   },
+  // A consumer without a group stores no position, so each start skips to the end of the log.
+  'no-group': {
+    shows: ['unreadWithoutGroup'],
+    unless: ['offsetExpired', 'exitsAtEveryStart'],
+    bug: 'starts-at-latest',
+    lesson: 'crash-before-first-commit',
+  },
   // After retention deletes its position, the consumer resets to the latest offset and skips the remaining records.
   'resets-to-latest': {
     shows: ['offsetExpired', 'resumedAtEnd'],

@@ -292,3 +292,26 @@ describe('a producer and its consumer that each split a transaction', () => {
     expect(bugsWith([{ ...forProducer, ...changed }])).toEqual(bugsWith([]));
   });
 });
+
+test('a call before a COMMIT that fails is reported as a request for uncommitted work', () => {
+  const { result, baselineSummary } = made({
+    id: '2d',
+    kind: 'error',
+    usual: [call, order],
+    at: 1,
+    diagnosis: { name: 'lost' },
+    differences: [{ ...differs.missing('table', 'orders'), item: [['id', '1']] }],
+    steps: [does.request, does.call, does.error(order), does.response(500)],
+  });
+  const [bug] = groupIntoBugs([result], baselineSummary, ofFile.service);
+  const { sentence, facts } = buildBugEntry(bug!, baselineSummary, new ReportView(ofFile, 'en'));
+  expect([sentence, facts[0]?.lines]).toMatchInlineSnapshot(`
+    [
+      "A request goes out for work that is never committed when COMMIT (INSERT orders) fails once with error 40001.",
+      [
+        "table orders: 0 rows instead of 1; missing: id=1",
+        "POST to payments took effect all the same",
+      ],
+    ]
+  `);
+});

@@ -227,3 +227,61 @@ test('a message that the handler sends before its COMMIT is not blamed on the re
   };
   expect(fittingCauses(sketch)).toEqual(['goes-on']);
 });
+
+describe('each sentence is about the input that it names', () => {
+  const { order, call } = changes;
+  const lacksRow = (id: string) => [{ ...differs.missing('table', 'orders'), item: [['id', id]] } as const];
+
+  test('a lost reply does not explain the loss of the next input', () => {
+    const sketch: Sketch = {
+      ...causeSketches['stops-after-lost-reply'],
+      usual: [order],
+      more: { input: 1 },
+      differences: lacksRow('e2'),
+      steps: [
+        does.record(),
+        does.commit(rows.order),
+        does.fault(order, 'lost-reply'),
+        does.exit,
+        does.record(1).slice(0, 2),
+      ],
+    };
+    expect([suggestionFor(sketch), suggestionFor({ ...sketch, hasNoGroup: true })]).toMatchInlineSnapshot(`
+      [
+        null,
+        "The service reads orders without a consumer group. The work of input 2 is missing, and after its restart the service did not read that record. A consumer that has no stored position starts at the end of the log by default. Set group.id and auto.offset.reset=earliest, and commit each offset after its work. If you store offsets yourself, do so in the transaction of that work.",
+      ]
+    `);
+  });
+
+  test('a record that arrives while PostgreSQL is down is skipped, even if only a derived input shows that', () => {
+    const server = (what: 'away' | 'back'): Step => ({ kind: 'server', server: 'postgres', what });
+    const copy = does.record(1).with(0, { kind: 'input', index: 0, isRepeat: false, copy: 1 });
+    const sketch: Sketch = {
+      ...causeSketches.skipped,
+      usual: [order, offset],
+      more: {},
+      differences: lacksRow('e1'),
+      steps: [server('away'), does.record(), server('back'), copy, does.commit(rows.order), does.offset(2)],
+    };
+    expect(suggestionFor(sketch)).toMatchInlineSnapshot(
+      `"The service read the record while PostgreSQL was down. The service then committed an offset past the record. COMMIT (INSERT orders) never took effect for this input. Commit that offset only after the work has succeeded, or after the record is dead-lettered. Until then, retry the record."`,
+    );
+  });
+
+  test('the other requests of a fan-out belong to the same record', () => {
+    const fanOut = { ...causeSketches['goes-on'], usual: [call, call, work, offset] };
+    const rest = [does.call, does.commit(rows.work), does.offset()];
+    const timeout = [does.fault(call, 'held'), ...Array<Step>(100).fill({ kind: 'decoded', source: '' })];
+    const afterError: Sketch = { ...fanOut, steps: [does.record(), does.error(call), rest] };
+    const afterTimeout: Sketch = {
+      ...fanOut,
+      kind: 'hold',
+      steps: [does.record(), timeout, rest, does.service('killed')],
+    };
+    expect([afterError, afterTimeout].map(fittingCauses)).toEqual([['goes-on'], ['goes-on']]);
+    expect(suggestionFor(afterError)).toMatchInlineSnapshot(
+      `"POST to payments failed. POST to payments took effect for this input fewer than the 2 times that it does in the baseline. The service went on with COMMIT (UPDATE stock). Go on only after that request has succeeded. After an error status or a timeout, retry it, or leave the work unfinished for a later attempt."`,
+    );
+  });
+});

@@ -64,3 +64,23 @@ test('warns about a partitioner that ignores the key', () => {
     { kind: 'partition-key', topic: 'events', keys: ['o1', 'o1'], entity: null },
   ]);
 });
+
+test("names the table that is written first, and not a consumer's copy of it", () => {
+  const after = (...statuses: string[]) =>
+    state(
+      ...['order_view', 'orders'].map((name) => table(`${name}: id key, status`, ['o1', statuses.at(-1) ?? ''])),
+      ...statuses.map((status) => event('events', null, { order: 'o1', status })),
+    );
+  const run = [emptied(after('new')), after('new'), after('new', 'paid')];
+  const { roles } = createChecker({ runs: [run, run] });
+  const sideEffects = ['orders', 'order_view'].map((name) => ({
+    rows: [{ table: name, kind: 'insert', before: null, after: [] } as const],
+  }));
+  const changes = findInputChanges(
+    run.map((checkpoint) => ({ state: checkpoint, sideEffects })),
+    roles,
+  );
+  expect(checkKeys(changes, roles).map(({ entity }) => entity)).toEqual([
+    { table: 'orders', id: 'id=o1', inputs: [0, 1] },
+  ]);
+});
