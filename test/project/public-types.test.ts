@@ -19,7 +19,7 @@ function collectDeclarations(entry: string): string {
     sections.push(`// ${file}\n${code}`);
     for (const [, name] of code.matchAll(/['"](\.[^'"]+)\.js['"]/g)) {
       const imported = posix.join(posix.dirname(file), `${name}.d.ts`);
-      if (/\/(?:api|serve|javascript)\//.test(imported)) files.add(imported);
+      if (/\/(?:api|library|serve|javascript)\//.test(imported)) files.add(imported);
     }
   }
   return sections.join('\n');

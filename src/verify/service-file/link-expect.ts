@@ -1,5 +1,6 @@
 import type { Reader } from '../../common/yaml/reader.ts';
-import { isQuery } from '../../servers/postgres/sql/writes.ts';
+import { codeTokens } from '../../servers/postgres/sql/code.ts';
+import { startsWith } from '../../servers/postgres/sql/phrases.ts';
 import type { ParsedExpectation } from './grammar-expect.ts';
 import type { DatabaseLinker } from './link-databases.ts';
 import { parseRoute } from './link-stub.ts';
@@ -30,7 +31,13 @@ export function linkExpectation(parsed: ParsedExpectation, scope: ExpectationSco
   }
   if (!sql) return undefined;
   if (!hasPostgres) return reader.wrongValue(sql.span, expectationProblems.noPostgres);
-  if (!isQuery(sql.value)) return reader.wrongValue(sql.span, expectationProblems.query);
+  if (
+    !startsWith(
+      codeTokens(sql.value).filter(({ text }) => text !== '('),
+      'select|with|values|table',
+    )
+  )
+    return reader.wrongValue(sql.span, expectationProblems.query);
   const template = /\$\{(?:saved|env)\.[^}]*\}/.exec(reader.text.slice(span.start, span.end));
   if (template) {
     const start = span.start + template.index;

@@ -98,7 +98,7 @@ describe.concurrent('a service file with known bugs', { tags: 'posix', timeout }
         if (key === 'name') return value.split(':')[0];
         return key === 'text' || key === 'durationMs' ? typeof value : value;
       });
-    expect({ code, report: withoutWording(out) }).toMatchObject({ code: 0, report: withoutWording(then) });
+    expect({ code, report: withoutWording(out) }, out).toMatchObject({ code: 0, report: withoutWording(then) });
   });
 
   const folders = ['v0.7.0/two-services', 'v0.8.0/origin'];

@@ -211,7 +211,7 @@ function extractInsertedRows(events: readonly TraceEvent[], world: WorldState): 
 
 /** Returns the table of a built-in INSERT, and the columns whose values are parameters. */
 function parseInsert(sql: string): { table: string; columns: string[] } {
-  const { table, columns, values } = assertDefined(readInsertedRow(codeTokens(sql)), 'built-in INSERT');
+  const { table = '', columns, values = [] } = readInsertedRow(codeTokens(sql)) ?? {};
   return { table, columns: columns?.filter((_, index) => values[index]?.[0]?.kind === 'parameter') ?? [] };
 }
 

@@ -48,11 +48,14 @@ function loadIn(given: ServiceArguments, more: Readonly<Record<string, string>> 
 test('a command line describes a single-process service', async () => {
   const target = './stock --config app.yaml';
   expect(
-    await loadIn({ target, send: ['orders=events.jsonl'], setup: ['db'], recoveryTimeout: '3s' }, { 'db/2.go': '' }),
+    await loadIn(
+      { target, send: ['orders=events.jsonl'], setup: ['db'], recoveryTimeout: '3s' },
+      { 'db/2_rollback.sql': 'DROP TABLE t' },
+    ),
   ).toEqual({
     file: null,
     folder: '/root',
-    sources: ['/root/db/1.sql', '/root/db/2.go', '/root/events.jsonl'],
+    sources: ['/root/db/1.sql', '/root/db/2_rollback.sql', '/root/events.jsonl'],
     setup: [{ kind: 'sql', files: [{ path: '/root/db/1.sql', text: 'SELECT 1' }] }],
     topics: [],
     env: {},
@@ -74,7 +77,7 @@ test('a command line describes a single-process service', async () => {
     recoveryTimeout: 3000,
     startTimeout: 60_000,
     parallel: true,
-    warnings: expect.stringContaining('warning skipped-migration: db/2.go is skipped'),
+    warnings: expect.stringContaining('warning skipped-migration: db/2_rollback.sql is skipped'),
   });
 });
 
