@@ -72,6 +72,7 @@ function explainKeys(explainer: LossExplainer, first: Call, second: Call): strin
   const source = second.iteration.lines.findLast(
     (line) => line.sentAt < second.line.sentAt && suppliesValue(line, second.line.instruction),
   );
+  if (first.key !== second.key) explainer.causes.add('new-idempotency-key');
   return [
     call.otherKey(explainer.mention(second.line), quoteBlank(first.key), quoteBlank(second.key)),
     ...(source ? [call.keySource(explainer.mention(source))] : []),

@@ -1,5 +1,7 @@
 // The grader's explanation of a failure, for inline code outside a challenge.
 
+import { fixTexts } from '../../common/messages/fix-texts.ts';
+import { causeLessons } from '../../common/model/causes.ts';
 import { findDeclared, listDeclared } from '../../common/model/instance-name.ts';
 import type { LocalText } from '../../common/model/text.ts';
 import type { Run } from '../../simulator/engine/run.ts';
@@ -12,7 +14,9 @@ import { listCodeProcesses, traceIterations } from './iterations.ts';
 import { findResponsible, toSentence } from './loss.ts';
 import { LossExplainer } from './loss-explainer.ts';
 
-/** Names the lines of the user's file. Returns null if no known pattern fits. */
+const lessonText = (id: string): LocalText => ({ en: `See the lesson ${id}.`, ru: `См. урок ${id}.` });
+
+/** Names the lines of the user's file, and the fix if the facts show one cause. Returns null if no known pattern fits. */
 export function findCause(run: Run, { base, branch, scenario: searched }: Exploration): LocalText | null {
   // The bug may be in a program whose code cannot be read.
   if (searched.processes.some(({ module, externalHandler }) => module || externalHandler)) return null;
@@ -28,9 +32,10 @@ export function findCause(run: Run, { base, branch, scenario: searched }: Explor
   const cause = localText(({ language }) => {
     const explainer = new LossExplainer(run, harm, process, iterations, language, new Set());
     const names = [...run.world.processes.keys(), explainer.event];
-    return explainCause(explainer)
-      .map((clause) => toSentence(clause, names))
-      .join(' ');
+    const sentences = explainCause(explainer).map((clause) => toSentence(clause, names));
+    const [name, otherName] = explainer.causes;
+    const fix = name && !otherName ? [fixTexts[language][name], lessonText(causeLessons[name])[language]] : [];
+    return [...sentences, ...fix].join(' ');
   });
   return cause.en === '' ? null : cause;
 }

@@ -1,3 +1,4 @@
+import type { CauseName } from '../../common/model/causes.ts';
 import { effectOnRequest, isCrash, isLoss } from '../../common/model/fault.ts';
 import { recordName } from '../../common/model/record.ts';
 import type { Language } from '../../common/model/text.ts';
@@ -18,6 +19,8 @@ export class LossExplainer {
   readonly allIterations: readonly Iteration[];
   readonly language: Language;
   readonly mentioned: Set<Instruction>;
+  /** The causes of the vocabulary that the explanation has shown. */
+  readonly causes: Set<CauseName>;
   readonly texts: FeedbackWording['why'];
   /** The name of the affected event. */
   readonly event: string;
@@ -33,7 +36,9 @@ export class LossExplainer {
     allIterations: readonly Iteration[],
     language: Language,
     mentioned: Set<Instruction>,
+    causes = new Set<CauseName>(),
   ) {
+    this.causes = causes;
     this.run = run;
     this.harm = harm;
     this.process = process;
@@ -54,7 +59,15 @@ export class LossExplainer {
   /** Narrows the explanation to one event, if the violation itself names none or several. */
   focusOn(event: string): LossExplainer {
     const harm = { ...this.harm, events: [event], key: '' };
-    return new LossExplainer(this.run, harm, this.process, this.allIterations, this.language, this.mentioned);
+    return new LossExplainer(
+      this.run,
+      harm,
+      this.process,
+      this.allIterations,
+      this.language,
+      this.mentioned,
+      this.causes,
+    );
   }
 
   /** For lines that are part of the story, but not at fault. */

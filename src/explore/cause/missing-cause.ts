@@ -5,6 +5,7 @@ import { quoteBlank } from '../../common/text/visible.ts';
 import { hasTrait, type Instruction } from '../../simulator/programs/inline/code.ts';
 import { receivedResponse } from '../../simulator/trace/step-facts.ts';
 import { explainIgnoredCall } from './call-cause.ts';
+import { nameInterruption } from './interruption.ts';
 import { type ExecutedLine, type Iteration, isApplied, rowCount } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { explainUnselectedRow } from './outbox.ts';
@@ -57,10 +58,11 @@ export function explainMissing(explainer: LossExplainer, work: MissingWork): str
   const isRedelivered = process.role === 'handler' && attempts.length > 1;
   if (isRedelivered && !failure.operation.fault && attempts.every(failsHere))
     return [texts.everyAttempt(explainer.describeFailure(failure), event)];
-  return (
-    explainLostRecovery(explainer, failedIteration, failure, work) ??
-    explainInterruption(explainer, failedIteration, failure, work)
-  );
+  const lostRecovery = explainLostRecovery(explainer, failedIteration, failure, work);
+  if (lostRecovery) return lostRecovery;
+  const cause = nameInterruption(explainer, failedIteration, failure, work);
+  if (cause) explainer.causes.add(cause);
+  return explainInterruption(explainer, failedIteration, failure, work);
 }
 
 /** Returns null unless an `on` section did the work after an expected error, and then failed to commit it. */
@@ -369,11 +371,12 @@ function explainPassedCursor(explainer: LossExplainer, stored: Write, query: Exe
     const cursor = overtakingRows
       .map(({ change }) => change.after?.[index])
       .findLast((candidate) => candidate && move.change.after?.includes(candidate));
-    if (value && cursor && value.localeCompare(cursor, 'en', { numeric: true }) < 0)
-      return [
-        texts.cursor.moved(explainer.mention(move.line), `${column}=${cursor}`),
-        texts.cursor.committedLate(event, `${column}=${value}`, explainer.mention(query)),
-      ];
+    if (!value || !cursor || value.localeCompare(cursor, 'en', { numeric: true }) >= 0) continue;
+    explainer.causes.add('cursor');
+    return [
+      texts.cursor.moved(explainer.mention(move.line), `${column}=${cursor}`),
+      texts.cursor.committedLate(event, `${column}=${value}`, explainer.mention(query)),
+    ];
   }
   return null;
 }

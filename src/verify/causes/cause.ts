@@ -1,5 +1,5 @@
+import type { CauseName } from '../../common/model/causes.ts';
 import type { FactName } from './facts/facts.ts';
-import type { LessonId } from './lessons.ts';
 
 /**
  * Schedules whose causes have the same bug are one entry of the report, if they also agree in its scope:
@@ -49,5 +49,6 @@ export interface Cause {
   readonly bug?: BugName;
   /** Without `bug`: if another schedule shows one of these in the same operation, both are one entry. */
   readonly resembles?: readonly BugName[];
-  readonly lesson: LessonId;
 }
+
+export type CauseRules = Partial<Record<CauseName, Cause>>;

@@ -1,7 +1,9 @@
-// The causes that a report can name. A suggestion consists of the sentences of its facts, and then the cause's advice.
-// Both are in `src/simulator/messages/*/verify-causes.ts`. No cause is a default: a schedule that fits none, or two, gets none.
+// The rule for each cause. A suggestion consists of the sentences of its facts, and then the cause's fix.
+// No cause is a default: a schedule that fits none, or two, gets none.
 // The rows are in `table`, each with a comment that describes the bug in the user's service.
 
+import type { CauseName } from '../../common/model/causes.ts';
+import type { Cause } from './cause.ts';
 import { duplicatedWorkCauses } from './table/duplicated-work.ts';
 import { earlyAcknowledgmentCauses } from './table/early-acknowledgment.ts';
 import { overlappingInputCauses } from './table/overlapping-inputs.ts';
@@ -22,6 +24,4 @@ export const causes = {
   ...overlappingInputCauses,
   ...stalledServiceCauses,
   ...poisonRecordCauses,
-} as const;
-
-export type CauseName = keyof typeof causes;
+} as const satisfies Record<CauseName, Cause>;

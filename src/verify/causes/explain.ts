@@ -1,12 +1,13 @@
+import type { CauseName } from '../../common/model/causes.ts';
+import { causeLessons } from '../../common/model/causes.ts';
 import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
 import type { SideEffect } from '../model/schedule.ts';
 import type { Service } from '../service-file/service.ts';
 import { scheduleSeverity } from '../verdict/severity.ts';
 import { type BugName, bugScopes, type Cause } from './cause.ts';
 import { CauseContext, type Details, type Fact } from './cause-context.ts';
-import { type CauseName, causes } from './causes.ts';
+import { causes } from './causes.ts';
 import { type FactName, facts } from './facts/facts.ts';
-import type { LessonId } from './lessons.ts';
 
 export interface ShownFact extends Details {
   readonly fact: FactName;
@@ -16,7 +17,7 @@ export interface ShownFact extends Details {
 export interface Explanation {
   readonly cause: CauseName;
   readonly facts: readonly ShownFact[];
-  readonly lesson: LessonId;
+  readonly lesson: string;
   readonly bug: BugName | undefined;
   readonly resembles: readonly BugName[];
 }
@@ -42,10 +43,10 @@ export function listFittingCauses(result: ScheduleResult, summary: BaselineSumma
     return shownByName.get(fact) ?? null;
   };
   const explanations = (Object.keys(causes) as CauseName[]).flatMap((cause) => {
-    const { shows, unless = [], lesson, bug, resembles = [] }: Cause = causes[cause];
+    const { shows, unless = [], bug, resembles = [] }: Cause = causes[cause];
     const shownFacts = shows.flatMap((choices) => [choices].flat().map(check).find(Boolean) ?? []);
     const fits = shownFacts.length === shows.length && !unless.some(check);
-    return fits ? { cause, facts: shownFacts, lesson, bug, resembles } : [];
+    return fits ? { cause, facts: shownFacts, lesson: causeLessons[cause], bug, resembles } : [];
   });
   const general = explanations.filter((explanation) => scopeOf(explanation) === 'service');
   return general.length > 0 ? general : explanations;

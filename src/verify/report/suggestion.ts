@@ -1,3 +1,4 @@
+import { fixTexts } from '../../common/messages/fix-texts.ts';
 import type { Explanation, ShownFact } from '../causes/explain.ts';
 import { sideEffectText, statementText } from './phrases.ts';
 import { failureText } from './unworkable-baseline.ts';
@@ -7,13 +8,13 @@ import { ellipsize, type ReportView } from './view.ts';
 const maxRepeatedLength = 30;
 const maxValueLength = 60;
 
-/** States the facts that show the cause, and then its advice. */
+/** States the facts that show the cause, and then its fix. */
 export function suggestionText({ cause, facts }: Explanation, view: ReportView): string {
   const statedFacts = facts.filter(({ fact }) => view.words.causes.facts[fact]);
   const sentences = statedFacts.map((fact, index) =>
     factSentence(fact, operationText(fact, statedFacts.slice(0, index), view), view),
   );
-  return [...sentences, view.words.causes.advice[cause]].join(' ');
+  return [...sentences, fixTexts[view.lang][cause]].join(' ');
 }
 
 /** Refers back to a long operation, if it is the last one that was named. */

@@ -4,7 +4,6 @@ import { wrapHanging, wrapParagraph, wrapValue } from '../../common/text/layout.
 import { createPalette, type Palette } from '../../common/text/paint.ts';
 import { escapeControlChars } from '../../common/text/visible.ts';
 import type { TextOptions } from '../../simulator/report/formatter.ts';
-import type { LessonId } from '../causes/lessons.ts';
 import { verify as en, type VerifyWording } from '../messages/verify.en.ts';
 import { verify as ru } from '../messages/verify.ru.ts';
 import type { Service } from '../service-file/service.ts';
@@ -44,7 +43,7 @@ export interface ReportSubject {
   readonly whyNotIsolated?: string | undefined;
   /** Returns the shell command that verifies `invocation` with the user's servers and recovery timeout. */
   verifyCommand(invocation: Invocation, replay?: string): string;
-  lessonCommand(lesson: LessonId): string;
+  lessonCommand(lesson: string): string;
 }
 
 /** Limits the log, so that the heading and the advice stay on the screen. */

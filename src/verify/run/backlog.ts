@@ -7,6 +7,7 @@ import { timing } from '../model/timing.ts';
 import { findDeferredWork } from '../plan/deferred-work.ts';
 import { trackSideEffects } from './faults/while-held.ts';
 import type { WaitLimits } from './wait-limits.ts';
+import { awaitQuiet } from './waits.ts';
 
 /** Blocks the service's fetches and its reads of an outbox or a job table, so that records and rows pile up. */
 export class Backlog {
@@ -88,12 +89,7 @@ export class Backlog {
     const hasNotStarted = () =>
       listSideEffects().length === 0 && harness.journal.timeline.every(({ kind }) => kind !== 'fault');
     await harness.waitWhile(hasNotStarted, limits.processingTime);
-    const isWorking = async () => {
-      // Reading the state records any change as activity.
-      await harness.state();
-      return harness.journal.idleFor < baseline.quietTime;
-    };
-    await harness.waitWhile(isWorking, timing.gate);
+    await awaitQuiet(harness, baseline.quietTime, timing.gate);
   }
 
   /** Opens all gates. Call it before a restart, so that no gate blocks the start. */

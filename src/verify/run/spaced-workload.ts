@@ -6,6 +6,7 @@ import type { ExpectedState } from './expected-state.ts';
 import type { RecoveryResult } from './recovery.ts';
 import { SentTooEarly } from './schedule-driver.ts';
 import type { WaitLimits } from './wait-limits.ts';
+import { awaitRequest } from './waits.ts';
 
 export interface SpacedWorkloadContext {
   readonly harness: Harness;
@@ -47,16 +48,12 @@ export async function sendSpaced(
 async function sendDuringHold(input: number, context: SpacedWorkloadContext): Promise<void> {
   const { harness, limits } = context;
   const { observations } = harness.journal;
-  let isPending = true;
-  const releaseIfBlocked = async () => {
-    const timeout = Math.min(timing.gate + limits.processingTime, timing.requestHold);
-    if ((await harness.waitWhile(() => isPending, timeout)) === 'event') return;
+  const timeout = Math.min(timing.gate + limits.processingTime, timing.requestHold);
+  await awaitRequest(harness, context.send(input), timeout, async (isPending) => {
     observations.backlog = 'timeout';
     context.onBlocked();
-    if ((await harness.waitWhile(() => isPending, limits.stallTimeout)) === 'event')
-      observations.backlog = 'synchronous';
-  };
-  await Promise.all([context.send(input).finally(() => (isPending = false)), releaseIfBlocked()]);
+    if ((await harness.waitWhile(isPending, limits.stallTimeout)) === 'event') observations.backlog = 'synchronous';
+  });
 }
 
 /**

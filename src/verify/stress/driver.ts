@@ -19,6 +19,7 @@ import type { RecoveryWait, UnconfirmedFinding } from '../run/recovery.ts';
 import { isFinding } from '../run/recovery.ts';
 import { runRecoveryStages } from '../run/recovery-stages.ts';
 import { computeWaitLimits } from '../run/wait-limits.ts';
+import { awaitQuiet } from '../run/waits.ts';
 import { sendInOrder } from '../run/without-fault.ts';
 import { hasNoExternalState } from '../service-file/external-state.ts';
 import { checkStressState } from './checker.ts';
@@ -117,11 +118,8 @@ export class StressDriver {
 
   async #awaitQuiet(quietTime: number): Promise<void> {
     const { harness } = this;
-    const isBusy = async () => {
-      await harness.state();
-      return this.#faults.isBusy || harness.journal.idleFor < quietTime;
-    };
-    await harness.waitWhile(isBusy, quietTime + harness.service.startTimeout + harness.service.recoveryTimeout);
+    const timeout = quietTime + harness.service.startTimeout + harness.service.recoveryTimeout;
+    await awaitQuiet(harness, quietTime, timeout, () => this.#faults.isBusy);
   }
 
   async #observe(): Promise<StressEnd> {

@@ -1,4 +1,4 @@
-import type { CauseName } from '../../../src/verify/causes/causes.ts';
+import type { CauseName } from '../../../src/common/model/causes.ts';
 import { callEntry } from '../../../src/verify/compare/entries.ts';
 import { mayBeIdempotencyKey } from '../../../src/verify/compare/roles/libraries.ts';
 import { toCommitEffect } from '../../../src/verify/model/side-effect.ts';

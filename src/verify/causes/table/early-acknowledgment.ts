@@ -1,6 +1,6 @@
 // Causes in which an offset commit or a response precedes the work.
 
-import type { Cause } from '../cause.ts';
+import type { CauseRules } from '../cause.ts';
 import { failed, partlyApplied } from './fact-groups.ts';
 
 export const earlyAcknowledgmentCauses = {
@@ -9,47 +9,40 @@ export const earlyAcknowledgmentCauses = {
     shows: ['offsetBeforeWork', 'neverApplied'],
     unless: ['stillStored', 'inBackground'],
     bug: 'early-offset',
-    lesson: 'offset-before-commit',
   },
   // The consumer commits the offset while the record's work is still pending, as auto-commit does.
   'auto-commit': {
     shows: ['lacksWork', 'delayed', 'offsetWhileDelayed'],
     unless: ['stillStored', 'finishedLaterRecord', 'offsetBeforeWork', 'wentOn'],
     bug: 'early-offset',
-    lesson: 'offset-before-commit',
   },
   // The consumer processes records concurrently, and commits the offset of a later one past an unfinished one.
   'highest-offset': {
     shows: ['lacksWork', 'delayed', 'finishedLaterRecord', 'offsetWhileDelayed'],
     unless: ['stillStored', 'wentOn'],
     bug: 'early-offset',
-    lesson: 'highest-offset-wins',
   },
   // After an error, the consumer commits the failed record's offset as it exits, as close() does with auto-commit.
   'commits-on-exit': {
     shows: [failed, 'offsetThenExit', 'neverApplied'],
     unless: ['stillStored'],
     bug: 'early-offset',
-    lesson: 'offset-before-commit',
   },
   // On SIGTERM or a rebalance, the consumer commits the offsets of records that it has not finished.
   'commits-unfinished': {
     shows: ['lacksWork', ['terminated', 'rebalanced'], 'offsetDuringHandover'],
     unless: ['stillStored', 'offsetBeforeWork'],
-    lesson: 'highest-offset-wins',
   },
   // The request handler responds with success, although its work was neither done nor durably stored.
   'false-success': {
     shows: ['inRequest', 'neverApplied', 'respondedWithSuccess'],
     unless: ['stillStored', ...partlyApplied],
     bug: 'ignored-error',
-    lesson: 'commit-never-arrived',
   },
   // An input command exits with code 0, although the work was not done: the command or the service ignores an error.
   'command-ignores-error': {
     shows: ['inRequest', 'neverApplied', 'commandSucceeded'],
     unless: ['stillStored', ...partlyApplied],
     bug: 'ignored-error',
-    lesson: 'commit-never-arrived',
   },
-} as const satisfies Record<string, Cause>;
+} as const satisfies CauseRules;

@@ -1,6 +1,6 @@
 // Causes of work that stops halfway.
 
-import type { Cause } from '../cause.ts';
+import type { CauseRules } from '../cause.ts';
 import { neverFinished } from './fact-groups.ts';
 
 export const partialWorkCauses = {
@@ -9,27 +9,23 @@ export const partialWorkCauses = {
     shows: ['isWrite', 'committedPart', 'neverApplied', neverFinished],
     unless: ['stillStored', 'committedOutboxRow', 'inBackground'],
     bug: 'stops-halfway',
-    lesson: 'split-transaction-bug',
   },
   // The handler commits the outbox row before the data, so it publishes an event for data that was never stored.
   'outbox-first': {
     shows: ['isWrite', 'committedOutboxRow', 'neverApplied', neverFinished],
     unless: ['stillStored'],
     bug: 'stops-halfway',
-    lesson: 'split-transaction-bug',
   },
   // Dual write: the handler commits and then sends without an outbox, so a failure in between loses the message.
   'dual-write': {
     shows: ['isSend', 'committedPart', 'neverApplied', neverFinished],
     unless: ['stillStored', 'inBackground', 'inRelay'],
     bug: 'stops-halfway',
-    lesson: 'dual-write-four-outcomes',
   },
   // Dual write: the request handler sends before it commits, so a failure leaves a message without its data.
   'send-before-commit': {
     shows: ['inRequest', 'isWrite', 'sentFirst', 'neverApplied'],
     unless: ['stillStored', 'committedPart'],
     bug: 'stops-halfway',
-    lesson: 'dual-write-four-outcomes',
   },
-} as const satisfies Record<string, Cause>;
+} as const satisfies CauseRules;

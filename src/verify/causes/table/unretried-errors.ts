@@ -1,6 +1,6 @@
 // Causes in which an error is not retried.
 
-import type { Cause } from '../cause.ts';
+import type { CauseRules } from '../cause.ts';
 import { failed, failedOrDelayed, lostForAnotherReason } from './fact-groups.ts';
 
 /** All of these hold: the work failed, the consumer committed past the record, and the work is still missing. */
@@ -12,42 +12,36 @@ export const unretriedErrorCauses = {
     shows: skippedAfterError,
     unless: ['stillStored', 'committedPart', ...lostForAnotherReason],
     bug: 'ignored-error',
-    lesson: 'unknown-holds-checkpoint',
   },
   // The consumer commits part of the work, fails at a later step, and commits the record's offset anyway.
   'skipped-after-commit': {
     shows: ['committedPart', ...skippedAfterError],
     unless: ['stillStored', ...lostForAnotherReason],
     resembles: ['ignored-error', 'stops-halfway'],
-    lesson: 'unknown-holds-checkpoint',
   },
   // A step succeeds but its reply is lost, and the handler never runs the remaining steps.
   'stops-after-lost-reply': {
     shows: ['replyLost', 'neverApplied'],
     unless: ['stillStored', 'skippedOnRedelivery', 'inRequest', 'inRelay', 'inBackground'],
     resembles: ['ignored-error', 'stops-halfway'],
-    lesson: 'commit-without-answer',
   },
   // The handler ignores a failed or timed-out request, and continues with its next step.
   'goes-on': {
     shows: ['lacksWork', failedOrDelayed, 'neverApplied', 'wentOn'],
     unless: ['stillStored', 'markedUnsent', 'awaitingResponse', 'recoveryWriteFailed', 'offsetThenExit'],
     bug: 'ignored-error',
-    lesson: 'unknown-holds-checkpoint',
   },
   // The consumer marks a record as processed outside its transaction, so it skips the redelivery of unfinished work.
   'marker-outside': {
     shows: ['neverApplied', 'skippedOnRedelivery'],
     unless: ['stillStored', 'committedPart', 'recoveryWriteFailed'],
     bug: 'marker-outside',
-    lesson: 'split-transaction-bug',
   },
   // The service treats a failed input as finished, although its dead letter or other recovery write also failed.
   'dead-letter-write': {
     shows: ['recoveryWriteFailed', ['lacksWork', 'dropped']],
     unless: ['stillStored', 'offsetBeforeWork', 'committedPart'],
     bug: 'dead-letter-write',
-    lesson: 'dead-letter-topic',
   },
   // The service treats a temporary error or HTTP 429 as permanent, and records a failure or another result.
   'took-for-refusal': {
@@ -57,14 +51,12 @@ export const unretriedErrorCauses = {
     ],
     unless: ['timedOut'],
     bug: 'premature-failure',
-    lesson: 'storage-unavailable',
   },
   // The service treats a timeout as a failure, although the call succeeded.
   'timeout-as-failure': {
     shows: ['timedOut', ['storedFailure', 'changedResultAfterTimeout']],
     bug: 'premature-failure',
-    lesson: 'payment-provider',
   },
   // The service dead-letters valid work after a temporary error, instead of retrying until it succeeds.
-  parked: { shows: ['temporaryError', 'parked'], bug: 'parked', lesson: 'storage-unavailable' },
-} as const satisfies Record<string, Cause>;
+  parked: { shows: ['temporaryError', 'parked'], bug: 'parked' },
+} as const satisfies CauseRules;

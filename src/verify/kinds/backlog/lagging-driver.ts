@@ -6,6 +6,7 @@ import { timing } from '../../model/timing.ts';
 import { ExpectedState } from '../../run/expected-state.ts';
 import { isFinding, type UnconfirmedFinding } from '../../run/recovery.ts';
 import { type DriverContext, ScheduleDriver } from '../../run/schedule-driver.ts';
+import { awaitQuiet, awaitRequest } from '../../run/waits.ts';
 import { sendInOrder } from '../../run/without-fault.ts';
 import { findStaleDifferences } from './stale-values.ts';
 
@@ -78,13 +79,10 @@ export class LaggingPartitionDriver extends ScheduleDriver {
     const { harness, limits } = this;
     const expectedState = new ExpectedState(harness, this.context.baseline, input);
     const eventCount = this.#events.length;
-    let isPending = true;
-    const releaseIfBlocked = async () => {
-      const timeout = Math.min(limits.evidenceTimeout, timing.requestHold);
-      if ((await harness.waitWhile(() => isPending, timeout)) === 'timeout') harness.servers.isLagging = null;
-    };
-    const sending = this.send(expectedState).finally(() => (isPending = false));
-    const [hasSucceeded] = await Promise.all([sending, releaseIfBlocked()]);
+    const timeout = Math.min(limits.evidenceTimeout, timing.requestHold);
+    const hasSucceeded = await awaitRequest(harness, this.send(expectedState), timeout, () => {
+      harness.servers.isLagging = null;
+    });
     if (!harness.servers.isLagging) return 'synchronous';
     if (!hasSucceeded) return 'dependent';
     const producesEvent = expectedState.after.sideEffects.some(
@@ -92,7 +90,7 @@ export class LaggingPartitionDriver extends ScheduleDriver {
     );
     const lacksEvent = () => producesEvent && this.#events.length === eventCount;
     if ((await harness.waitWhile(lacksEvent, limits.evidenceTimeout)) === 'timeout') return 'dependent';
-    await this.#awaitQuiet();
+    await awaitQuiet(harness, limits.processingTime, limits.evidenceTimeout);
     return null;
   }
 
@@ -107,17 +105,8 @@ export class LaggingPartitionDriver extends ScheduleDriver {
       return timeline.slice(lagStart).some((event) => event.kind === 'fetched' && isSelected(event));
     };
     await harness.waitWhile(() => !isFetched() || this.#last.lags().some(isSelected), limits.evidenceTimeout);
-    await this.#awaitQuiet();
+    await awaitQuiet(harness, limits.processingTime, limits.evidenceTimeout);
     return isFetched();
-  }
-
-  async #awaitQuiet(): Promise<void> {
-    const { harness, limits } = this;
-    const isWorking = async () => {
-      await harness.state();
-      return harness.journal.idleFor < limits.processingTime;
-    };
-    await harness.waitWhile(isWorking, limits.evidenceTimeout);
   }
 
   async #judge(): Promise<'same' | UnconfirmedFinding> {

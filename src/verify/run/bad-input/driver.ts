@@ -19,6 +19,7 @@ import type { InputOrder } from '../control-run.ts';
 import { ExpectedState, succeeded } from '../expected-state.ts';
 import { buildFinding, recoveryPollInterval, type UnconfirmedFinding } from '../recovery.ts';
 import { type DriverContext, ScheduleDriver, type ToleratedDifference } from '../schedule-driver.ts';
+import { awaitQuiet } from '../waits.ts';
 import { sendInOrder } from '../without-fault.ts';
 import { type Damage, findDamage, hasSameTables, hasSameTablesAndEvents } from './other-inputs.ts';
 
@@ -176,12 +177,7 @@ export class BadInputDriver extends ScheduleDriver {
 
   /** A service that retries for ever never becomes quiet, so the timeout is normal. */
   async #awaitQuiet(quietTime: number): Promise<void> {
-    const { harness } = this;
-    const isActive = async () => {
-      await harness.state();
-      return Math.min(harness.journal.idleFor, this.#sinceLastError) < quietTime;
-    };
-    await harness.waitWhile(isActive, 2 * quietTime);
+    await awaitQuiet(this.harness, quietTime, 2 * quietTime, () => this.#sinceLastError < quietTime);
   }
 
   get #sinceLastError(): number {

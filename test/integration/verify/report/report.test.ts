@@ -1,6 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import type { CauseName } from '../../../../src/common/model/causes.ts';
+import { causeLessons } from '../../../../src/common/model/causes.ts';
 import { LANGUAGES, type Language } from '../../../../src/common/model/text.ts';
 import { wordings } from '../../../../src/simulator/messages/wordings.ts';
 import { sceneAt } from '../../../../src/simulator/picture/scene.ts';
@@ -9,7 +11,7 @@ import { jsonReporter } from '../../../../src/simulator/report/reporters/json.ts
 import { junitReporter } from '../../../../src/simulator/report/reporters/junit.ts';
 import { tapReporter } from '../../../../src/simulator/report/reporters/tap.ts';
 import { loadServiceOrFail } from '../../../../src/verify/api/load-service.ts';
-import { type CauseName, causes } from '../../../../src/verify/causes/causes.ts';
+import { causes } from '../../../../src/verify/causes/causes.ts';
 import type { IgnoredItem, Item } from '../../../../src/verify/compare/difference.ts';
 import {
   type BaselineSummary,
@@ -471,7 +473,7 @@ describe('the picture', () => {
       const used = picture.moments.flatMap(({ actor, message }) => [actor, message?.to ?? actor]);
       expect(used.filter((id) => !picture.cast.some((member) => member.id === id))).toEqual([]);
       expect([...sceneAt(picture, picture.moments.length).inFlight.keys()]).toEqual([]);
-      expect(picture.end.next[0]?.lesson).toBe(causes[cause].lesson);
+      expect(picture.end.next[0]?.lesson).toBe(causeLessons[cause]);
     },
   );
 

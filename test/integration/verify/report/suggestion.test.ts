@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { causeLessons } from '../../../../src/common/model/causes.ts';
 import { LANGUAGES } from '../../../../src/common/model/text.ts';
 import type { Cause } from '../../../../src/verify/causes/cause.ts';
 import { causes } from '../../../../src/verify/causes/causes.ts';
 import { explain, listFittingCauses } from '../../../../src/verify/causes/explain.ts';
 import { facts } from '../../../../src/verify/causes/facts/facts.ts';
-import { lessonIds } from '../../../../src/verify/causes/lessons.ts';
 import { toCommitEffect } from '../../../../src/verify/model/side-effect.ts';
 import { suggestionText } from '../../../../src/verify/report/suggestion.ts';
 import { ReportView } from '../../../../src/verify/report/view.ts';
@@ -41,7 +41,7 @@ test.each(Object.entries(causeSketches))('only %s fits its timeline', (cause, sk
 
 test('each lesson that a report can link to is a bundled lesson', () => {
   const bundledLessons = courseIds();
-  expect(lessonIds.filter((id) => !bundledLessons.includes(id))).toEqual([]);
+  expect(Object.values(causeLessons).filter((id) => !bundledLessons.includes(id))).toEqual([]);
 });
 
 test('each fact is used, and only the facts that a cause shows have a sentence', () => {
