@@ -109,7 +109,8 @@ const tables: FindWords = ({ root }) =>
       const schema = nodesAt(root, 'databases', primary, 'schema')[0]?.value ?? '';
       const [, builtInSchema] = Object.entries(builtInSchemas).find(([name]) => name === schema) ?? [];
       const builtInTables = builtInSchema?.tables;
-      const createdTables = findDefinedTables(schema).tables.map(({ name }) => name);
+      // The outline keeps the header of a block scalar.
+      const createdTables = findDefinedTables(schema.replace(/^[|>]\S*/, '')).tables.map(({ name }) => name);
       const addedTables = nodesAt(root, 'processes', '*')
         .filter((process) => nodesAt(process, 'database')[0]?.value === primary)
         .flatMap((process) => programOf(process)?.variants ?? [])

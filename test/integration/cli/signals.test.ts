@@ -48,7 +48,7 @@ test('a signal ends the program while it reads a large file', { tags: 'slow' }, 
 
 /** Runs code in a process that handles signals as the program does. */
 function withHandlers(text: string): Promise<CliResult> {
-  const file = new URL('../../../src/cli/interrupt.ts', import.meta.url);
+  const file = new URL('../../../src/terminal/interrupt.ts', import.meta.url);
   return script(
     `import { interruptSignal, watchInterrupts, withoutSignalHandlers } from '${file.href}'; watchInterrupts(); ${text}`,
   );

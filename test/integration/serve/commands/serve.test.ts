@@ -215,9 +215,9 @@ test('serve does not load PostgreSQL for a lesson, and skips the engine too if t
 test('run loads no Kafka server code, and only the option definitions from serve', async () => {
   const loaded = await loadedBy((nodeArg) => program(['run', 'duplicate-900'], { env: { NODE_OPTIONS: nodeArg } }));
   expect(matching(loaded, /src\/simulator\/report\/run-report\/run-report\.ts/)).toHaveLength(1);
-  expect(matching(loaded, /src\/(?:servers\/wire\/kafka\/|serve\/(?!messages\/))/)).toEqual([
-    expect.stringMatching(/serve-flags\.ts$/),
-  ]);
+  expect(
+    matching(loaded, /src\/(?:servers\/wire\/kafka\/|(?:cli\/)?serve\/(?!messages\/)|library\/servers\/)/),
+  ).toEqual([expect.stringMatching(/serve-flags\.ts$/)]);
 });
 
 test('list loads no PGlite, no Kafka, no YAML parser and no Unicode tables', async () => {

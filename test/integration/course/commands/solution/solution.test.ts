@@ -90,7 +90,9 @@ test('a loss names the lines of the file', { tags: 'slow', timeout: 60_000 }, as
 
 test('without a terminal, progress goes to stderr', { tags: 'slow', timeout: 60_000 }, async () => {
   // Every update sees a clock that has advanced by a minute.
-  const { StatusLine } = await import(new URL('../../../../../src/cli/terminal/status-line.ts', import.meta.url).href);
+  const { StatusLine } = await import(
+    new URL('../../../../../src/terminal/interactive/status-line.ts', import.meta.url).href
+  );
   const { update } = StatusLine.prototype;
   const spy = vi.spyOn(StatusLine.prototype, 'update').mockImplementation(function (this: unknown, text: unknown) {
     const later = performance.now() + 60_000;
