@@ -18,7 +18,7 @@ const plainStatements = [
   'select|insert|update|delete|with|begin|commit|rollback|savepoint|release',
 ];
 /** Besides `*`, the ways to read a column without naming it or its row. */
-const mayReadImplicitly = createWordFilter('natural inherits *_to_xml* table');
+const mayReadImplicitly = createWordFilter('natural inherits partition *_to_xml* table');
 
 /** The words that can follow a table, and are not its alias. */
 const clauseWords = 'values set where on join left inner order group limit for returning using'.split(' ');

@@ -8,7 +8,7 @@ import { dbmate } from './tools/dbmate.ts';
 import { drizzle } from './tools/drizzle.ts';
 import { flyway } from './tools/flyway.ts';
 import { goose, sqlMigrate } from './tools/goose.ts';
-import { liquibase } from './tools/liquibase.ts';
+import { liquibase, liquibaseChangelog } from './tools/liquibase.ts';
 import { myBatis, nodePgMigrate, tern } from './tools/one-section.ts';
 import { golangMigrate, postgrator, prisma } from './tools/whole-file.ts';
 import { yoyo } from './tools/yoyo.ts';
@@ -16,6 +16,7 @@ import { yoyo } from './tools/yoyo.ts';
 /** The strongest signs come first. For example, people name Liquibase files as Flyway does, but not the reverse. */
 const tools: readonly Tool[] = [
   drizzle,
+  liquibaseChangelog,
   prisma,
   golangMigrate,
   postgrator,

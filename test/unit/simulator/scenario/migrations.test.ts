@@ -200,13 +200,16 @@ describe("a tool's folder", () => {
     ['02-roles.sh', 'psql', ''],
   ])('is refused if it has %s, with or without SQL files', (path, text, tool) => {
     const problem = `db/${path}: this is a migration${tool} that inbox-sim cannot run, so the schema would be incomplete`;
-    expect([loadFiles({ 'a.sql': create, [path]: text }), loadFiles({ [path]: text })]).toEqual([[problem], [problem]]);
+    expect([loadFiles({ '9_a.up.sql': create, [path]: text }), loadFiles({ [path]: text })]).toEqual([
+      [problem],
+      [problem],
+    ]);
   });
 
   test.each(['changes/', 'classpath:db/changelog/changes'])('runs only what includeAll finds in %s', (path) => {
     const master = changelog(`includeAll: { path: "${path}" }`);
     const files = { 'master.yaml': master, 'changes/001.sql': create, 'testdata/demo.sql': drop };
-    expect(loadFiles(files)).toEqual(['db/changes/001.sql']);
+    expect(loadFiles(files)).toEqual(['db/changes/001.sql', 'not-read db/testdata/demo.sql']);
   });
 
   const journal = (...tags: string[]) => JSON.stringify({ entries: tags.map((tag) => ({ tag })) });

@@ -20,7 +20,7 @@ const unsupportedAttribute =
 
 export const liquibase: Tool = {
   name,
-  recognizes: (folder) => hasFormattedSql(folder) || listChangelogs(folder).length > 0,
+  recognizes: hasFormattedSql,
   select(folder) {
     const { applied } = planByName(folder.paths.filter(isSql), folder);
     const [changelog, other] = listChangelogs(folder);
@@ -33,13 +33,18 @@ export const liquibase: Tool = {
   read: (text) => (header.test(text) ? readChangelog(text) : joinWholeFile(text)),
 };
 
+/** A changelog decides what runs, whatever the SQL files are called. */
+export const liquibaseChangelog: Tool = { ...liquibase, recognizes: (folder) => listChangelogs(folder).length > 0 };
+
 function hasFormattedSql(folder: Folder): boolean {
   return folder.paths.some((path) => isSql(path) && !downName.test(path) && header.test(folder.text(path)));
 }
 
 /** The changelogs in other formats. A page embeds every file that is read, so only likely ones are. */
 function listChangelogs(folder: Folder): string[] {
-  const candidates = folder.paths.filter((path) => /\.(?:xml|ya?ml|json)$/i.test(path));
+  const candidates = folder.paths.filter(
+    (path) => /\.(?:xml|ya?ml|json)$/i.test(path) && !path.endsWith('_snapshot.json'),
+  );
   const isLiquibaseFolder = candidates.length > 0 && hasFormattedSql(folder);
   return candidates.filter(
     (path) => (isLiquibaseFolder || changelogName.test(path)) && folder.text(path).includes('databaseChangeLog'),
