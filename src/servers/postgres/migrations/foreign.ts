@@ -9,7 +9,6 @@ const alembicRevision = /(?:^|\/)versions\/(?:.*\/)?(?!__init__)[^/]*\.py$/;
 
 /** What the text of a migration says about its tool. */
 const toolMarks: readonly (readonly [tool: string, mark: string])[] = [
-  ['Alembic', 'alembic'],
   ['Django', 'django.db'],
   ['yoyo', 'yoyo'],
   ['Flyway', 'flywaydb'],
@@ -35,8 +34,8 @@ export function rejectForeignMigrations(folder: Folder): void {
     alembicRevision.test(path) || (isScript(path) && !sqlVersions.has(readVersion(path) ?? ''));
   const path = folder.paths.find(isForeign);
   if (path === undefined) return;
-  const [tool] = toolMarks.find(([, mark]) => folder.text(path).includes(mark)) ?? [];
-  throw new InvalidMigration(migrationProblems.notSql(tool), { path });
+  const [markedTool] = toolMarks.find(([, mark]) => folder.text(path).includes(mark)) ?? [];
+  throw new InvalidMigration(migrationProblems.notSql(alembicRevision.test(path) ? 'Alembic' : markedTool), { path });
 }
 
 function readVersion(path: string): string | undefined {

@@ -194,7 +194,7 @@ describe("a tool's folder", () => {
     ['changes/002-unique.yaml', changelog('changeSet: { id: 2 }'), ' of Liquibase'],
     ['master.yaml', changelog('includeAll: { path: elsewhere/ }'), ' of Liquibase'],
     ['master.yaml', changelog('includeAll: { path: ./, endsWithFilter: a.sql }'), ' of Liquibase'],
-    ['versions/ae1027a6acf1_base.py', 'from alembic import op', ' of Alembic'],
+    ['versions/ae1027a6acf1_base.py', 'def upgrade(): pass', ' of Alembic'],
     ['2_b.go', 'import "github.com/pressly/goose/v3"', ' of goose'],
     ['V2__Backfill.java', 'import org.flywaydb.core.api.migration.BaseJavaMigration;', ' of Flyway'],
     ['02-roles.sh', 'psql', ''],
