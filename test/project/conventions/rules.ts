@@ -60,7 +60,7 @@ function isIn(path: string, folder: string): boolean {
 const layers = ['logic', 'api', 'commands'] as const;
 
 /** The top-level folders of `src`, from the bottom. No import points upwards. */
-export const folderOrder: readonly string[] = [
+const folderOrder: readonly string[] = [
   'common',
   'servers',
   'terminal',

@@ -10,7 +10,7 @@ import { isOperator, isWord, splitStatements } from './split.ts';
 import { type SqlNode, splitAtCommas, toTree } from './tree.ts';
 
 /** The span is that of its name in CREATE TABLE. */
-export interface DefinedTable extends Span {
+interface DefinedTable extends Span {
   readonly schema: string;
   /** With its schema, if the bare name is not enough. */
   readonly name: string;

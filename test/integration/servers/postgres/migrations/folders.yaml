@@ -281,7 +281,7 @@
   shows: the journal and breakpoints
   files:
     meta/_journal.json: '{"entries": [{"idx": 0, "tag": "0000_t"}, {"idx": 1, "tag": "0001_c"}]}'
-    meta/0000_snapshot.json: '{}'
+    meta/0000_snapshot.json: "{}"
     0000_t.sql: "CREATE TABLE t (a int)\n--> statement-breakpoint\nALTER TABLE t ADD b int;--> statement-breakpoint\nLOCK TABLE t;"
     0001_c.sql: ALTER TABLE t ADD c int;
   tables: public.t(a,b,c)
