@@ -47,7 +47,7 @@ test('verify passes only the referenced values, and masks them in the log', { ta
     // Both baseline runs keep restarting the command, and the first failure stops the other at any point.
     const run = 'printf "%s|%s\\n" ${env-files.app.TOKEN} "$OTHER" | tee -a seen.txt; exit 1';
     writeFiles(cwd, { 'service.yaml': service('app.env', run), 'app.env': "\ufeffTOKEN='canary $a;b'\r\nOTHER=x\r\n" });
-    const { out, err } = await program(['verify', 'service.yaml', '--yes'], { cwd });
+    const { out, err } = await program(['verify', 'service.yaml', '--yes', '--keep-writes', '.'], { cwd });
     const lines = readFileSync(join(cwd, 'seen.txt'), 'utf8').trimEnd().split('\n');
     expect([...new Set(lines)]).toEqual(['canary $a;b|']);
     expect(out + err).toContain('${env-files.app.TOKEN}|');
