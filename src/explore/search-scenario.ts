@@ -200,8 +200,9 @@ async function explainCounterexample(found: CheckedExploration, server: Database
   const counterexample = found.exceededLimit
     ? found.counterexample
     : await reviewSettings(await checkTies(found.counterexample, server), found.base, server);
-  // Most lessons have no inline code, and need not load the explanations.
-  if (found.codeSites.length === 0 || counterexample.blamedResets?.length) return { ...found, counterexample };
+  // Most lessons have only built-in programs, and need not load the explanations.
+  const hasUserCode = found.codeSites.length > 0 || found.scenario.processes.some(({ module }) => module);
+  if (!hasUserCode || counterexample.blamedResets?.length) return { ...found, counterexample };
   const { findCause } = await import('./cause/find-cause.ts');
   return { ...found, counterexample, cause: findCause(counterexample.run, found) };
 }

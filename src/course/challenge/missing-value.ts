@@ -7,10 +7,10 @@ import { quoteBlank } from '../../common/text/visible.ts';
 import {
   type ExecutedLine,
   type Iteration,
-  isApplied,
   listCodeProcesses,
   traceIterations,
 } from '../../explore/cause/iterations.ts';
+import { isApplied } from '../../explore/cause/units.ts';
 import { flatten } from '../../explore/cause/writes.ts';
 import { parameterTexts } from '../../simulator/programs/inline/diagnosis/parameter-texts.ts';
 import type { Scenario } from '../../simulator/scenario/scenario.ts';

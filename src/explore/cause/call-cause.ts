@@ -2,10 +2,11 @@
 
 import { quoteBlank } from '../../common/text/visible.ts';
 import { explainRedelivery, isSameRecord } from './duplicate-cause.ts';
-import { type ExecutedLine, type Iteration, isApplied } from './iterations.ts';
+import { type ExecutedLine, type Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { findStaleRead } from './related-writes.ts';
 import { describeStaleRead } from './row-cause.ts';
+import { isApplied } from './units.ts';
 import { findFailure, suppliesValue } from './writes.ts';
 
 interface Call {
@@ -72,7 +73,6 @@ function explainKeys(explainer: LossExplainer, first: Call, second: Call): strin
   const source = second.iteration.lines.findLast(
     (line) => line.sentAt < second.line.sentAt && suppliesValue(line, second.line.instruction),
   );
-  if (first.key !== second.key) explainer.causes.add('new-idempotency-key');
   return [
     call.otherKey(explainer.mention(second.line), quoteBlank(first.key), quoteBlank(second.key)),
     ...(source ? [call.keySource(explainer.mention(source))] : []),

@@ -4,13 +4,14 @@ import { invariantTraits } from '../../simulator/invariants/registry.ts';
 import { explainRepeatedCall } from './call-cause.ts';
 import { explainOutdatedCopy } from './copy-cause.ts';
 import { explainDuplicate, explainRedelivery } from './duplicate-cause.ts';
-import { type Iteration, isApplied, rowCount } from './iterations.ts';
+import { type Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { describeSend, explainMissing, explainPending } from './missing-cause.ts';
 import { explainOtherHarm } from './other-cause.ts';
 import { listOutboxTables } from './outbox.ts';
 import { describeEventWrite, describeResult, describeWrite, explainStaleWrite } from './row-cause.ts';
 import { explainSleep } from './sleep.ts';
+import { isApplied, rowCount } from './units.ts';
 import { findFailure, findGuard, flatten, listWrites } from './writes.ts';
 
 /** Returns sentences without a capital letter or a period; none if no known pattern fits. */

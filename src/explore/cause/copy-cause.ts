@@ -1,6 +1,6 @@
 // Explains why a copy does not match the event with the highest version.
 
-import { type Iteration, rowCount } from './iterations.ts';
+import { type Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { explainMissing } from './missing-cause.ts';
 import { findStaleRead } from './related-writes.ts';
@@ -12,6 +12,7 @@ import {
   explainStaleWrite,
   findOrigin,
 } from './row-cause.ts';
+import { rowCount } from './units.ts';
 import { eventOf, findCheck, findFailure, ignoresTables, isQuery, listWrites, type Write, writesTo } from './writes.ts';
 
 export function explainOutdatedCopy(

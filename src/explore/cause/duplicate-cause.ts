@@ -2,10 +2,11 @@
 
 import { recordName } from '../../common/model/record.ts';
 import { findErrorSection } from '../../simulator/programs/inline/execution.ts';
-import { type ExecutedLine, type Iteration, rowCount } from './iterations.ts';
+import { type ExecutedLine, type Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { findStaleRead, listRelatedWrites } from './related-writes.ts';
 import { describeResult, describeWrite, explainEmptyLock, explainStaleWrite } from './row-cause.ts';
+import { rowCount } from './units.ts';
 import {
   findCheck,
   findFailure,
@@ -34,8 +35,7 @@ export function explainDuplicate(explainer: LossExplainer, first: Write, second:
   const reset = explainReset(explainer, first, second);
   if (reset) return reset;
   const takeover = explainTakeover(explainer, older) ?? explainTakeover(explainer, newer);
-  const race =
-    takeover ?? explainIgnoredRejection(explainer, first, second) ?? explainCheckRace(explainer, first, second);
+  const race = takeover ?? explainIgnoredRejection(explainer, first, second) ?? explainRace(explainer, first, second);
   const sentences = race ?? [
     explainRedelivery(explainer, first.iteration, second.iteration),
     explainSecondWrite(explainer, first, second),
@@ -97,19 +97,12 @@ function explainTakeover(explainer: LossExplainer, write: Write): string[] | nul
   return isClaim || explainer.process.role === 'poller' ? explainStaleWrite(explainer, write, write.commit) : null;
 }
 
-function explainCheckRace(explainer: LossExplainer, first: Write, second: Write): string[] | null {
-  const race = explainRace(explainer, first, second);
-  if (race && explainer.process.role !== 'poller') explainer.causes.add('select-then-insert');
-  return race;
-}
-
 /** Returns null unless a key did tell the two instances apart. The race of their earlier checks is then harmless. */
 function explainIgnoredRejection(explainer: LossExplainer, first: Write, second: Write): string[] | null {
   const conflict = findIgnoredConflict(second);
   if (!conflict || first.iteration.actor === second.iteration.actor || !explainer.carriesEvent(conflict)) return null;
   const hasWon = first.iteration.lines.some((line) => line.instruction === conflict.instruction && rowCount(line));
   if (!hasWon) return null;
-  explainer.causes.add('partly-deduplicated');
   return [
     explainRedelivery(explainer, first.iteration, second.iteration),
     explainer.texts.secondWrite.despiteCheck(
@@ -284,19 +277,10 @@ function explainSecondWrite(explainer: LossExplainer, first: Write, second: Writ
   }
   if (guard) return secondWrite.afterCheck(describeResult(explainer, guard), lineNumber, table);
   const ignoredConflict = findIgnoredConflict(second);
-  const { role } = explainer.process;
-  if (ignoredConflict) {
-    if (role !== 'poller') explainer.causes.add('partly-deduplicated');
-    return secondWrite.despiteCheck(explainer.mention(ignoredConflict), lineNumber, table);
-  }
-  // Any other statement may be a check that comes too late, or one that does not work.
-  const hasNoCheck = iteration.lines.every((other) => other.instruction.kind !== 'sql' || !mayCheckDuplicate(other));
-  if (hasNoCheck && role !== 'poller') explainer.causes.add(role === 'handler' ? 'no-inbox' : 'repeated-request');
-  return secondWrite.unchecked(lineNumber, table);
+  return ignoredConflict
+    ? secondWrite.despiteCheck(explainer.mention(ignoredConflict), lineNumber, table)
+    : secondWrite.unchecked(lineNumber, table);
 }
-
-const mayCheckDuplicate = (line: ExecutedLine) =>
-  readsRows(line) || sqlWords(line.instruction).includes('conflict') || line.operation.client !== 'ok';
 
 /** Whether an `INSERT ... ON CONFLICT DO NOTHING` inserted its row. */
 function insertedWithoutConflict(line: ExecutedLine): boolean {

@@ -1,4 +1,3 @@
-import type { CauseName } from '../../common/model/causes.ts';
 import { effectOnRequest, isCrash, isLoss } from '../../common/model/fault.ts';
 import { recordName } from '../../common/model/record.ts';
 import type { Language } from '../../common/model/text.ts';
@@ -9,6 +8,7 @@ import type { FeedbackWording } from '../messages/cause.en.ts';
 import { feedbackWordings } from '../messages/feedback-wordings.ts';
 import { type Harm, isAffectedRow, nameAffectedEvent } from './harm.ts';
 import type { CodeProcess, ExecutedLine, Iteration } from './iterations.ts';
+import { carriesValue } from './units.ts';
 import { listWrites, type Write } from './writes.ts';
 
 /** Describes what one process did with the affected event, and collects the lines that it mentions. */
@@ -19,8 +19,6 @@ export class LossExplainer {
   readonly allIterations: readonly Iteration[];
   readonly language: Language;
   readonly mentioned: Set<Instruction>;
-  /** The causes of the vocabulary that the explanation has shown. */
-  readonly causes: Set<CauseName>;
   readonly texts: FeedbackWording['why'];
   /** The name of the affected event. */
   readonly event: string;
@@ -36,9 +34,7 @@ export class LossExplainer {
     allIterations: readonly Iteration[],
     language: Language,
     mentioned: Set<Instruction>,
-    causes = new Set<CauseName>(),
   ) {
-    this.causes = causes;
     this.run = run;
     this.harm = harm;
     this.process = process;
@@ -59,15 +55,7 @@ export class LossExplainer {
   /** Narrows the explanation to one event, if the violation itself names none or several. */
   focusOn(event: string): LossExplainer {
     const harm = { ...this.harm, events: [event], key: '' };
-    return new LossExplainer(
-      this.run,
-      harm,
-      this.process,
-      this.allIterations,
-      this.language,
-      this.mentioned,
-      this.causes,
-    );
+    return new LossExplainer(this.run, harm, this.process, this.allIterations, this.language, this.mentioned);
   }
 
   /** For lines that are part of the story, but not at fault. */
@@ -90,10 +78,8 @@ export class LossExplainer {
   }
 
   /** Whether the line sent or received the affected event's id. */
-  carriesEvent({ operation: { sql, values = [], result } }: ExecutedLine): boolean {
-    const carriedValues = [...values, ...(sql?.values ?? []), ...(result?.kind === 'sql' ? result.rows.flat() : [])];
-    if (result?.kind === 'response') carriedValues.push(...Object.values(result.request));
-    return this.harm.events.some((event) => carriedValues.includes(event));
+  carriesEvent(line: ExecutedLine): boolean {
+    return this.harm.events.some((event) => carriesValue(line, event));
   }
 
   /** Returns a clause that says how a line failed. */

@@ -20,6 +20,7 @@ import { type CodeProcess, type Iteration, listCodeProcesses, traceIterations } 
 import { LossExplainer } from './loss-explainer.ts';
 import { describeModuleFaults } from './module.ts';
 import { listOutboxTables } from './outbox.ts';
+import { nameCause } from './rules/name-cause.ts';
 import { findEndlessPolling } from './sleep.ts';
 import { listWrites } from './writes.ts';
 
@@ -58,8 +59,10 @@ export function explainLoss(
   const mentionedInstructions = new Set<Instruction>();
   const why = localText(({ language }) => {
     const texts = feedbackWordings[language].why;
-    if (scenario.processes.some(({ module }) => module))
-      return [...describeModuleFaults(run, language), texts.unknown].join(' ');
+    if (scenario.processes.some(({ module }) => module)) {
+      const cause = nameCause(run, harm, scenario);
+      return cause?.facts[language] ?? [...describeModuleFaults(run, language), texts.unknown].join(' ');
+    }
     if (!process) return texts.unknown;
     const explainer = new LossExplainer(run, harm, process, iterations, language, mentionedInstructions);
     const stuckReason = !endlessWork && harm.invariant === 'drained' ? whyStuck?.[language] : undefined;

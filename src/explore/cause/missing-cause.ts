@@ -5,12 +5,13 @@ import { quoteBlank } from '../../common/text/visible.ts';
 import { hasTrait, type Instruction } from '../../simulator/programs/inline/code.ts';
 import { receivedResponse } from '../../simulator/trace/step-facts.ts';
 import { explainIgnoredCall } from './call-cause.ts';
-import { nameInterruption } from './interruption.ts';
-import { type ExecutedLine, type Iteration, isApplied, rowCount } from './iterations.ts';
+import { findPassedCursor } from './cursor.ts';
+import { type ExecutedLine, type Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { explainUnselectedRow } from './outbox.ts';
 import { findStaleRead } from './related-writes.ts';
 import { describeResult, describeStaleRead, describeWrite, explainOrigin, findOrigin } from './row-cause.ts';
+import { isApplied, rowCount } from './units.ts';
 import {
   findCheck,
   findFailure,
@@ -60,8 +61,6 @@ export function explainMissing(explainer: LossExplainer, work: MissingWork): str
     return [texts.everyAttempt(explainer.describeFailure(failure), event)];
   const lostRecovery = explainLostRecovery(explainer, failedIteration, failure, work);
   if (lostRecovery) return lostRecovery;
-  const cause = nameInterruption(explainer, failedIteration, failure, work);
-  if (cause) explainer.causes.add(cause);
   return explainInterruption(explainer, failedIteration, failure, work);
 }
 
@@ -358,27 +357,15 @@ function explainUnsent(explainer: LossExplainer, work: MissingWork): string[] {
 function explainPassedCursor(explainer: LossExplainer, stored: Write, query: ExecutedLine): string[] | null {
   const { texts, event, allIterations } = explainer;
   const words = sqlWords(query.instruction);
-  const earlierWrites = listWrites(allIterations).filter(
-    ({ commit, change }) => commit.endedAt < stored.commit.endedAt && words.includes(change.table),
-  );
-  const overtakingRows = earlierWrites.filter(({ change }) => change.table === stored.change.table && !change.before);
-  const move = earlierWrites.findLast(
-    ({ iteration, change }) => iteration.process === explainer.process && change.table !== stored.change.table,
-  );
-  if (!move) return null;
-  for (const [index, column] of explainer.columnsOf(stored).entries()) {
-    const value = stored.change.after?.[index];
-    const cursor = overtakingRows
-      .map(({ change }) => change.after?.[index])
-      .findLast((candidate) => candidate && move.change.after?.includes(candidate));
-    if (!value || !cursor || value.localeCompare(cursor, 'en', { numeric: true }) >= 0) continue;
-    explainer.causes.add('cursor');
-    return [
-      texts.cursor.moved(explainer.mention(move.line), `${column}=${cursor}`),
-      texts.cursor.committedLate(event, `${column}=${value}`, explainer.mention(query)),
-    ];
-  }
-  return null;
+  const writes = listWrites(allIterations).filter(({ change }) => words.includes(change.table));
+  const isByPoller = ({ iteration }: Write) => iteration.process === explainer.process;
+  const passed = findPassedCursor(stored, explainer.columnsOf(stored), writes, isByPoller);
+  if (!passed) return null;
+  const { move, column, cursor, value } = passed;
+  return [
+    texts.cursor.moved(explainer.mention(move.line), `${column}=${cursor}`),
+    texts.cursor.committedLate(event, `${column}=${value}`, explainer.mention(query)),
+  ];
 }
 
 /** Explains why an outbox row is still pending. */

@@ -5,17 +5,16 @@ import { isModulePoller } from '../../common/model/program-module.ts';
 import type { Language, LocalText } from '../../common/model/text.ts';
 import { quoteBlank } from '../../common/text/visible.ts';
 import type { Run } from '../../simulator/engine/run.ts';
-import { operationName } from '../../simulator/report/narration/reply.ts';
 import type { Scenario } from '../../simulator/scenario/scenario.ts';
 import { eventsOf } from '../../simulator/trace/steps.ts';
+import { nameWithSource } from './units.ts';
 
 /** One sentence for each fault, with its place in the source. */
 export function describeModuleFaults({ trace }: Run, language: Language): string[] {
   return eventsOf(trace, 'operation').flatMap((operation) => {
-    const { actor, fault, arrived, source } = operation;
+    const { actor, fault, arrived } = operation;
     if (!fault || arrived) return [];
-    const name = source ? `${operationName(operation)} (${source})` : operationName(operation);
-    return `${faultTexts[fault.kind].sentence(actor, name)[language]}.`;
+    return `${faultTexts[fault.kind].sentence(actor, nameWithSource(operation))[language]}.`;
   });
 }
 

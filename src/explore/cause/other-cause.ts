@@ -1,7 +1,7 @@
 // Explains a violation that does not say what went wrong with which event.
 
 import { explainDuplicate, explainRace, explainRedelivery } from './duplicate-cause.ts';
-import { type ExecutedLine, type Iteration, rowCount } from './iterations.ts';
+import { type ExecutedLine, type Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { explainMissing, findDecisiveLine } from './missing-cause.ts';
 import { listRelatedWrites } from './related-writes.ts';
@@ -14,6 +14,7 @@ import {
   explainStaleWrite,
   findOrigin,
 } from './row-cause.ts';
+import { rowCount } from './units.ts';
 import { eventOf, findCheck, findFailure, listWrites, type Write } from './writes.ts';
 
 /** Explains a wrong counter, a custom invariant or an unmet expectation from how often each event changed the tables. */

@@ -1,3 +1,4 @@
+import type { CauseRule } from '../../common/model/cause-rules.ts';
 import type { CauseName } from '../../common/model/causes.ts';
 import type { FactName } from './facts/facts.ts';
 
@@ -40,11 +41,7 @@ export const bugScopes = {
 
 export type BugName = keyof typeof bugScopes;
 
-export interface Cause {
-  /** All of these must hold. Of a nested list, one is enough. The suggestion states them in this order. */
-  readonly shows: readonly (FactName | readonly FactName[])[];
-  /** Any of these rules the cause out. */
-  readonly unless?: readonly FactName[];
+export interface Cause extends CauseRule<FactName> {
   /** Left out if several bugs look like this. The schedule then joins those that have similar symptoms. */
   readonly bug?: BugName;
   /** Without `bug`: if another schedule shows one of these in the same operation, both are one entry. */

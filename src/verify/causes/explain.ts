@@ -1,3 +1,4 @@
+import { matchRule } from '../../common/model/cause-rules.ts';
 import type { CauseName } from '../../common/model/causes.ts';
 import { causeLessons } from '../../common/model/causes.ts';
 import type { BaselineSummary, ScheduleResult } from '../model/result.ts';
@@ -43,10 +44,10 @@ export function listFittingCauses(result: ScheduleResult, summary: BaselineSumma
     return shownByName.get(fact) ?? null;
   };
   const explanations = (Object.keys(causes) as CauseName[]).flatMap((cause) => {
-    const { shows, unless = [], bug, resembles = [] }: Cause = causes[cause];
-    const shownFacts = shows.flatMap((choices) => [choices].flat().map(check).find(Boolean) ?? []);
-    const fits = shownFacts.length === shows.length && !unless.some(check);
-    return fits ? { cause, facts: shownFacts, lesson: causeLessons[cause], bug, resembles } : [];
+    const rule: Cause = causes[cause];
+    const { bug, resembles = [] } = rule;
+    const shownFacts = matchRule(rule, check);
+    return shownFacts ? { cause, facts: shownFacts, lesson: causeLessons[cause], bug, resembles } : [];
   });
   const general = explanations.filter((explanation) => scopeOf(explanation) === 'service');
   return general.length > 0 ? general : explanations;

@@ -5,11 +5,10 @@ import { type RowChange, uniqueViolation } from '../../../common/model/sql.ts';
 import {
   type ExecutedLine,
   type Iteration,
-  isApplied,
   listCodeProcesses,
-  rowCount,
   traceIterations,
 } from '../../../explore/cause/iterations.ts';
+import { isApplied, rowCount } from '../../../explore/cause/units.ts';
 import { findFailure, targetsTable } from '../../../explore/cause/writes.ts';
 import { hasPhrase } from '../../../servers/postgres/sql/phrases.ts';
 import type { Scenario } from '../../../simulator/scenario/scenario.ts';

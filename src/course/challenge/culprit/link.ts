@@ -6,9 +6,9 @@ import {
   type ExecutedLine,
   type Iteration,
   listCodeProcesses,
-  rowCount,
   traceIterations,
 } from '../../../explore/cause/iterations.ts';
+import { rowCount } from '../../../explore/cause/units.ts';
 import { isQuery } from '../../../explore/cause/writes.ts';
 import type { CachingServerPool } from '../../../explore/reply-cache/caching-server-pool.ts';
 import { selectsOnConflict } from '../../../servers/postgres/sql/statement.ts';

@@ -5,8 +5,8 @@ import { seededRandom } from '../../../../src/common/base/random.ts';
 import { type Mutation, mutateCode } from '../../../../src/course/challenge/mutants/mutations.ts';
 import { type ExploreOptions, exploreScenario, ScenarioError } from '../../../../src/index.ts';
 import { CodeProblem, parseCode } from '../../../../src/simulator/programs/inline/code.ts';
+import { asModule } from '../../../support/modules/as-module.ts';
 import { type Design, designs } from '../../../support/modules/designs.ts';
-import { asModule } from './as-module.ts';
 
 const casesPerDesign = Number(process.env.INBOX_SIM_CASES ?? 2);
 const random = seededRandom(Number(process.env.INBOX_SIM_SEED ?? 1));

@@ -1,10 +1,10 @@
 // Runs inline code as a module, with the calls that a user of node-postgres would write.
 
 import type pg from 'pg';
-import type { IncomingRecord, ProgramContext, Programs } from '../../../../src/index.ts';
-import type { Code, Instruction } from '../../../../src/simulator/programs/inline/code.ts';
-import type { CodeRole } from '../../../../src/simulator/programs/inline/commands.ts';
-import { findErrorSection } from '../../../../src/simulator/programs/inline/execution.ts';
+import type { IncomingRecord, ProgramContext, Programs } from '../../../src/index.ts';
+import type { Code, Instruction } from '../../../src/simulator/programs/inline/code.ts';
+import type { CodeRole } from '../../../src/simulator/programs/inline/commands.ts';
+import { findErrorSection } from '../../../src/simulator/programs/inline/execution.ts';
 
 type Fields = Record<string, unknown>;
 
