@@ -9,8 +9,8 @@ import { kafkaClassPath, root, runJava } from '../kafka-jars.mjs';
 const apiNames = `Produce Fetch ListOffsets Metadata OffsetCommit OffsetFetch FindCoordinator JoinGroup Heartbeat
   LeaveGroup SyncGroup DescribeGroups ListGroups SaslHandshake ApiVersions CreateTopics DeleteTopics DeleteRecords
   InitProducerId OffsetForLeaderEpoch DescribeConfigs CreatePartitions DeleteGroups DescribeCluster
-  ConsumerGroupHeartbeat ShareGroupHeartbeat AddPartitionsToTxn AddOffsetsToTxn EndTxn TxnOffsetCommit
-  SaslAuthenticate AlterConfigs IncrementalAlterConfigs
+  ConsumerGroupHeartbeat ConsumerGroupDescribe ShareGroupHeartbeat AddPartitionsToTxn AddOffsetsToTxn EndTxn
+  TxnOffsetCommit SaslAuthenticate AlterConfigs IncrementalAlterConfigs
   AddRaftVoter AlterClientQuotas AlterPartitionReassignments AlterReplicaLogDirs AlterShareGroupOffsets
   AlterUserScramCredentials CreateAcls CreateDelegationToken DeleteAcls DeleteShareGroupOffsets DescribeAcls
   DescribeClientQuotas DescribeDelegationToken DescribeLogDirs DescribeProducers DescribeQuorum

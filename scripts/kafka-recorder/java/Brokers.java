@@ -23,14 +23,18 @@ import org.apache.kafka.common.utils.Time;
  */
 final class Brokers implements AutoCloseable {
   /** Settings with which a schedule takes seconds. A schedule that depends on one names it. */
-  static final Map<String, String> SETTINGS = Map.of(
-      "auto.create.topics.enable", "false",
-      "group.min.session.timeout.ms", "1000",
-      "log.cleaner.backoff.ms", "500",
-      "transaction.abort.timed.out.transaction.cleanup.interval.ms", "1000",
-      "log.retention.check.interval.ms", "1000",
-      "offsets.retention.minutes", "1",
-      "offsets.retention.check.interval.ms", "1000");
+  static final Map<String, String> SETTINGS = Map.ofEntries(
+      Map.entry("auto.create.topics.enable", "false"),
+      Map.entry("group.min.session.timeout.ms", "1000"),
+      Map.entry("group.consumer.min.heartbeat.interval.ms", "1000"),
+      Map.entry("group.consumer.heartbeat.interval.ms", "1000"),
+      Map.entry("group.consumer.min.session.timeout.ms", "8000"),
+      Map.entry("group.consumer.session.timeout.ms", "8000"),
+      Map.entry("log.cleaner.backoff.ms", "500"),
+      Map.entry("transaction.abort.timed.out.transaction.cleanup.interval.ms", "1000"),
+      Map.entry("log.retention.check.interval.ms", "1000"),
+      Map.entry("offsets.retention.minutes", "1"),
+      Map.entry("offsets.retention.check.interval.ms", "1000"));
 
   /** For the schedules whose topics declare their replicas. */
   static final Map<String, String> REPLICA_SETTINGS = Map.of("replica.lag.time.max.ms", "16000");
@@ -38,6 +42,8 @@ final class Brokers implements AutoCloseable {
   /** For single requests and the calls of Admin, which go to a cluster of one broker. */
   static final Map<String, String> LONE_SETTINGS = Map.of(
       "group.initial.rebalance.delay.ms", "0",
+      "group.consumer.assignment.interval.ms", "0",
+      "group.consumer.migration.policy", "disabled",
       "log.cleaner.backoff.ms", "200",
       "transaction.abort.timed.out.transaction.cleanup.interval.ms", "500");
 

@@ -17,6 +17,7 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.internals.AsyncKafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
@@ -221,7 +222,7 @@ final class ConsumerActor {
     CountDownLatch still = new CountDownLatch(1);
     calls.add(() -> {
       try {
-        synchronized (coordinator()) {
+        synchronized (heartbeatLock()) {
           still.countDown();
           thaw.await();
         }
@@ -240,8 +241,10 @@ final class ConsumerActor {
     thaw.countDown();
   }
 
-  private Object coordinator() throws ReflectiveOperationException {
-    return read(read(consumer, "delegate"), "coordinator");
+  /** With group.protocol=consumer, the network thread reads the subscription for each heartbeat. */
+  private Object heartbeatLock() throws ReflectiveOperationException {
+    Object delegate = read(consumer, "delegate");
+    return read(delegate, delegate instanceof AsyncKafkaConsumer ? "subscriptions" : "coordinator");
   }
 
   private static Object read(Object object, String name) throws ReflectiveOperationException {

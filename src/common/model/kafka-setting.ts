@@ -1,7 +1,6 @@
 /** Why a Kafka setting, or one of its values, is not simulated. The messages are in `src/simulator/messages`. */
 export type NotSimulatedReason =
   | 'batch-of-one'
-  | 'classic-protocol'
   | 'default-only'
   | 'fetching'
   | 'network'
@@ -24,6 +23,8 @@ export type NotSimulatedReason =
 export type SettingConflict =
   | 'without-replicas'
   | 'heartbeat'
+  | 'classic-protocol'
+  | 'consumer-protocol'
   | 'session-timeout'
   | 'delivery-timeout'
   | 'transactions-idempotence'

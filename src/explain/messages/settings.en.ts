@@ -30,6 +30,12 @@ export const settings: Readonly<Record<string, string>> = {
   'group.initial.rebalance.delay.ms': 'How long the first rebalance of an empty group waits for more members.',
   'group.min.session.timeout.ms': 'The lowest session.timeout.ms that the broker allows.',
   'group.max.session.timeout.ms': 'The highest session.timeout.ms that the broker allows.',
+  'group.consumer.session.timeout.ms':
+    'With "group.protocol: consumer", how long the group waits for a heartbeat before it removes a member.',
+  'group.consumer.heartbeat.interval.ms':
+    'With "group.protocol: consumer", the time between heartbeats. A member gets its assignment in their replies.',
+  'group.consumer.assignment.interval.ms':
+    'With "group.protocol: consumer", the shortest time between two new assignments of a group.',
   'offsets.retention.minutes': 'How long the broker keeps the committed offsets of a group without members.',
   'offsets.retention.check.interval.ms': 'How often the broker looks for expired offsets.',
   'log.retention.check.interval.ms': 'How often the broker looks for segments to delete.',
@@ -51,7 +57,9 @@ export const settings: Readonly<Record<string, string>> = {
   'metadata.max.age.ms': 'How long the client caches the partition count of a topic.',
   'partition.assignment.strategy':
     'How the group divides the partitions: in blocks (range), in turn (roundrobin), or moving as few as possible (sticky). With cooperative-sticky alone, a member keeps reading during a rebalance. Separate several with commas, the preferred one first.',
-  'group.protocol': 'The rebalance protocol. With "classic", the leader of the group assigns the partitions.',
+  'group.protocol':
+    'The rebalance protocol. With "classic", the leader of the group assigns the partitions. With "consumer" (KIP-848), the broker does, and only the partitions that move are interrupted.',
+  'group.remote.assignor': 'With "group.protocol: consumer", the assignor that the member asks the broker to use.',
   'isolation.level':
     'Whether the consumer sees records of open and aborted Kafka transactions. With read_uncommitted, it does.',
   acks: 'Which replicas must have a record before it counts as sent: none (0), the leader (1) or all in-sync replicas (all, -1).',

@@ -27,6 +27,12 @@ export const settings: Readonly<Record<string, string>> = {
   'group.initial.rebalance.delay.ms': 'Сколько пустая группа ждёт других участников перед первой ребалансировкой.',
   'group.min.session.timeout.ms': 'Минимальный session.timeout.ms, который разрешает брокер.',
   'group.max.session.timeout.ms': 'Максимальный session.timeout.ms, который разрешает брокер.',
+  'group.consumer.session.timeout.ms':
+    'При "group.protocol: consumer": сколько группа ждёт heartbeat, прежде чем исключить участника.',
+  'group.consumer.heartbeat.interval.ms':
+    'При "group.protocol: consumer": интервал между heartbeat. В ответах на них участник получает свои партиции.',
+  'group.consumer.assignment.interval.ms':
+    'При "group.protocol: consumer": минимальный интервал между двумя распределениями партиций в группе.',
   'offsets.retention.minutes': 'Сколько брокер хранит закоммиченные offset группы без участников.',
   'offsets.retention.check.interval.ms': 'Как часто брокер ищет устаревшие offset.',
   'log.retention.check.interval.ms': 'Как часто брокер ищет сегменты, которые пора удалить.',
@@ -47,7 +53,9 @@ export const settings: Readonly<Record<string, string>> = {
   'metadata.max.age.ms': 'Сколько времени клиент кеширует число партиций топика.',
   'partition.assignment.strategy':
     'Как группа делит партиции: блоками (range), по кругу (roundrobin) или с наименьшим числом переездов (sticky). Если указан только cooperative-sticky, участник продолжает читать во время ребалансировки. Несколько стратегий пишут через запятую, начиная с предпочтительной.',
-  'group.protocol': 'Протокол ребалансировки. При "classic" партиции распределяет лидер группы.',
+  'group.protocol':
+    'Протокол ребалансировки. При "classic" партиции распределяет лидер группы. При "consumer" (KIP-848) это делает брокер, и прерывается чтение только тех партиций, которые переезжают.',
+  'group.remote.assignor': 'При "group.protocol: consumer": какой assignor участник просит у брокера.',
   'isolation.level': 'Видит ли консьюмер записи открытых и отменённых транзакций Kafka. При read_uncommitted видит.',
   acks: 'Чьего подтверждения ждёт продюсер: ничьего (0), лидера (1) или всех синхронных реплик (all, -1).',
   'enable.idempotence':

@@ -190,7 +190,12 @@ export const serve = {
     exchange: (detail: string) => `its SASL exchange is invalid (${detail}). Check sasl.mechanism.`,
   },
   rejections: {
-    'consumer-protocol': 'it uses the new group protocol (KIP-848). Set group.protocol=classic.',
+    'consumer-protocol':
+      'it uses the consumer group protocol (KIP-848), which inbox-sim does not support with --kafka. Set group.protocol=classic, or use the simulated Kafka.',
+    'streams-protocol':
+      'it uses the streams group protocol (KIP-1071), which inbox-sim does not support. Set group.protocol=classic.',
+    mixedProtocols: (group: string, protocol: string) =>
+      `group ${group} has members with group.protocol=${protocol}, and inbox-sim does not support both protocols in one group. Give all members the same group.protocol, or stop the others first.`,
     'share-groups': 'it uses a share group (KIP-932), which inbox-sim does not support. Use a consumer group.',
     'not-kafka':
       'it uses a different protocol, such as HTTP. Give this address to a Kafka client as its bootstrap server.',

@@ -174,7 +174,12 @@ export const serve = {
     exchange: (detail) => `его обмен SASL некорректен (${detail}). Проверьте sasl.mechanism.`,
   },
   rejections: {
-    'consumer-protocol': 'у него новый протокол групп (KIP-848). Задайте group.protocol=classic.',
+    'consumer-protocol':
+      'у него новый протокол групп (KIP-848), а с --kafka inbox-sim его не поддерживает. Задайте group.protocol=classic или работайте с симулированной Kafka.',
+    'streams-protocol':
+      'у него протокол групп Kafka Streams (KIP-1071), а inbox-sim его не поддерживает. Задайте group.protocol=classic.',
+    mixedProtocols: (group, protocol) =>
+      `в группе ${group} уже есть участники с group.protocol=${protocol}, а два протокола в одной группе inbox-sim не поддерживает. Задайте всем участникам один group.protocol или сначала остановите остальных.`,
     'share-groups': 'ему нужна share group (KIP-932), а здесь их нет. Используйте группу консьюмеров.',
     'not-kafka': 'у него другой протокол, например HTTP. Этот адрес нужно указать клиенту Kafka как bootstrap server.',
     unsupported: (api, version) =>

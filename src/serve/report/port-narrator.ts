@@ -110,6 +110,8 @@ export function rejectionText(rejection: PortRejection, words: ServeWording, ent
       return rejections.limits[rejection.limit](toDisplayUnit(rejection.limit));
     case 'topic-setting':
       return rejections.topicSetting(nameText(rejection.topic), nameText(rejection.setting));
+    case 'mixed-protocols':
+      return rejections.mixedProtocols(nameText(rejection.group), rejection.protocol);
     case 'foreign':
       return rejections.foreign[rejection.what](nameText(rejection.name));
     default:

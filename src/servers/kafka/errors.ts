@@ -4,6 +4,7 @@ export type BrokerErrorName =
   | 'COORDINATOR_NOT_AVAILABLE'
   | 'FENCED_INSTANCE_ID'
   | 'FENCED_LEADER_EPOCH'
+  | 'FENCED_MEMBER_EPOCH'
   | 'GROUP_ID_NOT_FOUND'
   | 'GROUP_MAX_SIZE_REACHED'
   | 'ILLEGAL_GENERATION'
@@ -41,6 +42,7 @@ export type BrokerErrorName =
   | 'REBALANCE_IN_PROGRESS'
   | 'RECORD_LIST_TOO_LARGE'
   | 'REQUEST_TIMED_OUT'
+  | 'STALE_MEMBER_EPOCH'
   | 'TOPIC_ALREADY_EXISTS'
   | 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED'
   | 'TRANSACTION_ABORTABLE'
@@ -49,7 +51,9 @@ export type BrokerErrorName =
   | 'UNKNOWN_SERVER_ERROR'
   | 'UNKNOWN_TOPIC_ID'
   | 'UNKNOWN_TOPIC_OR_PARTITION'
+  | 'UNRELEASED_INSTANCE_ID'
   | 'UNSTABLE_OFFSET_COMMIT'
+  | 'UNSUPPORTED_ASSIGNOR'
   | 'UNSUPPORTED_VERSION';
 
 /** The `errorCode` of a reply; null for success. */
@@ -104,6 +108,7 @@ const exceptions: Readonly<Record<string, string>> = {
   CORRUPT_MESSAGE: 'CorruptRecordException',
   FENCED_INSTANCE_ID: 'FencedInstanceIdException',
   FENCED_LEADER_EPOCH: 'FencedLeaderEpochException',
+  FENCED_MEMBER_EPOCH: 'FencedMemberEpochException',
   GROUP_AUTHORIZATION_FAILED: 'GroupAuthorizationException',
   GROUP_ID_NOT_FOUND: 'GroupIdNotFoundException',
   GROUP_MAX_SIZE_REACHED: 'GroupMaxSizeReachedException',
@@ -144,6 +149,7 @@ const exceptions: Readonly<Record<string, string>> = {
   REBALANCE_IN_PROGRESS: 'RebalanceInProgressException',
   RECORD_LIST_TOO_LARGE: 'RecordBatchTooLargeException',
   REQUEST_TIMED_OUT: 'TimeoutException',
+  STALE_MEMBER_EPOCH: 'StaleMemberEpochException',
   TOPIC_ALREADY_EXISTS: 'TopicExistsException',
   TOPIC_AUTHORIZATION_FAILED: 'TopicAuthorizationException',
   TRANSACTIONAL_ID_AUTHORIZATION_FAILED: 'TransactionalIdAuthorizationException',
@@ -153,7 +159,9 @@ const exceptions: Readonly<Record<string, string>> = {
   UNKNOWN_SERVER_ERROR: 'UnknownServerException',
   UNKNOWN_TOPIC_ID: 'UnknownTopicIdException',
   UNKNOWN_TOPIC_OR_PARTITION: 'UnknownTopicOrPartitionException',
+  UNRELEASED_INSTANCE_ID: 'UnreleasedInstanceIdException',
   UNSTABLE_OFFSET_COMMIT: 'UnstableOffsetCommitException',
+  UNSUPPORTED_ASSIGNOR: 'UnsupportedAssignorException',
   UNSUPPORTED_VERSION: 'UnsupportedVersionException',
 } satisfies Record<NonNullable<ErrorCode>, string>;
 

@@ -234,7 +234,6 @@ export const parts = {
   notSimulated: {
     'batch-of-one':
       'each record is sent as a separate batch; to keep one in the buffer, let an actor "enqueue" it, and send it later with "ack"',
-    'classic-protocol': 'groups use the classic protocol, not KIP-848',
     'default-only': "the simulation always uses Kafka's default",
     fetching: 'a fetch returns the available records regardless of their size',
     network: 'a retry takes no time in the simulation; use a fault to lose or delay a request',
@@ -254,6 +253,9 @@ export const parts = {
     uncompressed: 'records are stored uncompressed here',
   } satisfies Record<NotSimulatedReason, string>,
   conflict: {
+    'classic-protocol': 'group.remote.assignor needs "group.protocol: consumer"',
+    'consumer-protocol':
+      'session.timeout.ms, heartbeat.interval.ms and partition.assignment.strategy cannot be set with "group.protocol: consumer"; set group.consumer.session.timeout.ms or group.consumer.heartbeat.interval.ms under "broker", or group.remote.assignor here',
     heartbeat: 'heartbeat.interval.ms must be lower than session.timeout.ms',
     'session-timeout':
       'session.timeout.ms of a member must be between group.min.session.timeout.ms (6s) and group.max.session.timeout.ms (30min) of the broker',

@@ -237,7 +237,6 @@ export const parts = {
   notSimulated: {
     'batch-of-one':
       'каждая запись отправляется отдельным батчем; чтобы запись осталась в буфере, вызовите у актора "enqueue", а позже отправьте её через "ack"',
-    'classic-protocol': 'группы здесь работают по классическому протоколу, не по KIP-848',
     'default-only': 'здесь действует значение Kafka по умолчанию',
     fetching: 'fetch возвращает доступные записи независимо от размера',
     network: 'ретрай в симуляции не занимает времени; чтобы потерять или задержать запрос, задайте сбой',
@@ -258,6 +257,9 @@ export const parts = {
     uncompressed: 'записи здесь хранятся без сжатия',
   },
   conflict: {
+    'classic-protocol': 'group.remote.assignor работает только с "group.protocol: consumer"',
+    'consumer-protocol':
+      'при "group.protocol: consumer" нельзя задать session.timeout.ms, heartbeat.interval.ms и partition.assignment.strategy; задайте group.consumer.session.timeout.ms или group.consumer.heartbeat.interval.ms в "broker" либо group.remote.assignor здесь',
     heartbeat: 'heartbeat.interval.ms должен быть меньше session.timeout.ms',
     'session-timeout':
       'session.timeout.ms участника группы должен быть между group.min.session.timeout.ms (6s) и group.max.session.timeout.ms (30min) брокера',

@@ -88,7 +88,9 @@ export function formerPartitionsOf({ formerPartitions, formerByTopic }: GroupMem
 export interface GroupChanged {
   readonly kind: 'group-changed';
   readonly group: string;
-  /** Kafka's `ClassicGroupState`. */
+  /** Absent for the classic protocol. Otherwise `generation` is the group epoch, and members keep their `partitions` in a rebalance. */
+  readonly protocol?: 'consumer';
+  /** Kafka's `ClassicGroupState` or `ConsumerGroupState`. */
   readonly state: string;
   readonly generation: number;
   /** The assignor that the members have agreed on; absent for `range`. */
@@ -107,7 +109,7 @@ export function memberName({ memberId, process }: GroupMember, { members }: Grou
 }
 
 export function isRebalancing(group: GroupChanged | undefined): boolean {
-  return group?.state === 'PreparingRebalance' || group?.state === 'CompletingRebalance';
+  return ['PreparingRebalance', 'CompletingRebalance', 'Assigning', 'Reconciling'].includes(group?.state ?? '');
 }
 
 export interface MemberRemoved {

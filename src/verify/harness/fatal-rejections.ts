@@ -9,6 +9,8 @@ export const fatalKafkaRejections: readonly PortRejection['reason'][] = [
   'sasl-password',
   'sasl-exchange',
   'consumer-protocol',
+  'streams-protocol',
+  'mixed-protocols',
   'share-groups',
   'foreign',
 ];
@@ -31,6 +33,7 @@ const requestsBeforeRead = [
   'FindCoordinator',
   'JoinGroup',
   'SyncGroup',
+  'ConsumerGroupHeartbeat',
   'OffsetFetch',
   'ListOffsets',
   'Fetch',

@@ -85,7 +85,8 @@ export class ReadPositions {
       case 'group-changed':
         this.#groupsWithMembers.add(event.group);
         for (const { owners } of this.#logs.values()) owners.delete(event.group);
-        if (event.state !== 'Stable' || event.protocolType !== consumerProtocolType) break;
+        // With the consumer group protocol, members go on reading during a rebalance.
+        if ((event.state !== 'Stable' && !event.groupType) || event.protocolType !== consumerProtocolType) break;
         for (const { clientId, assignment } of event.members)
           for (const [topic, partitions] of decodeAssignment(assignment))
             for (const partition of partitions) this.#logOf({ topic, partition }).owners.set(event.group, clientId);

@@ -61,8 +61,13 @@ export interface SharedResources {
 
 const maxShiftedPartitions = 32;
 
-/** Groups form without the initial rebalance delay, and short session timeouts are allowed. */
-const brokerSettings = { 'group.initial.rebalance.delay.ms': 0, 'group.min.session.timeout.ms': 1 };
+/** Groups form without delays, and short session timeouts are allowed. */
+const brokerSettings = {
+  'group.initial.rebalance.delay.ms': 0,
+  'group.min.session.timeout.ms': 1,
+  'group.consumer.assignment.interval.ms': 0,
+  'group.consumer.heartbeat.interval.ms': 500,
+};
 
 /** The databases, Kafka cluster, schema registry and HTTP stubs for one schedule. They record their events in the journal. */
 export class Servers {

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { brokerSettings } from '../../servers/kafka/config/broker-config.ts';
 import { consumerProtocolType, decodeSubscribedTopics } from '../../servers/kafka/protocol/consumer-protocol.ts';
 import type { AnyReply, Cluster, ClusterConnection } from '../../servers/wire/kafka/cluster.ts';
 import type { WireRequest } from '../../servers/wire/kafka/codec/frames.ts';
@@ -48,6 +49,19 @@ export function requestSideEffects(
     group,
     topic,
   }));
+}
+
+/** What a request that joins a group, or changes a subscription, says. A static member has no `sessionTimeout`. */
+function readSubscription({ api, body }: WireRequest) {
+  if (api === 'JoinGroup') {
+    const protocols = body.protocolType === consumerProtocolType ? body.protocols : [];
+    const topics = protocols.flatMap(({ metadata }) => decodeSubscribedTopics(metadata) ?? []);
+    return { group: body.groupId, topics, sessionTimeout: body.groupInstanceId ? null : body.sessionTimeoutMs };
+  }
+  if (api !== 'ConsumerGroupHeartbeat') return null;
+  const isDynamicJoin = body.memberEpoch === 0 && !body.instanceId;
+  const sessionTimeout = isDynamicJoin ? brokerSettings.simulated['group.consumer.session.timeout.ms'].default : null;
+  return { group: body.groupId, topics: body.subscribedTopicNames ?? [], sessionTimeout };
 }
 
 /** Wraps a cluster so that the service's requests are reported to the watcher. */
@@ -111,12 +125,9 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     if (request.api === 'ListOffsets')
       for (const { name } of request.body.topics) watcher.view.inspectedTopics.add(name);
     if (request.api === 'Produce') await watcher.waitUntilAllowed('Produce');
-    if (request.api === 'JoinGroup' && request.body.protocolType === consumerProtocolType)
-      await watcher.onSubscribe(
-        request.body.protocols.flatMap(({ metadata }) => decodeSubscribedTopics(metadata) ?? []),
-      );
-    if (request.api === 'JoinGroup' && !request.body.groupInstanceId)
-      watcher.view.sessionTimeouts.set(request.body.groupId, request.body.sessionTimeoutMs);
+    const subscription = readSubscription(request);
+    if (subscription?.topics.length) await watcher.onSubscribe(subscription.topics);
+    if (subscription?.sessionTimeout) watcher.view.sessionTimeouts.set(subscription.group, subscription.sessionTimeout);
     const summary = summarizeRequest(request, topicName);
     const sideEffects = summary ? requestSideEffects(summary, watcher.view) : [];
     if (request.api === 'Produce' && request.body.acks === 0)

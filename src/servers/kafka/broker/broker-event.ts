@@ -3,8 +3,9 @@ import type { RecordBatch } from '../protocol/record-batch.ts';
 import type { TransactionOutcome } from '../protocol/transactions.ts';
 import type { RetentionCause } from './segments.ts';
 
-/** Mirrors Kafka's `ClassicGroupState`. */
-export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Dead';
+/** Mirrors Kafka's `ClassicGroupState` and `ConsumerGroupState`. */
+export type GroupState =
+  'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Assigning' | 'Reconciling' | 'Stable' | 'Dead';
 
 interface MemberName {
   readonly memberId: string;
@@ -15,12 +16,14 @@ interface MemberName {
 /** A snapshot of a group. The leader is the member that computes the assignment. */
 export interface GroupView {
   readonly group: string;
+  /** Set for the consumer group protocol. `generation` is then the group epoch, and `protocolName` the assignor. */
+  readonly groupType?: 'consumer';
   readonly state: GroupState;
   readonly generation: number;
   readonly protocolType: string | null;
   readonly protocolName: string | null;
   readonly leader: string | null;
-  /** During a rebalance, `assignment` is the previous one. */
+  /** During a classic rebalance, `assignment` is the previous one. */
   readonly members: readonly (MemberName & { readonly assignment: Uint8Array })[];
 }
 

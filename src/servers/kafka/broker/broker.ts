@@ -11,19 +11,18 @@ import { configure } from '../config/settings.ts';
 import { declaredSetup } from '../config/topic-setup.ts';
 import type { Api, Endpoint, Request, Respond } from '../protocol/api.ts';
 import type { RecordBatch } from '../protocol/record-batch.ts';
+import type { AwaitedMember } from './base-group.ts';
 import type { BrokerEvent, EmitEvent, GroupView, ReplicationView } from './broker-event.ts';
 import type { BrokerState } from './broker-state.ts';
 import type { CommittedOffset } from './committed-offset.ts';
 import { createCleanerCheck } from './compaction/cleaner.ts';
 import { type FingerprintScope, fingerprintBroker } from './fingerprint.ts';
-import type { AwaitedMember } from './group.ts';
 import { GroupCoordinator } from './group-coordinator.ts';
 import { MemoryBudget, memoryOfState, memoryOfTransactions } from './memory.ts';
 import { OffsetStore } from './offset-store.ts';
 import { type EventIdReader, Outages } from './outages.ts';
 import type { PartitionLog } from './partition-log.ts';
 import type { PeriodicCheck } from './periodic-check.ts';
-import { syncErrorReply } from './rebalancer.ts';
 import type { NodeState } from './replicas/replica-set.ts';
 import { changeReplicas, createLagCheck } from './replicas/replication.ts';
 import { ReplyQueue } from './replies.ts';
@@ -169,10 +168,7 @@ export class Broker implements Endpoint {
   expireMember(groupId: string, memberId: string, now: Instant): void {
     const { coordinator, replies } = this.#state;
     const group = coordinator.group(groupId);
-    const member = group?.members.get(memberId);
-    if (!group || !member) return;
-    coordinator.rebalancer.replyToSync(member, syncErrorReply('UNKNOWN_MEMBER_ID'), now);
-    coordinator.rebalancer.remove(group, member, 'session-timeout', now);
+    if (group) coordinator.removeMember(group, memberId, 'session-timeout', now);
     replies.flush(now);
   }
 
@@ -191,7 +187,7 @@ export class Broker implements Endpoint {
   /** Turns session timeouts off or on, and restarts every session. A real broker has no such switch. */
   setSessionExpiry(isOn: boolean, now: Instant): void {
     const { coordinator } = this.#state;
-    coordinator.rebalancer.expiresSessions = isOn;
+    coordinator.expiresSessions = isOn;
     for (const group of coordinator.groups()) for (const member of group.members.values()) member.lastSeen = now;
   }
 
@@ -318,7 +314,7 @@ export class Broker implements Endpoint {
 
   /** When the first rebalance of an empty group ends if no further member joins; null at any other time (rule G2). */
   initialRebalanceEnd(groupId: string): Instant | null {
-    const group = this.#state.coordinator.group(groupId);
+    const group = this.#state.coordinator.classicGroup(groupId);
     const { deadline = 0, waited = 0, remaining = null } = group?.joinPhase ?? {};
     if (remaining === null) return null;
     return group?.newMemberAdded ? deadline + Math.min(waited, remaining) : deadline;

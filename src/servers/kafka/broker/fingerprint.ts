@@ -1,6 +1,7 @@
 import type { RecordBatch } from '../protocol/record-batch.ts';
 import { bytesToHex, bytesToText } from '../protocol/record-text.ts';
 import type { BrokerState } from './broker-state.ts';
+import type { ConsumerGroup } from './consumer-group/consumer-group.ts';
 import type { Group } from './group.ts';
 import type { PartitionLog } from './partition-log.ts';
 import type { ReplicaSet } from './replicas/replica-set.ts';
@@ -26,15 +27,18 @@ export interface FingerprintScope {
 export function fingerprintBroker(state: BrokerState, scope: FingerprintScope): unknown {
   const { topics, coordinator, offsets, outages } = state;
   const groups = coordinator.groups().map((group) => {
-    // If a group ever had members, its offset retention starts when it becomes empty, not at commit time.
-    const expiresFromCommitTime = scope.commitTimes && group.protocolType === null;
+    // If a classic group ever had members, its offset retention starts when it becomes empty, not at commit time.
+    const expiresFromCommitTime = scope.commitTimes && (group.type === 'consumer' || group.protocolType === null);
     const committed = offsets
       .forGroup(group.id)
       .map(({ topic, partition, offset, metadata, committedAt }) => [
         `${topic}-${partition}`,
         [offset, metadata, expiresFromCommitTime && committedAt],
       ]);
-    const members = group.protocolType !== null && fingerprintMembers(group, scope);
+    const members =
+      group.type === 'consumer'
+        ? fingerprintConsumerGroup(group, scope)
+        : group.protocolType !== null && fingerprintMembers(group, scope);
     return [group.id, [Object.fromEntries(committed), members]];
   });
   const logs = topics.logs().map((log) => fingerprintLog(log, scope));
@@ -134,4 +138,13 @@ function fingerprintMembers(group: Group, { timers }: FingerprintScope): unknown
       [...pendingMembers.values()],
     ],
   ];
+}
+
+function fingerprintConsumerGroup(group: ConsumerGroup, { timers }: FingerprintScope): unknown {
+  const members = [...group.members.values()].map((member) => [
+    [member.memberId, member.clientId, member.instanceId, member.rebalanceTimeout, member.epoch, member.previousEpoch],
+    [member.topics, member.assignor, member.target, member.assigned, member.revoking],
+    timers && [member.lastSeen, member.heartbeats, member.revocationDeadline],
+  ]);
+  return [group.epoch, group.assignmentEpoch, [...group.partitionCounts], members, timers && group.assignedAt];
 }

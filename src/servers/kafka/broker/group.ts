@@ -2,41 +2,24 @@ import { earliest, type Instant } from '../../../common/base/time.ts';
 import type { BrokerErrorName } from '../errors.ts';
 import type { Respond } from '../protocol/api.ts';
 import type { HeartbeatRequest, MemberIdentity } from '../protocol/heartbeat.ts';
-import type { HeartbeatSchedule } from '../protocol/implied-heartbeats.ts';
 import type { GroupProtocol } from '../protocol/join-group.ts';
-import type { GroupState, GroupView } from './broker-event.ts';
+import { type AwaitedMember, BaseGroup, type BaseMember, sessionEnd } from './base-group.ts';
+import type { GroupView } from './broker-event.ts';
 
 export const noBytes: Uint8Array = new Uint8Array();
 
-/** One member, as its coordinator sees it. Times are in milliseconds. */
-export interface Member {
-  readonly memberId: string;
-  readonly clientId: string;
-  readonly instanceId: string | null;
-  sessionTimeout: number;
-  rebalanceTimeout: number;
+export interface Member extends BaseMember {
   /** The protocols from the member's last JoinGroup, in order of preference. */
   protocols: readonly GroupProtocol[];
   assignment: Uint8Array;
   /** Set while the member waits for a JoinGroup reply; `awaitingSync` is the same for SyncGroup. */
   awaitingJoin: Respond<'JoinGroup'> | null;
   awaitingSync: Respond<'SyncGroup'> | null;
-  /** Set by ImpliedHeartbeats. Null if the client has stopped or sends every heartbeat. */
-  heartbeats: HeartbeatSchedule | null;
-  /** When the session was last renewed, not counting the implied `heartbeats`. */
-  lastSeen: Instant;
-}
-
-export interface AwaitedMember extends Pick<Member, 'memberId' | 'clientId' | 'instanceId'> {
-  /** When the group stops waiting for it. */
-  readonly deadline: Instant;
 }
 
 /** The members and the rebalance state of a group (`ClassicGroup`). */
-export class Group {
-  readonly id: string;
-  state: GroupState = 'Empty';
-  previousState: GroupState = 'Empty';
+export class Group extends BaseGroup<Member> {
+  readonly type = 'classic';
   generation = 0;
   leader: string | null = null;
   /** Null for a "simple" group, which has commits but never had members. */
@@ -45,7 +28,6 @@ export class Group {
   protocolName: string | null = null;
   /** The topics that the current generation reads; null if they are unknown. */
   subscribedTopics: ReadonlySet<string> | null = null;
-  stateSince: Instant;
   /** Whether a member joined during the current delay of the first rebalance (rule G2). */
   newMemberAdded = false;
   /** The join phase's timer. `remaining` is how far a first rebalance can still be extended; null for later ones. */
@@ -53,34 +35,18 @@ export class Group {
   /** When members that have not sent SyncGroup are removed. */
   syncDeadline: Instant | null = null;
   readonly pendingSync = new Set<string>();
-  readonly members = new Map<string, Member>();
   /** The expiry time of each member id that was issued with MEMBER_ID_REQUIRED and has not joined yet. */
   readonly pendingMembers = new Map<string, Instant>();
-  readonly #memberIdsByInstanceId = new Map<string, string>();
 
-  constructor(id: string, now: Instant) {
-    this.id = id;
-    this.stateSince = now;
-  }
-
-  transitionTo(state: GroupState, now: Instant): void {
-    this.previousState = this.state;
-    this.state = state;
-    this.stateSince = now;
-  }
-
-  add(member: Member): void {
+  override add(member: Member): void {
+    super.add(member);
     this.pendingMembers.delete(member.memberId);
-    this.members.set(member.memberId, member);
-    if (member.instanceId !== null) this.#memberIdsByInstanceId.set(member.instanceId, member.memberId);
     this.leader ??= member.memberId;
   }
 
-  remove(memberId: string): void {
-    const member = this.members.get(memberId);
-    this.members.delete(memberId);
+  override remove(memberId: string): void {
+    super.remove(memberId);
     this.pendingSync.delete(memberId);
-    if (member && member.instanceId !== null) this.#memberIdsByInstanceId.delete(member.instanceId);
     if (this.leader === memberId) this.leader = [...this.members.keys()][0] ?? null;
   }
 
@@ -90,24 +56,6 @@ export class Group {
     this.remove(memberId);
     this.add(replacement);
     if (wasLeader) this.leader = replacement.memberId;
-  }
-
-  staticMember(instanceId: string | null): Member | undefined {
-    const memberId = instanceId === null ? undefined : this.#memberIdsByInstanceId.get(instanceId);
-    return this.members.get(memberId ?? '');
-  }
-
-  /**
-   * Checks that the member belongs to the group, and returns an error code or null (`ClassicGroup.validateMember` and
-   * the lookup that follows).
-   */
-  validateMember({ memberId, groupInstanceId }: Omit<MemberIdentity, 'generationId'>): BrokerErrorName | null {
-    if (groupInstanceId !== null) {
-      const currentMemberId = this.#memberIdsByInstanceId.get(groupInstanceId);
-      if (currentMemberId === undefined) return 'UNKNOWN_MEMBER_ID';
-      if (currentMemberId !== memberId) return 'FENCED_INSTANCE_ID';
-    }
-    return this.members.has(memberId) ? null : 'UNKNOWN_MEMBER_ID';
   }
 
   /** Like `validateMember`, for a member of the current generation. */
@@ -127,7 +75,7 @@ export class Group {
     );
   }
 
-  /** See `Broker.awaitedMembers`. Only the leader's SyncGroup holds up the sync phase. */
+  /** Only the leader's SyncGroup holds up the sync phase. */
   awaitedMembers(): AwaitedMember[] {
     return [...this.members.values()].flatMap((member) => {
       const { memberId, clientId, instanceId, awaitingJoin } = member;
@@ -166,8 +114,7 @@ export class Group {
 
 /** When the session expires; null while the member sends heartbeats or waits for a reply. */
 export function sessionDeadline(member: Member): Instant | null {
-  if (member.heartbeats || member.awaitingJoin || member.awaitingSync) return null;
-  return member.lastSeen + member.sessionTimeout;
+  return member.awaitingJoin || member.awaitingSync ? null : sessionEnd(member);
 }
 
 /** The error that a heartbeat gets, or null (rule G3). */

@@ -1,7 +1,9 @@
 import type { TopicSetup } from '../config/topic-setup.ts';
 import { batchBytes } from '../protocol/batch-size.ts';
 import type { GroupProtocol } from '../protocol/join-group.ts';
+import type { ConsumerGroup, ConsumerMember } from './consumer-group/consumer-group.ts';
 import type { Group } from './group.ts';
+import type { AnyGroup } from './group-coordinator.ts';
 import type { OffsetStore } from './offset-store.ts';
 import type { PartitionLog } from './partition-log.ts';
 import type { Topic } from './topics.ts';
@@ -18,6 +20,7 @@ export const overhead = {
   group: 2_000,
   member: 2_000,
   pendingMember: 200,
+  perPatternCharacter: 500,
   protocol: 500,
   /** A subscription is also stored as a set of topics, in which a two-byte name uses a hundred bytes. */
   perMetadataByte: 32,
@@ -109,12 +112,15 @@ export function memoryOfOffset(topic: string, metadata: string): number {
   return overhead.offset + memoryOfText(topic, topic, metadata);
 }
 
-export function memoryOfState(topics: readonly Topic[], groups: readonly Group[], offsets: OffsetStore): number {
-  const offsetBytes = (group: Group) =>
+export function memoryOfState(topics: readonly Topic[], groups: readonly AnyGroup[], offsets: OffsetStore): number {
+  const offsetBytes = (group: AnyGroup) =>
     sum(offsets.forGroup(group.id), (offset) => memoryOfOffset(offset.topic, offset.metadata));
   return (
     sum(topics, ({ name, setup, logs }) => memoryOfEmptyTopic(name, setup) + sum(logs, memoryOfLog)) +
-    sum(groups, (group) => memoryOfGroup(group) + offsetBytes(group))
+    sum(
+      groups,
+      (group) => (group.type === 'consumer' ? memoryOfConsumerGroup(group) : memoryOfGroup(group)) + offsetBytes(group),
+    )
   );
 }
 
@@ -170,4 +176,18 @@ function sum<Item>(items: Iterable<Item>, bytesOf: (item: Item) => number): numb
   let total = 0;
   for (const item of items) total += bytesOf(item);
   return total;
+}
+
+export function memoryOfSubscription({ topicNames, pattern }: Pick<ConsumerMember, 'topicNames' | 'pattern'>): number {
+  const patternBytes = (pattern?.source.length ?? 0) * overhead.perPatternCharacter;
+  return sum(topicNames, (name) => overhead.setting + memoryOfText(name)) + patternBytes;
+}
+
+function memoryOfConsumerGroup({ id, members }: ConsumerGroup): number {
+  const memberBytes = sum(members.values(), (member) => {
+    const { memberId, clientId, instanceId, target, assigned } = member;
+    const partitionBytes = (target.length + assigned.length) * overhead.setting;
+    return memoryOfMember([memberId, clientId, instanceId], []) + memoryOfSubscription(member) + partitionBytes;
+  });
+  return overhead.group + memoryOfText(id) + memberBytes;
 }

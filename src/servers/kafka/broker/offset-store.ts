@@ -1,6 +1,6 @@
 import type { Instant } from '../../../common/base/time.ts';
 import type { CommittedOffset } from './committed-offset.ts';
-import type { Group } from './group.ts';
+import type { AnyGroup } from './group-coordinator.ts';
 import { PendingOffsets } from './transactions/pending-offsets.ts';
 
 /** The clients that keep a group's offsets from expiring, although they are not members. */
@@ -56,7 +56,9 @@ function keyOf(topic: string, partition: number): string {
  * The start of an offset's retention period; null if the offset cannot expire in the group's current state (rule C14,
  * `ClassicGroup.offsetExpirationCondition`).
  */
-export function unusedSince(group: Group, { topic, committedAt }: CommittedOffset): Instant | null {
+export function unusedSince(group: AnyGroup, { topic, committedAt }: CommittedOffset): Instant | null {
+  if (group.type === 'consumer')
+    return group.members.values().some(({ topics }) => topics.includes(topic)) ? null : committedAt;
   if (group.protocolType === null) return committedAt;
   if (group.state === 'Empty') return group.stateSince;
   const isKnownToBeUnsubscribed = group.state === 'Stable' && group.subscribedTopics?.has(topic) === false;

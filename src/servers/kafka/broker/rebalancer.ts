@@ -3,6 +3,7 @@ import type { BrokerConfig } from '../config/broker-config.ts';
 import type { ErrorCode } from '../errors.ts';
 import type { JoinGroupReply } from '../protocol/join-group.ts';
 import type { SyncGroupReply } from '../protocol/sync-group.ts';
+import { isDue, toMemberName } from './base-group.ts';
 import type { EmitEvent, GroupState, RemovalCause } from './broker-event.ts';
 import { type Group, type Member, noBytes, sessionDeadline } from './group.ts';
 import { areEqualProtocols, computeSubscribedTopics, metadataOf, selectProtocol } from './group-protocols.ts';
@@ -16,7 +17,6 @@ export class Rebalancer {
   readonly config: BrokerConfig;
   readonly emit: EmitEvent;
   readonly replies: ReplyQueue;
-  expiresSessions = true;
 
   constructor(config: BrokerConfig, emit: EmitEvent, replies: ReplyQueue) {
     this.config = config;
@@ -25,10 +25,9 @@ export class Rebalancer {
   }
 
   /** Fires the group's timers that are due. */
-  tick(group: Group, now: Instant): void {
+  tick(group: Group, now: Instant, expiresSessions: boolean): void {
     for (const member of [...group.members.values()]) {
-      if (this.expiresSessions && isDue(sessionDeadline(member), now))
-        this.remove(group, member, 'session-timeout', now);
+      if (expiresSessions && isDue(sessionDeadline(member), now)) this.remove(group, member, 'session-timeout', now);
     }
     for (const [memberId, deadline] of group.pendingMembers)
       if (deadline <= now) this.removePending(group, memberId, now);
@@ -206,14 +205,6 @@ export class Rebalancer {
   #emitRemoval(group: Group, member: Member, cause: RemovalCause, now: Instant): void {
     this.emit({ kind: 'member-removed', cause, ...toMemberName(group, member) }, now);
   }
-}
-
-function toMemberName({ id }: Group, { memberId, clientId, instanceId }: Member) {
-  return { group: id, memberId, clientId, instanceId };
-}
-
-function isDue(instant: Instant | null, now: Instant): boolean {
-  return instant !== null && instant <= now;
 }
 
 export function joinErrorReply(errorCode: ErrorCode, memberId: string): JoinGroupReply {

@@ -3,7 +3,7 @@
 import { earliest, type Instant } from '../../../common/base/time.ts';
 import type { BrokerState } from './broker-state.ts';
 import type { CommittedOffset } from './committed-offset.ts';
-import type { Group } from './group.ts';
+import type { AnyGroup } from './group-coordinator.ts';
 import { unusedSince } from './offset-store.ts';
 import { PeriodicCheck } from './periodic-check.ts';
 
@@ -55,13 +55,13 @@ function expireOffsets(state: BrokerState, now: Instant): void {
   }
 }
 
-function computeExpiry({ config, offsets }: BrokerState, group: Group, committed: CommittedOffset): Instant | null {
+function computeExpiry({ config, offsets }: BrokerState, group: AnyGroup, committed: CommittedOffset): Instant | null {
   const since = unusedSince(group, committed);
   const { leftAt = since } = offsets.keepers.get(group.id) ?? {};
   if (since === null || leftAt === null || offsets.pending.has(group.id, committed)) return null;
   return Math.max(since, leftAt) + config['offsets.retention.minutes'] * 60_000;
 }
 
-function isUnused({ offsets }: BrokerState, group: Group): boolean {
+function isUnused({ offsets }: BrokerState, group: AnyGroup): boolean {
   return group.state === 'Empty' && offsets.forGroup(group.id).length === 0 && !offsets.pending.hasGroup(group.id);
 }

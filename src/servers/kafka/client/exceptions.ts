@@ -37,6 +37,7 @@ const clientReactions: ClientReactions = {
     OFFSET_METADATA_TOO_LARGE: 'OffsetMetadataTooLarge',
     REBALANCE_IN_PROGRESS: 'RebalanceInProgressException',
     REQUEST_TIMED_OUT: 'retried',
+    STALE_MEMBER_EPOCH: 'CommitFailedException',
     TOPIC_AUTHORIZATION_FAILED: 'TopicAuthorizationException',
     UNKNOWN_MEMBER_ID: 'CommitFailedException',
     UNKNOWN_SERVER_ERROR: 'KafkaException',

@@ -136,6 +136,31 @@ const brokerTable = {
     max: maxInt32,
     needs: ['some-member'],
   },
+  /** With `group.protocol: consumer`, the broker decides these instead of the client (rule G8). */
+  'group.consumer.session.timeout.ms': {
+    type: 'duration-ms',
+    default: 45_000,
+    min: 1,
+    max: maxInt32,
+    needs: ['some-member'],
+    trigger: 'silent-member',
+  },
+  'group.consumer.heartbeat.interval.ms': {
+    type: 'duration-ms',
+    default: 5_000,
+    min: 1,
+    max: maxInt32,
+    needs: ['some-member'],
+    trigger: 'rebalance',
+  },
+  'group.consumer.assignment.interval.ms': {
+    type: 'duration-ms',
+    default: 1_000,
+    min: 0,
+    max: maxInt32,
+    needs: ['some-member'],
+    trigger: 'rebalance',
+  },
   /** How long unused committed offsets are kept (rule C14). */
   'offsets.retention.minutes': {
     type: 'int',
@@ -227,7 +252,6 @@ export const brokerSettings: Settings<typeof brokerTable> = {
   simulated: brokerTable,
   notSimulated: {
     'delete.topic.enable': 'no-deletion',
-    'group.consumer.session.timeout.ms': 'classic-protocol',
     'group.max.size': 'no-size-limit',
     'log.retention.bytes': 'of-topic',
     'log.retention.hours': 'of-topic',

@@ -3,6 +3,7 @@ import type { SettingConflict } from '../../../common/model/kafka-setting.ts';
 import { ASSIGNOR_NAMES } from '../consumer/assignors/names.ts';
 import { KafkaRejection } from '../errors.ts';
 import { PARTITIONERS } from '../producer/partitioner.ts';
+import { SERVER_ASSIGNORS } from '../protocol/consumer-group.ts';
 import { configure, type Overrides, type ResolvedConfig, type Settings, type SettingTable } from './settings.ts';
 
 const maxInt32 = 2 ** 31 - 1;
@@ -72,9 +73,16 @@ const consumerTable = {
   'group.protocol': {
     type: 'enum',
     default: 'classic',
-    values: ['classic'],
-    notSimulated: { consumer: 'classic-protocol' },
+    values: ['classic', 'consumer'],
     needs: ['membership'],
+  },
+  /** The assignor that a member with `group.protocol: consumer` asks the broker to use (rule G8). */
+  'group.remote.assignor': {
+    type: 'enum',
+    default: 'uniform',
+    values: SERVER_ASSIGNORS,
+    needs: ['membership'],
+    trigger: 'several-members',
   },
   'isolation.level': {
     type: 'enum',
@@ -101,7 +109,6 @@ export const consumerSettings: Settings<typeof consumerTable> = {
     'fetch.max.wait.ms': 'fetching',
     'fetch.min.bytes': 'fetching',
     'group.id': 'said-by-scenario',
-    'group.remote.assignor': 'classic-protocol',
     'interceptor.classes': 'no-client-code',
     'max.partition.fetch.bytes': 'fetching',
     'retry.backoff.ms': 'network',
@@ -111,17 +118,24 @@ export const consumerSettings: Settings<typeof consumerTable> = {
 export type ConsumerConfig = ResolvedConfig<typeof consumerTable>;
 export type ConsumerOverrides = Overrides<typeof consumerTable>;
 
-export function findConsumerConflict(config: ConsumerConfig): SettingConflict | null {
+/** The settings that the Java client rejects with each protocol. */
+const foreignSettings = {
+  classic: ['group.remote.assignor'],
+  consumer: ['partition.assignment.strategy', 'heartbeat.interval.ms', 'session.timeout.ms'],
+} as const;
+
+export function findConsumerConflict(overrides: ConsumerOverrides): SettingConflict | null {
+  const config = configure(consumerSettings, overrides);
+  const protocol = config['group.protocol'];
+  if (foreignSettings[protocol].some((name) => name in overrides)) return `${protocol}-protocol`;
   return config['heartbeat.interval.ms'] >= config['session.timeout.ms'] ? 'heartbeat' : null;
 }
 
 /** @throws KafkaRejection ConfigException for invalid or conflicting settings. */
 export function configureConsumer(overrides: ConsumerOverrides): ConsumerConfig {
-  const config = configure(consumerSettings, overrides);
-  if (findConsumerConflict(config)) {
-    throw new KafkaRejection('ConfigException', 'heartbeat.interval.ms must be lower than session.timeout.ms');
-  }
-  return config;
+  const conflict = findConsumerConflict(overrides);
+  if (conflict) throw new KafkaRejection('ConfigException', conflict);
+  return configure(consumerSettings, overrides);
 }
 
 const producerTable = {

@@ -9,17 +9,24 @@ import { noMember } from '../protocol/heartbeat.ts';
 import { AsyncCommits } from './async-commits.ts';
 import { AutoCommit } from './auto-commit.ts';
 import type { ConsumerOptions } from './consumer-options.ts';
+import { EpochMembership } from './epoch-membership.ts';
 import { ImpliedMembership } from './implied-membership.ts';
 import { Membership } from './membership.ts';
 import { RebalanceListener } from './rebalance-listener.ts';
 import { RecordReader } from './record-reader.ts';
+
+const joinRejections: readonly string[] = [
+  'INCONSISTENT_GROUP_PROTOCOL',
+  'GROUP_ID_NOT_FOUND',
+  'UNRELEASED_INSTANCE_ID',
+];
 
 /**
  * The simulated `KafkaConsumer`. Java's `poll()` is split up: `poll` does the housekeeping, `readyPartitions` finds
  * partitions with records, and `read` takes one record. If there is none, the caller can `waitInPoll`.
  */
 export class Consumer extends RecordReader implements BackgroundClient {
-  readonly #membership: Membership | null;
+  readonly #membership: Membership | EpochMembership | null;
   readonly #impliedMembership: ImpliedMembership | null;
   readonly #asyncCommits = new AsyncCommits(
     (commit, now, { inBackground }) => this.#send(commit, 'async', now, { inBackground }),
@@ -51,7 +58,11 @@ export class Consumer extends RecordReader implements BackgroundClient {
     });
     const { group, topics } = options;
     const listener = new RebalanceListener(partitions, this.#autoCommit);
-    this.#membership = options.partitions ? null : new Membership(link, { group, topics, config }, listener);
+    const GroupMembership = config['group.protocol'] === 'consumer' ? EpochMembership : Membership;
+    const remoteAssignor = options.config?.['group.remote.assignor'];
+    this.#membership = options.partitions
+      ? null
+      : new GroupMembership(link, { group, topics, config, remoteAssignor }, listener);
     this.#impliedMembership = options.impliesMembership ? new ImpliedMembership(group, config, listener) : null;
   }
 
@@ -113,6 +124,11 @@ export class Consumer extends RecordReader implements BackgroundClient {
     return this.#membership?.state ?? null;
   }
 
+  /** 0 with manual assignment. */
+  get heartbeatInterval(): number {
+    return this.#membership?.heartbeatInterval ?? 0;
+  }
+
   /** See {@link Membership.nextRejoin}. Null with manual assignment. */
   get nextRejoin(): Membership['nextRejoin'] | null {
     return this.#membership?.nextRejoin ?? null;
@@ -156,10 +172,10 @@ export class Consumer extends RecordReader implements BackgroundClient {
     this.waitInPoll();
   }
 
-  /** @throws KafkaRejection if the group has rejected the member because they share no assignor (rule G16). */
-  checkAssignors(): void {
+  /** @throws KafkaRejection if the group has rejected the member at once, as when they share no assignor (rule G16). */
+  checkJoin(): void {
     const failure = this.#membership?.failure;
-    if (failure?.code === 'INCONSISTENT_GROUP_PROTOCOL') throw failure;
+    if (failure && joinRejections.includes(failure.code)) throw failure;
   }
 
   /** Stays inside an empty poll until the next `poll`. Meanwhile the consumer rejoins and auto-commits on ticks. */
@@ -174,7 +190,7 @@ export class Consumer extends RecordReader implements BackgroundClient {
   override read(partition: number, topic = this.firstTopic): LogRecord | null {
     const record = super.read(partition, topic);
     if (!record) return null;
-    this.#membership?.leavePoll();
+    if (this.#membership instanceof Membership) this.#membership.leavePoll();
     this.#impliedMembership?.leavePoll(this.network.now);
     return record;
   }

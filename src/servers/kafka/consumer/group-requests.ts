@@ -16,6 +16,8 @@ export interface MembershipOptions {
   readonly group: string;
   readonly topics: readonly string[];
   readonly config: ConsumerConfig;
+  /** `group.remote.assignor`, if it is set explicitly. Otherwise the member has no vote. */
+  readonly remoteAssignor?: string | undefined;
 }
 
 /** A member's identity, and the requests that it sends to its coordinator under that identity. */

@@ -1,11 +1,13 @@
 import type { Instant } from '../../../common/base/time.ts';
 import type { GroupRequests } from './group-requests.ts';
 
+type HeartbeatSender = Pick<GroupRequests, 'heartbeat' | 'implyHeartbeats'>;
+
 /** A member's background thread: when its heartbeats are due, and whether it runs at all. */
 export class HeartbeatThread {
-  private readonly requests: GroupRequests;
-  /** `heartbeat.interval.ms`. */
-  private readonly interval: number;
+  private readonly requests: HeartbeatSender;
+  /** `heartbeat.interval.ms`, or the interval that the broker has set. */
+  interval: number;
   /** Heartbeats are due at multiples of the interval from this time. */
   #scheduleStart: Instant = 0;
   #ranUntil: Instant = 0;
@@ -14,7 +16,7 @@ export class HeartbeatThread {
   /** A heartbeat fell due while the client was frozen and has not been sent yet. */
   #isOverdue = false;
 
-  constructor(requests: GroupRequests, interval: number) {
+  constructor(requests: HeartbeatSender, interval: number) {
     this.requests = requests;
     this.interval = interval;
   }

@@ -2,7 +2,7 @@ import { earliest, type Instant } from '../../../common/base/time.ts';
 import type { BrokerLink } from '../client/broker-link.ts';
 import { SubscribedTopics } from '../client/topic-metadata.ts';
 import { type ErrorCode, KafkaRejection } from '../errors.ts';
-import { decodeAssignment } from '../protocol/consumer-protocol.ts';
+import { decodeAssignment, listPartitions } from '../protocol/consumer-protocol.ts';
 import type { MemberIdentity } from '../protocol/heartbeat.ts';
 import type { JoinGroupReply } from '../protocol/join-group.ts';
 import type { SyncGroupReply } from '../protocol/sync-group.ts';
@@ -55,6 +55,10 @@ export class Membership {
 
   get generation(): number {
     return this.#requests.generationId;
+  }
+
+  get heartbeatInterval(): number {
+    return this.#heartbeats.interval;
   }
 
   get state(): MembershipState {
@@ -266,9 +270,7 @@ export class Membership {
    */
   #applyAssignment(assignment: Uint8Array, now: Instant): void {
     const { memberId, generation } = this;
-    const partitions = [...decodeAssignment(assignment)].flatMap(([topic, numbers]) =>
-      numbers.map((partition) => ({ topic, partition })),
-    );
+    const partitions = listPartitions(decodeAssignment(assignment));
     this.#pendingAssignment = null;
     this.#lastPoll = now;
     this.#requests.lastAssignment = { partitions, generation };

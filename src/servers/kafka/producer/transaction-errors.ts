@@ -49,6 +49,7 @@ const failuresByCall: Readonly<Record<TransactionCallName, Failures>> = {
     GROUP_AUTHORIZATION_FAILED: abortable('GroupAuthorizationException'),
     GROUP_ID_NOT_FOUND: abortable('CommitFailedException'),
     ILLEGAL_GENERATION: abortable('CommitFailedException'),
+    STALE_MEMBER_EPOCH: abortable('CommitFailedException'),
     TRANSACTION_ABORTABLE: abortable('TransactionAbortableException'),
     UNKNOWN_MEMBER_ID: abortable('CommitFailedException'),
   },

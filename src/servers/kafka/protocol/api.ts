@@ -4,6 +4,12 @@
 
 import type { Instant } from '../../../common/base/time.ts';
 import type { AlterConfigsReply, AlterConfigsRequest } from './alter-configs.ts';
+import type {
+  ConsumerGroupDescribeReply,
+  ConsumerGroupDescribeRequest,
+  ConsumerGroupHeartbeatReply,
+  ConsumerGroupHeartbeatRequest,
+} from './consumer-group.ts';
 import type { CreatePartitionsReply, CreatePartitionsRequest } from './create-partitions.ts';
 import type { CreateTopicsReply, CreateTopicsRequest } from './create-topics.ts';
 import type { DeleteGroupsReply, DeleteGroupsRequest } from './delete-groups.ts';
@@ -40,6 +46,8 @@ interface Messages {
   AddOffsetsToTxn: { request: AddOffsetsToTxnRequest; reply: AddOffsetsToTxnReply };
   AddPartitionsToTxn: { request: AddPartitionsToTxnRequest; reply: AddPartitionsToTxnReply };
   AlterConfigs: { request: AlterConfigsRequest; reply: AlterConfigsReply };
+  ConsumerGroupDescribe: { request: ConsumerGroupDescribeRequest; reply: ConsumerGroupDescribeReply };
+  ConsumerGroupHeartbeat: { request: ConsumerGroupHeartbeatRequest; reply: ConsumerGroupHeartbeatReply };
   CreatePartitions: { request: CreatePartitionsRequest; reply: CreatePartitionsReply };
   CreateTopics: { request: CreateTopicsRequest; reply: CreateTopicsReply };
   DeleteGroups: { request: DeleteGroupsRequest; reply: DeleteGroupsReply };

@@ -2,6 +2,7 @@
 // `ConsumerProtocolAssignment`). Every version starts with the fields of version 0, so the decoders accept all
 // versions.
 
+import type { TopicPartition } from '../client/topic-partition.ts';
 import { bytesToText, textToBytes } from './record-text.ts';
 
 export const consumerProtocolType = 'consumer';
@@ -11,6 +12,16 @@ const int32Bytes = 4;
 
 /** Partitions by topic. */
 export type Assignment = ReadonlyMap<string, readonly number[]>;
+
+export function toAssignment(partitions: Iterable<TopicPartition>): Assignment {
+  const byTopic = Map.groupBy(partitions, ({ topic }) => topic);
+  const toNumbers = (list: readonly TopicPartition[]) => list.map(({ partition }) => partition);
+  return new Map([...byTopic].map(([topic, list]) => [topic, toNumbers(list).sort((one, other) => one - other)]));
+}
+
+export function listPartitions(assignment: Assignment): TopicPartition[] {
+  return [...assignment].flatMap(([topic, numbers]) => numbers.map((partition) => ({ topic, partition })));
+}
 
 /** Encodes a version 2 subscription. Simulated members list their owned partitions in the user data. */
 export function encodeSubscription(topics: readonly string[], userData: Uint8Array, generationId: number): Uint8Array {

@@ -6,6 +6,9 @@ export interface OffsetFetchRequest {
   readonly requireStable?: boolean;
   readonly groups: readonly {
     readonly groupId: string;
+    /** Only a member with the consumer group protocol identifies itself. */
+    readonly memberId?: string | null;
+    readonly memberEpoch?: number;
     /** Null for all the offsets of the group. */
     readonly topics: readonly { readonly name: string; readonly partitionIndexes: readonly number[] }[] | null;
   }[];

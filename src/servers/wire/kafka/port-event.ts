@@ -8,7 +8,11 @@ import type { SaslRejection } from './sasl/mechanism.ts';
 export type PortRejection =
   | TlsRejection
   | SaslRejection
-  | { readonly reason: 'consumer-protocol' | 'share-groups' }
+  | { readonly reason: 'streams-protocol' | 'share-groups' }
+  /** Only the simulated cluster supports the consumer group protocol. */
+  | { readonly reason: 'consumer-protocol' }
+  /** The group's members use `protocol`, and the client uses the other one. */
+  | { readonly reason: 'mixed-protocols'; readonly group: string; readonly protocol: 'classic' | 'consumer' }
   /** The client uses another protocol, such as HTTP. */
   | { readonly reason: 'not-kafka' }
   | { readonly reason: 'unsupported-request'; readonly api: string; readonly version: number }

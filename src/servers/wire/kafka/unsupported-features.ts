@@ -15,7 +15,6 @@ export const unsupportedApis = [
   'AlterReplicaLogDirs',
   'AlterShareGroupOffsets',
   'AlterUserScramCredentials',
-  'ConsumerGroupHeartbeat',
   'CreateAcls',
   'CreateDelegationToken',
   'DeleteAcls',
@@ -59,8 +58,8 @@ export function rejectUnsupportedFeature(
     rejection,
     reply: errorReply(request, 'UNSUPPORTED_VERSION', message),
   });
-  if (api === 'ConsumerGroupHeartbeat' || api === 'StreamsGroupHeartbeat')
-    return refuse({ reason: 'consumer-protocol' }, 'inbox-sim supports only group.protocol=classic');
+  if (api === 'StreamsGroupHeartbeat')
+    return refuse({ reason: 'streams-protocol' }, 'inbox-sim does not support group.protocol=streams; use classic');
   if (api === 'ShareGroupHeartbeat')
     return refuse({ reason: 'share-groups' }, 'inbox-sim does not support share groups; use a consumer group');
   if (unsupportedApis.some((name) => name === api))

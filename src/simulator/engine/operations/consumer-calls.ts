@@ -276,7 +276,7 @@ export class JoinCall extends KafkaCall {
 
   execute(): ServerResult {
     this.consumer.start();
-    this.consumer.client.checkAssignors();
+    this.consumer.client.checkJoin();
     return successResult({ kind: 'membership', group: this.consumer.group.name });
   }
 

@@ -60,7 +60,7 @@ export function explainIdleMember(watched: WatchedStep, events: readonly TraceEv
   const absentOwners = absentMembers.filter(({ name }) => owners.some(({ process }) => process === name));
   if (absentOwners.length > 0 && (needsRecord || !isDeliberate)) {
     // The others learn of the rebalance with their next heartbeat.
-    const heartbeat = consumer.client.config['heartbeat.interval.ms'];
+    const heartbeat = consumer.client.heartbeatInterval;
     const duration = formatDuration(Math.max(...absentOwners.map(({ milliseconds }) => milliseconds)) + heartbeat);
     return findsNothing(step.actor, texts.waits(describeGroupWait(group.name, absentOwners), duration));
   }

@@ -126,7 +126,7 @@ function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | Trac
 
 /** Decodes the assignments as Kafka's tools do. For an undeclared group, the trace tracks only the first topic. */
 function groupChangedEvent(view: GroupView, world: WorldState): TraceEvent {
-  const { group, state, generation, protocolType, protocolName } = view;
+  const { group, state, generation, protocolType, protocolName, groupType } = view;
   const isConsumerGroup = protocolType === consumerProtocolType;
   const assignments = view.members.map(({ assignment }) =>
     isConsumerGroup ? decodeAssignment(assignment) : undefined,
@@ -139,8 +139,8 @@ function groupChangedEvent(view: GroupView, world: WorldState): TraceEvent {
     const partitions = partitionsOf(topic);
     const byTopic = info?.topics && Object.fromEntries(info.topics.map((name) => [name, partitionsOf(name)]));
     const member = { memberId, process: processOf(clientId, world), instanceId, partitions };
-    if (state === 'Stable') return { ...member, ...(byTopic && { byTopic }) };
-    // During a rebalance a member owns nothing, and the trace shows what it had before.
+    if (state === 'Stable' || groupType) return { ...member, ...(byTopic && { byTopic }) };
+    // During a classic rebalance a member owns nothing, and the trace shows what it had before.
     const formerAssignment = {
       ...(partitions.length > 0 && { formerPartitions: partitions }),
       ...(byTopic && { byTopic: {}, formerByTopic: byTopic }),
@@ -149,7 +149,15 @@ function groupChangedEvent(view: GroupView, world: WorldState): TraceEvent {
   });
   const hasNonDefaultAssignor = isConsumerGroup && protocolName !== null && protocolName !== 'range';
   const assignor = hasNonDefaultAssignor ? { assignor: protocolName } : {};
-  return { kind: 'group-changed', group, state, generation, ...assignor, members };
+  return {
+    kind: 'group-changed',
+    group,
+    ...(groupType && { protocol: groupType }),
+    state,
+    generation,
+    ...assignor,
+    members,
+  };
 }
 
 function processOf(clientId: string, { processes }: WorldState): string | null {

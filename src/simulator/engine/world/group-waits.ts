@@ -1,6 +1,6 @@
 // What a consumer group waits for, and how long.
 
-import type { AwaitedMember } from '../../../servers/kafka/broker/group.ts';
+import type { AwaitedMember } from '../../../servers/kafka/broker/base-group.ts';
 import { isRebalancing } from '../../trace/group-event.ts';
 import type { AbsentMember, RebalanceTime } from '../../trace/wait-event.ts';
 import type { GroupClient, KafkaWorld } from './kafka-world.ts';
@@ -24,12 +24,12 @@ export function estimateRebalance(world: KafkaWorld, group: string): RebalanceTi
 }
 
 function mayNeedAnotherRound(world: KafkaWorld, group: string): boolean {
-  const { members = [], protocolName } = world.broker.groups().find((view) => view.group === group) ?? {};
+  const { members = [], protocolName, groupType } = world.broker.groups().find((view) => view.group === group) ?? {};
   const awaited = new Set(world.broker.awaitedMembers(group).map(({ memberId }) => memberId));
   const hasSilentJoiner = members.some(
     (member) => !awaited.has(member.memberId) && (findClient(world, group, member)?.frozen ?? true),
   );
-  return hasSilentJoiner || protocolName === 'cooperative-sticky';
+  return hasSilentJoiner || protocolName === 'cooperative-sticky' || groupType === 'consumer';
 }
 
 /** {@link estimateRebalance} for each group that is rebalancing. */

@@ -6,6 +6,7 @@ import { resolveBranch } from '../../scenario/consumer-defaults.ts';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.ts';
 import type { CustomInvariantSpec, GroupSpec } from '../../scenario/setup.ts';
 import type { RunEnded } from '../../trace/end-event.ts';
+import { isRebalancing } from '../../trace/group-event.ts';
 import type { QueryAnswered } from '../../trace/store-event.ts';
 import { OBSERVATIONS } from '../../trace/world-event.ts';
 import type { ConsumerSession } from '../clients/consumer-session.ts';
@@ -191,7 +192,11 @@ export class World extends Servers {
       [...this.processes.values()].flatMap(({ consumer }) => consumer?.client.membershipState ?? []);
     for (;;) {
       const due = this.network.nextInstant(limit);
-      const isSettled = memberStates().every((state) => state === 'stable');
+      // With the consumer group protocol, a member with some partitions may be waiting for more.
+      const isReconciling = this.recorder.monitor.world.memberships
+        .values()
+        .some((group) => group.protocol && isRebalancing(group));
+      const isSettled = !isReconciling && memberStates().every((state) => state === 'stable');
       if (isSettled || due === null || this.broker.outages.isDown) return;
       await this.advance(Math.max(0, due - this.now()));
     }

@@ -95,16 +95,14 @@ export function linkConfig(
 }
 
 /**
- * Reports share group and KIP-848 settings as not simulated rather than unknown. There are many, so they are matched by
+ * Reports the settings of share groups, and the other ones of KIP-848, as not simulated rather than unknown. There are many, so they are matched by
  * prefix.
  */
 function reclassifyByPrefix(problem: SettingProblem | null, setting: string): SettingProblem | null {
   if (problem?.kind !== 'unknown-name') return problem;
   if (setting.startsWith('share.') || setting.startsWith('group.share.'))
     return { kind: 'not-simulated', setting, reason: 'share-groups' };
-  return setting.startsWith('group.consumer.')
-    ? { kind: 'not-simulated', setting, reason: 'classic-protocol' }
-    : problem;
+  return setting.startsWith('group.consumer.') ? { kind: 'not-simulated', setting, reason: 'default-only' } : problem;
 }
 
 function reportInvalidValue({ value, span }: Located<string>, setting: Setting, reader: Reader): void {
@@ -131,7 +129,7 @@ function reportInvalidValue({ value, span }: Located<string>, setting: Setting, 
 
 /** Finds contradictory settings. If idempotence is on only by default, the producer handles conflicts at run time. */
 function findConflict(owner: ConfigOwner, values: ConfigValues): SettingConflict | null {
-  if (owner === 'consumer') return findConsumerConflict(configure(consumerSettings, values));
+  if (owner === 'consumer') return findConsumerConflict(values);
   const needsIdempotence = values['enable.idempotence'] === true || 'transactional.id' in values;
   if (owner !== 'producer') return null;
   return (needsIdempotence ? findIdempotenceConflict(values) : null) ?? findTimeoutConflict(values);
@@ -139,6 +137,7 @@ function findConflict(owner: ConfigOwner, values: ConfigValues): SettingConflict
 
 /** Whether the consumer's session timeout is within the broker's bounds. Missing settings have Kafka's defaults. */
 export function allowsSessionTimeout(consumer: ConfigValues, broker: ConfigValues): boolean {
+  if (consumer['group.protocol'] === 'consumer') return true;
   const timeout = configure(consumerSettings, consumer)['session.timeout.ms'];
   const bounds = configure(brokerSettings, broker);
   return timeout >= bounds['group.min.session.timeout.ms'] && timeout <= bounds['group.max.session.timeout.ms'];

@@ -8,6 +8,7 @@ import { rawClient } from '../../../support/kafka/scripted-cluster.ts';
 import { differingReplies } from './differs.ts';
 import { compaction } from './requests/compaction.ts';
 import { configs } from './requests/configs.ts';
+import { consumerGroups } from './requests/consumer-groups.ts';
 import { groups } from './requests/groups.ts';
 import { Interview } from './requests/interview.ts';
 import { logs } from './requests/logs.ts';
@@ -16,11 +17,12 @@ import { transactions } from './requests/transactions.ts';
 
 /** `npm run generate:kafka-recordings` gives the address of the Kafka that it has started, and the test then records it. */
 const realKafka = process.env.INBOX_SIM_RECORDED_KAFKA;
-const interviews = { topics, configs, logs, groups, transactions, compaction };
+const interviews = { topics, configs, logs, groups, transactions, compaction, 'consumer-groups': consumerGroups };
 const fileOf = (name: string) => new URL(`./requests/${name}.txt`, import.meta.url);
 
 const withoutWaits = {
   'group.initial.rebalance.delay.ms': 0,
+  'group.consumer.assignment.interval.ms': 0,
   'log.cleaner.backoff.ms': 5,
   'transaction.abort.timed.out.transaction.cleanup.interval.ms': 5,
 };

@@ -14,7 +14,7 @@ export function describeGroups(
   { body, apiVersion = Number.POSITIVE_INFINITY }: Request<'DescribeGroups'>,
 ): Reply<'DescribeGroups'> {
   const groups = [...new Set(body.groups)].map((groupId): DescribedGroup => {
-    const group = coordinator.group(groupId);
+    const group = coordinator.classicGroup(groupId);
     if (group) return describe(group);
     const dead = { groupId, groupState: 'Dead', protocolType: '', protocolData: '', members: [] };
     if (apiVersion < unknownGroupErrorVersion) return { errorCode: null, errorMessage: null, ...dead };

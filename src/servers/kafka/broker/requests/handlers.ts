@@ -2,6 +2,8 @@ import type { Api, Reply, Request, Respond } from '../../protocol/api.ts';
 import type { BrokerState } from '../broker-state.ts';
 import { addOffsetsToTxn, addPartitionsToTxn } from './add-to-txn.ts';
 import { alterConfigs } from './alter-configs.ts';
+import { consumerGroupDescribe } from './consumer-group-describe.ts';
+import { consumerGroupHeartbeat } from './consumer-group-heartbeat.ts';
 import { createPartitions } from './create-partitions.ts';
 import { createTopics } from './create-topics.ts';
 import { deleteGroups } from './delete-groups.ts';
@@ -36,6 +38,8 @@ export const handlers: { readonly [A in Api]: Handler<A> } = {
   AddOffsetsToTxn: respondImmediately(addOffsetsToTxn),
   AddPartitionsToTxn: respondImmediately(addPartitionsToTxn),
   AlterConfigs: respondImmediately<'AlterConfigs'>(alterConfigs),
+  ConsumerGroupDescribe: respondImmediately(consumerGroupDescribe),
+  ConsumerGroupHeartbeat: respondImmediately(consumerGroupHeartbeat),
   CreatePartitions: respondImmediately(createPartitions),
   CreateTopics: respondImmediately(createTopics),
   DeleteGroups: respondImmediately(deleteGroups),

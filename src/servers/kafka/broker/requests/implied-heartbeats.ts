@@ -1,5 +1,6 @@
 import type { Reply, Request } from '../../protocol/api.ts';
 import type { BrokerState } from '../broker-state.ts';
+import { hasNewPartitions } from '../consumer-group/reconciler.ts';
 import { findHeartbeatError } from '../group.ts';
 
 /**
@@ -7,7 +8,7 @@ import { findHeartbeatError } from '../group.ts';
  * heartbeat (rule G4).
  */
 export function impliedHeartbeats(
-  { coordinator }: BrokerState,
+  { coordinator, topics }: BrokerState,
   { body, now }: Request<'ImpliedHeartbeats'>,
 ): Reply<'ImpliedHeartbeats'> {
   const group = coordinator.group(body.groupId);
@@ -21,5 +22,7 @@ export function impliedHeartbeats(
     }
     member.heartbeats = body.schedule;
   }
-  return { errorCode: findHeartbeatError(group, body) };
+  if (group?.type !== 'consumer') return { errorCode: findHeartbeatError(group, body) };
+  const isSettled = group.state === 'Stable' && !hasNewPartitions(group, topics);
+  return { errorCode: group.validateMember(body) ?? (isSettled ? null : 'REBALANCE_IN_PROGRESS') };
 }

@@ -22,7 +22,7 @@ export function joinGroup(state: BrokerState, request: Request<'JoinGroup'>, res
     replies.queue(() => respond(joinErrorReply(error, body.memberId), now));
     return;
   }
-  const group = coordinator.ensureGroup(body.groupId, now);
+  const group = coordinator.ensureClassicGroup(body.groupId, now);
   const memberId = body.memberId || coordinator.newMemberId(body.groupInstanceId ?? clientId);
   const isNewDynamicMember = body.memberId === '' && body.groupInstanceId === null;
   if (isNewDynamicMember && apiVersion >= memberIdRequiredVersion) {
@@ -51,10 +51,11 @@ export function joinGroup(state: BrokerState, request: Request<'JoinGroup'>, res
 
 function findJoinError({ config, coordinator }: BrokerState, { body }: Request<'JoinGroup'>): BrokerErrorName | null {
   const { groupId, memberId, sessionTimeoutMs: timeout } = body;
-  const group = coordinator.group(groupId);
+  const group = coordinator.classicGroup(groupId);
   if (groupId === '') return 'INVALID_GROUP_ID';
   if (timeout < config['group.min.session.timeout.ms'] || timeout > config['group.max.session.timeout.ms'])
     return 'INVALID_SESSION_TIMEOUT';
+  if (!group && coordinator.group(groupId)?.members.size) return 'INCONSISTENT_GROUP_PROTOCOL';
   if (!group && memberId !== '') return 'UNKNOWN_MEMBER_ID';
   if (!supportsProtocols(group, body)) return 'INCONSISTENT_GROUP_PROTOCOL';
   if (memberId === '') return null;
@@ -66,7 +67,7 @@ function findJoinError({ config, coordinator }: BrokerState, { body }: Request<'
 /** Reserves memory for a member. A rejoining member needs only the increase in the size of its protocols. */
 function reserveMemory({ coordinator, memory }: BrokerState, { body, clientId }: Request<'JoinGroup'>): boolean {
   const { groupId, memberId, groupInstanceId, protocolType, protocols } = body;
-  const group = coordinator.group(groupId);
+  const group = coordinator.classicGroup(groupId);
   const existingMember = group?.members.get(memberId);
   if (existingMember)
     return memory.reserve(memoryOfProtocols(protocols) - memoryOfProtocols(existingMember.protocols), 'groups');

@@ -9,13 +9,12 @@ export function leaveGroup({ coordinator }: BrokerState, { body, now }: Request<
   if (body.groupId === '') return { errorCode: 'INVALID_GROUP_ID', members: [] };
   const leave = (memberId: string, groupInstanceId: string | null): ErrorCode => {
     if (!group) return 'UNKNOWN_MEMBER_ID';
-    if (group.pendingMembers.has(memberId)) {
+    if (group.type === 'classic' && group.pendingMembers.has(memberId)) {
       rebalancer.removePending(group, memberId, now);
       return null;
     }
     const error = group.validateMember({ memberId, groupInstanceId });
-    const member = group.members.get(memberId);
-    if (member && !error) rebalancer.remove(group, member, 'left', now);
+    if (!error) coordinator.removeMember(group, memberId, 'left', now);
     return error;
   };
   const findStaticMemberId = (instanceId: string | null) => group?.staticMember(instanceId)?.memberId ?? '';

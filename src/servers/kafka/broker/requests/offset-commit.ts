@@ -3,7 +3,9 @@ import type { ErrorCode } from '../../errors.ts';
 import type { Reply, Request } from '../../protocol/api.ts';
 import { mapPartitions } from '../../protocol/by-topic.ts';
 import type { MemberIdentity } from '../../protocol/heartbeat.ts';
+import type { OffsetCommitRequest } from '../../protocol/offset-commit.ts';
 import type { BrokerState } from '../broker-state.ts';
+import { findEpochError } from '../consumer-group/commit-check.ts';
 import type { Group } from '../group.ts';
 import { memoryOfOffset, memoryOfText, overhead } from '../memory.ts';
 
@@ -11,8 +13,8 @@ import { memoryOfOffset, memoryOfText, overhead } from '../memory.ts';
 export function offsetCommit(state: BrokerState, request: Request<'OffsetCommit'>): Reply<'OffsetCommit'> {
   const { coordinator, offsets, emit } = state;
   const { body, clientId, now } = request;
-  const { groupId: group, generationIdOrMemberEpoch: generationId, memberId, groupInstanceId } = body;
-  const senderError = findCommitError(coordinator.group(group), { generationId, memberId, groupInstanceId });
+  const { groupId: group, memberId } = body;
+  const senderError = findSenderError(state, request);
   const commit = (
     topic: string,
     partition: number,
@@ -28,7 +30,8 @@ export function offsetCommit(state: BrokerState, request: Request<'OffsetCommit'
       memoryOfOffset(topic, metadata) - (previousCommit ? memoryOfOffset(topic, previousCommit.metadata) : 0);
     const newGroupBytes = coordinator.group(group) ? 0 : overhead.group + memoryOfText(group);
     if (!state.memory.reserve(addedBytes + newGroupBytes, 'groups')) return 'INVALID_COMMIT_OFFSET_SIZE';
-    const sender = coordinator.ensureGroup(group, now).members.get(memberId);
+    coordinator.ensureGroup(group, now);
+    const sender = coordinator.classicGroup(group)?.members.get(memberId);
     if (sender) sender.lastSeen = Math.max(sender.lastSeen, now);
     const previous = previousCommit?.offset ?? null;
     offsets.pending.supersede(group, { topic, partition });
@@ -43,8 +46,31 @@ export function offsetCommit(state: BrokerState, request: Request<'OffsetCommit'
   return { topics };
 }
 
+/** Earlier versions have no member epoch. */
+const memberEpochVersion = 9;
+
+function findSenderError(
+  state: BrokerState,
+  { body, apiVersion = memberEpochVersion }: Request<'OffsetCommit'>,
+): ErrorCode {
+  const { generationIdOrMemberEpoch: generationId, memberId, groupInstanceId } = body;
+  const sender = { generationId, memberId, groupInstanceId };
+  const group = state.coordinator.group(body.groupId);
+  if (group?.type !== 'consumer') return findCommitError(group, sender);
+  if (group.members.has(memberId) && apiVersion < memberEpochVersion) return 'UNSUPPORTED_VERSION';
+  return findEpochError(group, sender, listKnownPartitions(state, body));
+}
+
+export function listKnownPartitions(state: BrokerState, { topics }: Pick<OffsetCommitRequest, 'topics'>) {
+  return topics
+    .flatMap(({ name, partitions }) =>
+      partitions.map(({ partitionIndex }) => ({ topic: name, partition: partitionIndex })),
+    )
+    .filter(({ topic, partition }) => state.topics.partition(topic, partition));
+}
+
 /**
- * Decides whether `sender` may commit (rule 1.3), in the order of `OffsetMetadataManager.validateOffsetCommit` and
+ * Decides whether `sender` may commit to a classic group (rule 1.3), in the order of `OffsetMetadataManager.validateOffsetCommit` and
  * `ClassicGroup.validateOffsetCommit`.
  */
 export function findCommitError(group: Group | undefined, sender: MemberIdentity): ErrorCode {

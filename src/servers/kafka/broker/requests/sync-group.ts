@@ -12,7 +12,7 @@ export function syncGroup(
   respond: Respond<'SyncGroup'>,
 ): void {
   const { rebalancer } = state.coordinator;
-  const group = state.coordinator.group(body.groupId);
+  const group = state.coordinator.classicGroup(body.groupId);
   const member = group?.members.get(body.memberId);
   let error = findSyncError(group, body);
   if (!error && !reserveMemory(state, body)) error = 'UNKNOWN_SERVER_ERROR';

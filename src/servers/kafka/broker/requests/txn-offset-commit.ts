@@ -1,25 +1,28 @@
 import { limits } from '../../../../common/base/limits.ts';
+import type { TopicPartition } from '../../client/topic-partition.ts';
 import type { ErrorCode } from '../../errors.ts';
 import type { Reply, Request } from '../../protocol/api.ts';
 import { mapPartitions } from '../../protocol/by-topic.ts';
 import type { MemberIdentity } from '../../protocol/heartbeat.ts';
 import type { BrokerState } from '../broker-state.ts';
-import type { Group } from '../group.ts';
+import { findEpochError } from '../consumer-group/commit-check.ts';
+import type { AnyGroup } from '../group-coordinator.ts';
 import { memoryOfPendingOffset, memoryOfText, overhead } from '../memory.ts';
 import { verifyWithCoordinator } from '../transactions/admission.ts';
 import type { PendingOffset } from '../transactions/pending-offsets.ts';
+import { listKnownPartitions } from './offset-commit.ts';
 
 /** Adds offsets to a transaction. They take effect only when it commits (rule X6). */
 export function txnOffsetCommit(state: BrokerState, request: Request<'TxnOffsetCommit'>): Reply<'TxnOffsetCommit'> {
   const { topics, coordinator } = state;
   const { body, now } = request;
   const { groupId: group } = body;
-  const hasKnownPartition = body.topics.some(({ name, partitions }) =>
-    partitions.some(({ partitionIndex }) => topics.partition(name, partitionIndex)),
-  );
-  const senderError = hasKnownPartition
-    ? (verifyWithCoordinator(state, request, body, { group }) ?? findGroupError(coordinator.group(group), body))
-    : null;
+  const knownPartitions = listKnownPartitions(state, body);
+  const senderError =
+    knownPartitions.length > 0
+      ? (verifyWithCoordinator(state, request, body, { group }) ??
+        findGroupError(coordinator.group(group), body, knownPartitions))
+      : null;
   return {
     topics: mapPartitions(body.topics, (topic, committed) => {
       const { partitionIndex: partition, committedOffset: offset, committedLeaderEpoch: leaderEpoch = -1 } = committed;
@@ -54,11 +57,15 @@ function addPendingOffset(
  * Unlike a plain commit, a transactional commit is allowed without a member identity and during a rebalance
  * (`validateOffsetCommit`).
  */
-function findGroupError(group: Group | undefined, sender: MemberIdentity): ErrorCode {
+function findGroupError(
+  group: AnyGroup | undefined,
+  sender: MemberIdentity,
+  partitions: readonly TopicPartition[],
+): ErrorCode {
   const { generationId, memberId, groupInstanceId } = sender;
   const hasNoGeneration = generationId < 0;
   if (!group) return hasNoGeneration ? null : 'GROUP_ID_NOT_FOUND';
   const isAnonymous = memberId === '' && groupInstanceId === null;
   if (hasNoGeneration && (group.state === 'Empty' || isAnonymous)) return null;
-  return group.validateGeneration(sender);
+  return group.type === 'consumer' ? findEpochError(group, sender, partitions) : group.validateGeneration(sender);
 }

@@ -1,4 +1,5 @@
 import type { TopicPartition } from '../../client/topic-partition.ts';
+import type { Subscriber } from './assignor.ts';
 import { type Assignor, compareMembers, type MemberName } from './assignor.ts';
 
 /**
@@ -19,7 +20,10 @@ export function assignRanges(members: readonly MemberName[], partitions: number)
 }
 
 /** Kafka's RangeAssignor divides each topic separately, so the first member gets the extra partition of every topic. */
-export const range: Assignor = (members, partitionCounts) => {
+export function range(
+  members: readonly (MemberName & Pick<Subscriber, 'topics'>)[],
+  partitionCounts: ReadonlyMap<string, number>,
+): ReturnType<Assignor> {
   const assignment = new Map(members.map(({ memberId }) => [memberId, [] as TopicPartition[]]));
   for (const [topic, count] of partitionCounts) {
     const subscribers = members.filter(({ topics }) => topics.includes(topic));
@@ -27,4 +31,4 @@ export const range: Assignor = (members, partitionCounts) => {
       for (const partition of numbers) assignment.get(memberId)?.push({ topic, partition });
   }
   return assignment;
-};
+}

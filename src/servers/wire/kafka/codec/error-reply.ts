@@ -28,7 +28,10 @@ const errorPerResource = (
 ) => ({
   responses: resources.map(({ resourceType, resourceName }) => ({ resourceType, resourceName, ...failure })),
 });
-const errorPerGroup = ({ groupIds }: RequestBody<'ShareGroupDescribe' | 'StreamsGroupDescribe'>, failure: Failure) => ({
+const errorPerGroup = (
+  { groupIds }: RequestBody<'ConsumerGroupDescribe' | 'ShareGroupDescribe' | 'StreamsGroupDescribe'>,
+  failure: Failure,
+) => ({
   groups: groupIds.map((groupId) => ({ groupId, ...failure })),
 });
 const errorPerPartition = (indexes: readonly number[], failure: Failure) =>
@@ -114,6 +117,7 @@ const errorReplyBuilders: { readonly [A in ApiName]: ErrorReplyBuilder<A> } = {
   DeleteGroups: ({ groupsNames }, failure) => ({ results: groupsNames.map((groupId) => ({ groupId, ...failure })) }),
   DescribeCluster: topLevelError,
   ConsumerGroupHeartbeat: topLevelError,
+  ConsumerGroupDescribe: errorPerGroup,
   ShareGroupHeartbeat: topLevelError,
   AddPartitionsToTxn: ({ v3AndBelowTopics }, { errorCode }) => ({
     resultsByTopicV3AndBelow: v3AndBelowTopics.map(({ name, partitions }) => ({

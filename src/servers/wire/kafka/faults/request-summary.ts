@@ -1,4 +1,5 @@
 import type { LogRecord } from '../../../../common/model/record.ts';
+import { specialEpochs } from '../../../kafka/protocol/consumer-group.ts';
 import { toLogRecord } from '../../../kafka/protocol/record-text.ts';
 import { decodeBatches, flags, splitBatches } from '../codec/batches.ts';
 import type { WireRequest } from '../codec/frames.ts';
@@ -46,6 +47,11 @@ export function summarizeRequest(request: WireRequest, topicName: TopicNames): R
       const isNewDynamicMember = memberId === '' && groupInstanceId === null;
       if (isNewDynamicMember && request.version >= memberIdRequiredVersion) return null;
       return { operation: 'join', clientId, group, partitions: [] };
+    }
+    case 'ConsumerGroupHeartbeat': {
+      const { groupId: group, memberEpoch } = request.body;
+      if (memberEpoch > specialEpochs.join) return null;
+      return { operation: memberEpoch === specialEpochs.join ? 'join' : 'leave', clientId, group, partitions: [] };
     }
     case 'LeaveGroup':
       return { operation: 'leave', clientId, group: request.body.groupId, partitions: [] };

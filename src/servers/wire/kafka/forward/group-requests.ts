@@ -18,6 +18,8 @@ const batchedOffsetFetchVersion = 8;
 
 export const groupRequests: Handlers<
   | 'FindCoordinator'
+  | 'ConsumerGroupHeartbeat'
+  | 'ConsumerGroupDescribe'
   | 'JoinGroup'
   | 'SyncGroup'
   | 'Heartbeat'
@@ -49,6 +51,18 @@ export const groupRequests: Handlers<
         };
       },
     );
+  },
+
+  // The guards and the cleanup know only the classic protocol.
+  async ConsumerGroupHeartbeat(request, { refuse }) {
+    refuse({ reason: 'consumer-protocol' });
+    const message = 'inbox-sim supports only group.protocol=classic with --kafka';
+    return errorReply<'ConsumerGroupHeartbeat'>(request, 'UNSUPPORTED_VERSION', message);
+  },
+
+  // A client then asks with DescribeGroups, as it does for any classic group.
+  async ConsumerGroupDescribe(request) {
+    return errorReply<'ConsumerGroupDescribe'>(request, 'GROUP_ID_NOT_FOUND');
   },
 
   async JoinGroup(request, context) {

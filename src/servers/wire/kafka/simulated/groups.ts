@@ -7,9 +7,15 @@ import { authorizedOperations } from './nodes.ts';
 /** Before this version, LeaveGroup has a single member, whose error is returned at the top level. */
 const batchedLeaveVersion = 3;
 
-export const joinGroup: Converter<'JoinGroup'> = async (body, { callBroker }) => {
+export const joinGroup: Converter<'JoinGroup'> = async (body, { callBroker, reportRejection }) => {
   const protocols = body.protocols.map(({ name, metadata }) => ({ name, metadata: copyBytes(metadata) }));
-  return withErrorNumber(await callBroker('JoinGroup', { ...body, protocols }));
+  const reply = await callBroker('JoinGroup', { ...body, protocols });
+  if (reply.errorCode === 'INCONSISTENT_GROUP_PROTOCOL') {
+    const { groups } = await callBroker('ConsumerGroupDescribe', { groupIds: [body.groupId] });
+    if (groups[0]?.members.length)
+      reportRejection({ reason: 'mixed-protocols', group: body.groupId, protocol: 'consumer' });
+  }
+  return withErrorNumber(reply);
 };
 
 export const syncGroup: Converter<'SyncGroup'> = async (body, { callBroker }) => {

@@ -54,7 +54,7 @@ export const offsetFetch: Converter<'OffsetFetch'> = async (body, context) => {
     const group = assertDefined(groups[0], 'group of a reply');
     return { ...withErrorNumber(group), topics: withErrorNumbersByTopic(group.topics) };
   }
-  const requested = body.groups.map(({ groupId, topics }) => ({ groupId, ...splitUnknownTopics(topics, context) }));
+  const requested = body.groups.map((group) => ({ ...group, ...splitUnknownTopics(group.topics, context) }));
   const unknownTopicsByGroup = new Map(requested.map(({ groupId, unknownTopics }) => [groupId, unknownTopics]));
   const { groups } = await context.callBroker('OffsetFetch', { requireStable, groups: requested });
   return {

@@ -14,6 +14,7 @@ import {
 import type { WireRequest } from '../codec/frames.ts';
 import { type ApiName, apiNames, apis } from '../codec/messages.ts';
 import type { PortRejection } from '../port-event.ts';
+import { consumerGroupDescribe, consumerGroupHeartbeat } from './consumer-groups.ts';
 import { type Converter, type RequestContext, withErrorNumber } from './exchange.ts';
 import { deleteGroups, describeGroups, joinGroup, leaveGroup, syncGroup } from './groups.ts';
 import { deleteRecords, fetch, listOffsets, offsetForLeaderEpoch } from './logs.ts';
@@ -28,6 +29,8 @@ const converters: { readonly [A in ApiName]?: Converter<A> } = {
   AddOffsetsToTxn: async (body, { callBroker }) => withErrorNumber(await callBroker('AddOffsetsToTxn', body)),
   AddPartitionsToTxn: addPartitionsToTxn,
   AlterConfigs: (body, context) => alterConfigs('AlterConfigs', body, context),
+  ConsumerGroupDescribe: consumerGroupDescribe,
+  ConsumerGroupHeartbeat: consumerGroupHeartbeat,
   CreatePartitions: createPartitions,
   CreateTopics: createTopics,
   DeleteGroups: deleteGroups,

@@ -1,11 +1,13 @@
 // Converters for the transactional requests whose wire format differs from the simulated broker's.
 
 import { assertDefined } from '../../../../common/base/assert.ts';
+import type { ErrorCode } from '../../../kafka/errors.ts';
 import { errorNumber } from '../codec/error-codes.ts';
 import { type Converter, resolveTopicName, toPartitionErrorCode } from './exchange.ts';
 
-/** Before this version, clients do not expect GROUP_ID_NOT_FOUND in this reply, and get ILLEGAL_GENERATION instead. */
-const groupNotFoundVersion = 6;
+/** Before this version, clients do not expect `newErrors` in this reply, and get ILLEGAL_GENERATION instead. */
+const newErrorsVersion = 6;
+const newErrors: readonly ErrorCode[] = ['GROUP_ID_NOT_FOUND', 'STALE_MEMBER_EPOCH'];
 
 export const addPartitionsToTxn: Converter<'AddPartitionsToTxn'> = async (body, { callBroker }) => {
   const { topics } = await callBroker('AddPartitionsToTxn', {
@@ -40,7 +42,7 @@ export const txnOffsetCommit: Converter<'TxnOffsetCommit'> = async (body, contex
       topicId,
       partitions: assertDefined(topics[position], 'topic of a reply').partitions.map(
         ({ partitionIndex, errorCode }) => {
-          const isUnknownToClient = errorCode === 'GROUP_ID_NOT_FOUND' && context.version < groupNotFoundVersion;
+          const isUnknownToClient = newErrors.includes(errorCode) && context.version < newErrorsVersion;
           return {
             partitionIndex,
             errorCode: toPartitionErrorCode(context, topicId, isUnknownToClient ? 'ILLEGAL_GENERATION' : errorCode),

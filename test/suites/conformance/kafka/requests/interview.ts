@@ -82,6 +82,11 @@ export class Interview {
     for (const run of runs) this.#add(`${api} v${run.from}-${run.to}, ${what}`, run.text);
   }
 
+  /** Gives a real broker time for work that it does in the background. */
+  async pause(): Promise<void> {
+    if (this.isReal) await sleep(400);
+  }
+
   async note(what: string, answer: unknown): Promise<void> {
     this.#add(what, await this.#textOf(answer));
   }

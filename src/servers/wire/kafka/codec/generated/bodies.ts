@@ -275,6 +275,10 @@ export interface Requests {
         }[]
       | null;
   };
+  readonly ConsumerGroupDescribe: {
+    readonly groupIds: readonly string[];
+    readonly includeAuthorizedOperations: boolean;
+  };
   readonly ShareGroupHeartbeat: {
     readonly groupId: string;
     readonly memberId: string;
@@ -1096,6 +1100,44 @@ export interface Replies {
         readonly partitions: readonly number[];
       }[];
     } | null;
+  };
+  readonly ConsumerGroupDescribe: {
+    readonly throttleTimeMs: number;
+    readonly groups: readonly {
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+      readonly groupId: string;
+      readonly groupState: string;
+      readonly groupEpoch: number;
+      readonly assignmentEpoch: number;
+      readonly assignorName: string;
+      readonly members: readonly {
+        readonly memberId: string;
+        readonly instanceId: string | null;
+        readonly rackId: string | null;
+        readonly memberEpoch: number;
+        readonly clientId: string;
+        readonly clientHost: string;
+        readonly subscribedTopicNames: readonly string[];
+        readonly subscribedTopicRegex: string | null;
+        readonly assignment: {
+          readonly topicPartitions: readonly {
+            readonly topicId: string;
+            readonly topicName: string;
+            readonly partitions: readonly number[];
+          }[];
+        };
+        readonly targetAssignment: {
+          readonly topicPartitions: readonly {
+            readonly topicId: string;
+            readonly topicName: string;
+            readonly partitions: readonly number[];
+          }[];
+        };
+        readonly memberType: number;
+      }[];
+      readonly authorizedOperations: number;
+    }[];
   };
   readonly ShareGroupHeartbeat: {
     readonly throttleTimeMs: number;

@@ -1,8 +1,8 @@
 // Written by `npm run generate:kafka-codec` from Apache Kafka 4.4.0 (Apache-2.0, see NOTICE). Do not edit.
 // biome-ignore-all lint/style/noExcessiveLinesPerFile: as long as the protocol
 
-import type { ApiTable, Field } from '../table.ts';
-import type { Requests } from './bodies.ts';
+import type { ApiTable, Field } from '../table.js';
+import type { Requests } from './bodies.js';
 
 // biome-ignore format: one field a line
 export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
@@ -801,6 +801,54 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
           ['topicId', 'uuid', '0+'],
           ['partitions', 'int32[]', '0+'],
         ] }],
+      ] }],
+    ]; },
+  },
+  ConsumerGroupDescribe: {
+    key: 69,
+    minVersion: 0,
+    maxVersion: 1,
+    firstFlexibleVersion: 0,
+    get request(): readonly Field[] { return [
+      ['groupIds', 'string[]', '0+'],
+      ['includeAuthorizedOperations', 'bool', '0+'],
+    ]; },
+    get reply(): readonly Field[] { return [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['groups', 'struct[]', '0+', { fields: [
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
+        ['groupId', 'string', '0+'],
+        ['groupState', 'string', '0+'],
+        ['groupEpoch', 'int32', '0+'],
+        ['assignmentEpoch', 'int32', '0+'],
+        ['assignorName', 'string', '0+'],
+        ['members', 'struct[]', '0+', { fields: [
+          ['memberId', 'string', '0+'],
+          ['instanceId', 'string', '0+', { nullable: '0+', default: null }],
+          ['rackId', 'string', '0+', { nullable: '0+', default: null }],
+          ['memberEpoch', 'int32', '0+'],
+          ['clientId', 'string', '0+'],
+          ['clientHost', 'string', '0+'],
+          ['subscribedTopicNames', 'string[]', '0+'],
+          ['subscribedTopicRegex', 'string', '0+', { nullable: '0+', default: null }],
+          ['assignment', 'struct', '0+', { fields: [
+            ['topicPartitions', 'struct[]', '0+', { fields: [
+              ['topicId', 'uuid', '0+'],
+              ['topicName', 'string', '0+'],
+              ['partitions', 'int32[]', '0+'],
+            ] }],
+          ] }],
+          ['targetAssignment', 'struct', '0+', { fields: [
+            ['topicPartitions', 'struct[]', '0+', { fields: [
+              ['topicId', 'uuid', '0+'],
+              ['topicName', 'string', '0+'],
+              ['partitions', 'int32[]', '0+'],
+            ] }],
+          ] }],
+          ['memberType', 'int8', '1+', { default: -1 }],
+        ] }],
+        ['authorizedOperations', 'int32', '0+', { default: -2147483648 }],
       ] }],
     ]; },
   },
