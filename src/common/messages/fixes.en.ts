@@ -9,7 +9,7 @@ export const fixes: Readonly<Record<CauseName, string>> = {
   'starts-at-latest':
     'Start such a group at the earliest offset: set auto.offset.reset=earliest (fromBeginning: true in kafkajs), and do not seek to the end at startup.',
   'no-group':
-    'A consumer that has no stored position starts at the end of the log by default. Set group.id and auto.offset.reset=earliest, and commit each offset after its work. If you store offsets yourself, do so in the transaction of that work.',
+    'Without a stored position, a consumer cannot resume where it stopped. Read through a consumer group that starts at the earliest offset (in Java and librdkafka, set group.id and auto.offset.reset=earliest), and commit each offset after its work. If you store offsets yourself, do so in the transaction of that work.',
   'resets-to-latest':
     'Continue from the earliest offset in that case: set auto.offset.reset=earliest (fromBeginning: true in kafkajs), and do not seek to the end at startup.',
   'ignores-offset':

@@ -8,7 +8,7 @@ export const fixes: typeof en = {
   'starts-at-latest':
     'Такая группа должна начинать с самого раннего offset: задайте auto.offset.reset=earliest (в kafkajs — fromBeginning: true) и не делайте seek в конец при запуске.',
   'no-group':
-    'Консьюмер без сохранённой позиции по умолчанию начинает с конца лога. Задайте group.id и auto.offset.reset=earliest и коммитьте offset после обработки записи. Если храните offset сами, пишите его в той же транзакции, что и данные.',
+    'Без сохранённой позиции консьюмер не может продолжить с того места, где остановился. Читайте через consumer group, которая начинает с самого раннего offset (в Java и librdkafka задайте group.id и auto.offset.reset=earliest), и коммитьте offset после обработки записи. Если храните offset сами, пишите его в той же транзакции, что и данные.',
   'resets-to-latest':
     'В таком случае продолжайте с самого раннего offset: задайте auto.offset.reset=earliest (в kafkajs — fromBeginning: true) и не делайте seek в конец при запуске.',
   'ignores-offset':

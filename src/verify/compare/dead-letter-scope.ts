@@ -1,7 +1,7 @@
 // A dead letter excuses only its own work. This file finds missing work that belongs to another record.
 
 import type { DiagnosisInput } from './diagnosis-input.ts';
-import { type Entry, fieldKey, type Leaf, sinkKey, splitName } from './entries.ts';
+import { type Entry, fieldKey, type Leaf, listEntries, sinkKey, splitName } from './entries.ts';
 import { isTrivialValue } from './known-values.ts';
 import { mapIdsToFound, textInFound } from './mismatches.ts';
 
@@ -38,7 +38,10 @@ export function hasLostOtherRecord(deadLetters: readonly Entry[], evidence: Diag
     const unfinishedRecords = unfinishedIds.flatMap((id) => recordsById.get(id) ?? []);
     return findVanishedIds(deadIds, waitingTexts, expectedWork, evidence).some((id) => {
       const records = recordsById.get(id);
-      return records !== undefined && !shareEntity(records, unfinishedRecords, evidence);
+      if (records === undefined) return false;
+      return (
+        isDoneWithout(id, unfinishedIds, expectedWork, evidence) || !shareEntity(records, unfinishedRecords, evidence)
+      );
     });
   });
 }
@@ -117,6 +120,24 @@ function listWaitingTexts(deadLetters: readonly Entry[], { mismatches, entries }
     ...entries.filter(({ sink }) => deadLetterSinks.has(sinkKey(sink))),
   ];
   return new Set(waitingEntries.flatMap(({ leaves }) => leaves.map(({ text }) => text)));
+}
+
+/** Whether the baseline has done a record's work before that of any dead letter, so that it needs none of them. */
+function isDoneWithout(
+  id: string,
+  deadIds: readonly string[],
+  expectedWork: readonly Work[],
+  { after }: DiagnosisInput,
+): boolean {
+  const missingWork = expectedWork.filter(({ entry, isMissing }) => isMissing && idsIn(entry).includes(id));
+  const sinks = new Map(missingWork.map(({ entry: { sink } }) => [sinkKey(sink), sink]));
+  return sinks.values().some((sink) => {
+    const doneIds = new Set(listEntries(after, sink).flatMap(idsIn));
+    const isDeadSink = expectedWork.some(
+      ({ entry }) => sinkKey(entry.sink) === sinkKey(sink) && idsIn(entry).some((other) => deadIds.includes(other)),
+    );
+    return isDeadSink && doneIds.has(id) && !deadIds.some((deadId) => doneIds.has(deadId));
+  });
 }
 
 /** A record may depend on a dead letter if they share a key, an id, or a value that a business table stores. */

@@ -4,7 +4,7 @@ import type { ServerConnection } from '../../servers/postgres/server/connection.
 import { identifier, literal } from '../../servers/postgres/sql/quote.ts';
 import { gateSchema, tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.ts';
 import type { TimeMove } from '../model/aging.ts';
-import { isTransient, isUserTableSql } from './user-tables.ts';
+import { isTransient, isUserTableSql, quotedNameSql } from './user-tables.ts';
 
 /** `locked` is worth a retry. After `refused`, the table is unchanged and a retry would not help. */
 export type MoveResult = 'moved' | 'locked' | 'refused';
@@ -29,7 +29,7 @@ export async function moveTimes(
   table: string,
   moves: readonly TimeMove[],
 ): Promise<MoveResult> {
-  const { rows } = await connection.runInternal(`SELECT c.oid::regclass, ${firingModesSql}, ${isDecodedSql}
+  const { rows } = await connection.runInternal(`SELECT ${quotedNameSql}, ${firingModesSql}, ${isDecodedSql}
     FROM pg_class c WHERE ${isUserTableSql} AND ${tableNameSql('c')} = ${literal(table)}`);
   const [source, modes, isDecodedFlag] = rows[0] ?? [];
   if (!source || !modes || isDecodedFlag === 't') return 'refused';

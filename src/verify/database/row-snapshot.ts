@@ -1,12 +1,12 @@
 // Saves and restores the rows of all tables while the service is running. Sequences are not reset.
 
 import type { ServerConnection } from '../../servers/postgres/server/connection.ts';
-import { isUserTableSql } from './user-tables.ts';
+import { isUserTableSql, quotedNameSql } from './user-tables.ts';
 
 /** For each ordinary table or partition: its name, its writable columns, and its rows as an array literal. */
 export type RowSnapshot = readonly { readonly table: string; readonly columns: string; readonly rows: string }[];
 
-const tablesQuery = `SELECT c.oid::regclass::text, (SELECT coalesce(string_agg(quote_ident(attname), ', ' ORDER BY attnum), '')
+const tablesQuery = `SELECT ${quotedNameSql}, (SELECT coalesce(string_agg(quote_ident(attname), ', ' ORDER BY attnum), '')
     FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = '')
   FROM pg_class c WHERE ${isUserTableSql} AND c.relkind = 'r' ORDER BY c.oid`;
 

@@ -5,13 +5,13 @@ import { identifier } from '../../servers/postgres/sql/quote.ts';
 import { tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.ts';
 import { CannotVerify } from '../model/setup-error.ts';
 import type { Column, Table } from '../model/state.ts';
-import { isUserTableSql, throwUnlessTransient } from './user-tables.ts';
+import { isUserTableSql, quotedNameSql, throwUnlessTransient } from './user-tables.ts';
 
 /** The row limit per table. It exists because all tables are read several times a second. */
 export const maxRows = 50_000;
 
 /** Returns one row per table: its name, its FROM expression, its columns (JSON) and its primary key (JSON). */
-const schemasQuery = `SELECT ${tableNameSql('c')} COLLATE "C", CASE c.relkind WHEN 'r' THEN 'ONLY ' ELSE '' END || c.oid::regclass,
+const schemasQuery = `SELECT ${tableNameSql('c')} COLLATE "C", CASE c.relkind WHEN 'r' THEN 'ONLY ' ELSE '' END || ${quotedNameSql},
   (SELECT coalesce(json_agg(json_build_object(
     'name', a.attname,
     'type', (WITH RECURSIVE types AS (

@@ -11,6 +11,9 @@ export const isUserTableSql = `c.relkind IN ('r', 'p') AND c.relpersistence <> '
   AND c.relnamespace NOT IN (SELECT oid FROM pg_namespace WHERE nspname IN ('${gateSchema}', 'information_schema'))
   AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')`;
 
+/** The quoted name of the `pg_class` row `c`. A cast to `regclass` would print a number for a table that was just dropped. */
+export const quotedNameSql = `(SELECT format('%I.%I', nspname, c.relname) FROM pg_namespace WHERE oid = c.relnamespace)`;
+
 /** The SQLSTATEs for a lock timeout, a deadlock, and a concurrently dropped schema, table, column or trigger. */
 const transientCodes = ['55P03', '40P01', '3F000', '42P01', '42703', '42704'];
 

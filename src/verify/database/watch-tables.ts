@@ -2,7 +2,7 @@ import type { ServerAddress } from '../../servers/postgres/server/address.ts';
 import type { ServerConnection } from '../../servers/postgres/server/connection.ts';
 import { gateSchema, gateSql } from '../../servers/wire/postgres-proxy/gate-sql.ts';
 import { hasUserTableSql, hideGateSql } from './hide-gate.ts';
-import { isUserTableSql, throwUnlessTransient } from './user-tables.ts';
+import { isUserTableSql, quotedNameSql, throwUnlessTransient } from './user-tables.ts';
 
 const reportRowFunction = `${gateSchema}.report_row()`;
 
@@ -28,7 +28,7 @@ const hideTriggersSql = `UPDATE pg_trigger SET tgisinternal = true WHERE NOT tgi
  */
 const scriptsQuery = `SELECT script FROM (
   SELECT c.oid, CASE
-    WHEN c.relispartition THEN string_agg(format('DROP TRIGGER %I ON %s', t.tgname, c.oid::regclass), '; ')
+    WHEN c.relispartition THEN string_agg(format('DROP TRIGGER %I ON %s', t.tgname, ${quotedNameSql}), '; ')
       FILTER (WHERE t.oid IS NOT NULL)
     WHEN count(*) FILTER (WHERE t.tgenabled = 'A') < 2 THEN format(concat(
       CASE WHEN bool_or(t.tgname = '!inbox_sim_rows_' || c.oid) IS NOT TRUE THEN
@@ -37,10 +37,10 @@ const scriptsQuery = `SELECT script FROM (
       CASE WHEN bool_or(t.tgname = '!inbox_sim_truncate_' || c.oid) IS NOT TRUE THEN
         'CREATE OR REPLACE TRIGGER %3$I AFTER TRUNCATE ON %1$s EXECUTE FUNCTION ${reportRowFunction};' END,
       'ALTER TABLE %1$s ENABLE ALWAYS TRIGGER %2$I, ENABLE ALWAYS TRIGGER %3$I'),
-      c.oid::regclass, '!inbox_sim_rows_' || c.oid, '!inbox_sim_truncate_' || c.oid)
+      ${quotedNameSql}, '!inbox_sim_rows_' || c.oid, '!inbox_sim_truncate_' || c.oid)
     END AS script
   FROM pg_class c LEFT JOIN pg_trigger t ON t.tgrelid = c.oid AND t.tgparentid = 0 AND t.tgfoid = '${reportRowFunction}'::regprocedure
-  WHERE ${isUserTableSql} GROUP BY c.oid, c.relispartition) AS scripts
+  WHERE ${isUserTableSql} GROUP BY c.oid, c.relispartition, c.relname, c.relnamespace) AS scripts
   WHERE script IS NOT NULL ORDER BY oid`;
 
 /** Installs the proxy's triggers on the tables that lack them. Returns false if a table was locked. */

@@ -98,7 +98,7 @@ const facts: Partial<Record<FactName, (details: FactTexts) => string>> = {
     `The service reads ${name} without a consumer group. The work of input ${number} is missing, and after its restart the service did not read that record.`,
   resumedPastOffset: ({ name }) => `The group had a committed offset in ${name}, but resumed further on.`,
   resumedAtEnd: ({ name }) => `The consumer then never read the records that still exist in ${name}.`,
-  readAgainAfterRestart: () => 'The record was finished only after the restart had delivered it again.',
+  readAgainAfterRestart: () => 'After the restart, the service got that record again.',
   gotInputAgain: () => 'An input or a record arrived again.',
   keepsViolatingUniqueKey: ({ failure }) => `The service keeps getting this error: ${failure}.`,
   otherInputsLost: () => 'The work of another input is missing, also after a restart.',

@@ -28,6 +28,9 @@ export function findRelevantStatement(
   const faultedTables =
     faultedEffect?.kind === 'commit' ? faultedEffect.writes.map(({ table }) => table) : differingTables;
   const input = fault ? faultedInput(fault) : finding.input;
+  // The service stalled after the faulted input's writes, so none of them is to blame.
+  const isLaterStall = result.outcome.kind === 'needs-restart' && finding.input !== input;
+  if (isLaterStall && faultedEffect && faultedEffect.kind !== 'commit') return undefined;
   const writeStatements = listWrites(input, firstFaultPoint(schedule), baselineSummary);
   const statementsWriting = (table: string) => {
     const kinds = listWriteKinds(table, differences, faultedEffect);

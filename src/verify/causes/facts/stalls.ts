@@ -41,6 +41,16 @@ function lacksWorkOfOtherInput({ finding, result, service }: CauseContext): bool
   });
 }
 
+/** Whether the input's work is only rows, and the service committed them all. Then something removed them later. */
+function hasCommittedAll({ timeline, summary }: CauseContext, input: number): boolean {
+  const effects = summary.effects?.[input];
+  if (!effects || effects.events.length + effects.calls.length > 0) return false;
+  const sentAt = timeline.findIndex((event) => event.kind === 'input' && event.index === input);
+  const events = eventsUntil(timeline.slice(sentAt + 1), ({ kind }) => kind === 'input');
+  const rows = events.flatMap((event) => (event.kind === 'commit' ? event.rows : []));
+  return effects.rows.every(({ table, count }) => rows.filter((row) => row.table === table).length >= count);
+}
+
 /** Whether the service stopped, and afterwards never fetched the record that this input appended. */
 function isUnreadAfterStop({ timeline, isStop }: CauseContext, input: number): boolean {
   const isInputEvent = ({ kind }: TimelineEvent) => kind === 'input';
@@ -68,7 +78,8 @@ export const stallFacts = {
     return missingInputs.flatMap((index) => {
       const input = service.input[index];
       if (input?.kind !== 'send' || summary.groups.some(({ topics }) => topics.includes(input.topic))) return [];
-      return isUnreadAfterStop(context, index) ? { name: input.topic, number: index + 1 } : [];
+      const isUnread = isUnreadAfterStop(context, index) && !hasCommittedAll(context, index);
+      return isUnread ? { name: input.topic, number: index + 1 } : [];
     })[0];
   },
   /** The timeline ends with exits of one process, and it got neither a record nor a fault between them. */

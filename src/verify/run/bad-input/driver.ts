@@ -148,8 +148,9 @@ export class BadInputDriver extends ScheduleDriver {
       return !isReadMethod(send.method) && hasSameTablesAndEvents(checker, baselineState, state)
         ? 'ignores-refusal'
         : null;
-    const lacksOnlyEvents =
-      differences.every(({ kind }) => kind === 'missing') && checker.questions(baselineState, state).length === 0;
+    // The missing event also shows in the question about each of its ignored fields.
+    const questioned = checker.questions(baselineState, state).flatMap((question) => question.differences);
+    const lacksOnlyEvents = [...differences, ...questioned].every(({ kind }) => kind === 'missing');
     return lacksOnlyEvents && hasSameTables(checker, baselineState, state) ? 'drops-refused' : null;
   }
 

@@ -249,7 +249,7 @@ describe('each sentence is about the input that it names', () => {
     expect([suggestionFor(sketch), suggestionFor({ ...sketch, hasNoGroup: true })]).toMatchInlineSnapshot(`
       [
         null,
-        "The service reads orders without a consumer group. The work of input 2 is missing, and after its restart the service did not read that record. A consumer that has no stored position starts at the end of the log by default. Set group.id and auto.offset.reset=earliest, and commit each offset after its work. If you store offsets yourself, do so in the transaction of that work.",
+        "The service reads orders without a consumer group. The work of input 2 is missing, and after its restart the service did not read that record. Without a stored position, a consumer cannot resume where it stopped. Read through a consumer group that starts at the earliest offset (in Java and librdkafka, set group.id and auto.offset.reset=earliest), and commit each offset after its work. If you store offsets yourself, do so in the transaction of that work.",
       ]
     `);
   });

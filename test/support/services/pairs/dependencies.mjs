@@ -142,7 +142,9 @@ export const dependencies = {
     request: (payment) =>
       transaction(async (db) => {
         await store(db, payment, 'paid');
-        await db.query('INSERT INTO outbox (payload) VALUES ($1)', [{ ...payment, eventId: crypto.randomUUID() }]);
+        await db.query('INSERT INTO outbox (payload) VALUES ($1)', [
+          { ...payment, eventId: crypto.randomUUID(), createdAt: new Date() },
+        ]);
         return 201;
       }),
     relay: () =>

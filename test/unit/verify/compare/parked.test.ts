@@ -22,6 +22,17 @@ describe('a consumer that dead-letters a payment', () => {
     const given = [anna, second].map((record) => JSON.stringify(record));
     expect(trainChecker(() => state(payments(anna, second)), { given }).name(state(...found))).toBe(diagnosis);
   });
+
+  it.each([
+    ['the record that the fault hit', dead(anna), 'parked'],
+    ['a later record that needed it', dead(annaAgain), 'lost'],
+  ])('both related payments are missing, and the dead letter is %s', (_title, deadLetter, diagnosis) => {
+    const runs = [1, 2].map(() => [state(payments()), state(payments(anna)), state(payments(anna, annaAgain))]);
+    const given = [anna, annaAgain].map((record) => JSON.stringify(record));
+    const { checker, expected } = trainChecker(() => runs[0]![2]!, { runs, given });
+    const found = state(payments(), deadLetter);
+    expect(checker.diagnose({ before: runs[0]![0]!, expected, found }).name).toBe(diagnosis);
+  });
 });
 
 describe.each([

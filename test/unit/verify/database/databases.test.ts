@@ -1,9 +1,10 @@
 import pg from 'pg';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openPostgresProxy } from '../../../../src/servers/wire/postgres-proxy/proxy.ts';
 import type { Database } from '../../../../src/verify/database/database.ts';
 import { type Databases, openDatabases } from '../../../../src/verify/database/databases.ts';
 import { maxRows } from '../../../../src/verify/database/table-reader.ts';
+import { quotedNameSql } from '../../../../src/verify/database/user-tables.ts';
 import type { CannotVerify } from '../../../../src/verify/model/setup-error.ts';
 import type { Column } from '../../../../src/verify/model/state.ts';
 import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.ts';
@@ -34,6 +35,18 @@ const namesLike = async (name: string) =>
   ).flat();
 
 describe('tables', () => {
+  it('keep their names in a snapshot that is older than their DROP', async () => {
+    const reader = new pg.Client(server.url);
+    const writer = new pg.Client(server.url);
+    await Promise.all([reader.connect(), writer.connect()]);
+    onTestFinished(async () => void (await Promise.all([reader.end(), writer.end()])));
+    await writer.query('CREATE TABLE "Dropped" ()');
+    await reader.query('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1');
+    await writer.query('DROP TABLE "Dropped"');
+    const { rows } = await reader.query(`SELECT ${quotedNameSql} AS name FROM pg_class c WHERE relname = 'Dropped'`);
+    expect(rows).toEqual([{ name: 'public."Dropped"' }]);
+  });
+
   it('are read with their columns, and with rows in key order', async () => {
     await run(`CREATE SCHEMA shop; CREATE TYPE mood AS ENUM ('ok'); CREATE DOMAIN cents AS int8; CREATE DOMAIN price AS cents;
       CREATE TABLE shop."Orders" (t price, id serial PRIMARY KEY, gone int, at timestamptz, mood mood);
