@@ -26,6 +26,7 @@ topics:
   orders: { partitions: 2 }
 events:
   order-7: { topic: orders, partition: 1, key: "7", value: { event_id: order-7 } }
+  order-8: { topic: orders, partition: 0, key: "8", value: { event_id: order-8 } }
 groups:
   billing: { topic: orders, reset: earliest }
 actors:
@@ -46,6 +47,8 @@ actors:
     listing: |
       INSERT INTO charges VALUES (:event_id, 'billing-2')
       commit offset
+  billing-3: { group: billing, subscribe: true, database: billing, consumer: { group.protocol: consumer } }
+  billing-4: { group: billing, subscribe: true, consumer: { group.protocol: consumer } }
 invariants:
   - one-row-per-event
   - no-lost-event
@@ -129,4 +132,40 @@ branches:
       tables: { billing.charges: [[order-7, billing-2]] }
       log: { orders: { 0: [], 1: [order-7] } }
       offsets: { billing: { orders: { 1: 1 } } }
+      violates: []
+  new-protocol:
+    title: { en: The group switches to the protocol of KIP-848, ru: Группа переходит на протокол из KIP-848 }
+    steps:
+      - billing-1: leave
+      - billing-2: leave
+      - billing-3: join
+        expect: { assignment: { billing: { billing-3: [0, 1] } } }
+        say:
+          en: "The new version sets group.protocol: consumer. Now the broker assigns the partitions, and does not wait for more members."
+          ru: "В новой версии задан group.protocol: consumer. Теперь партиции распределяет брокер, и других участников он не ждёт."
+      - billing-4: join
+      - shop: { produce: order-8 }
+      - billing-3: fetch
+        as: next
+        expect: { records: [order-8] }
+      - billing-3: INSERT INTO charges VALUES (${next.event}, 'billing-3')
+      - billing-3: { commit-offset: { partition: 0, offset: 1 } }
+        expect: { client: ok }
+        say:
+          en: >-
+            The group is rebalancing, but billing-3 reads partition 0 and commits without interruption. With the classic protocol,
+            every member must rejoin, and cannot commit from then until the rebalance ends. A partition that moves still needs an inbox.
+          ru: >-
+            Идёт ребаланс, но billing-3 читает партицию 0 и коммитит без перерыва. В классическом протоколе каждый участник
+            входит в группу заново и с этого момента до конца ребаланса коммитить не может. Партиции, которая переезжает, inbox всё равно нужен.
+      - billing-3: fetch
+      - advance: 5s
+        expect: { assignment: { billing: { billing-3: [0], billing-4: [1] } } }
+        say:
+          en: Each member learns its part from the reply to its own heartbeat. Only partition 1 changes its owner.
+          ru: Каждый участник узнаёт свои партиции из ответа на собственный heartbeat. Владелец меняется только у партиции 1.
+    end:
+      tables: { billing.charges: [[order-7, billing-2], [order-8, billing-3]] }
+      log: { orders: { 0: [order-8], 1: [order-7] } }
+      offsets: { billing: { orders: { 0: 1, 1: 1 } } }
       violates: []

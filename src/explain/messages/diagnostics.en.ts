@@ -46,7 +46,7 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   'not-a-step': {
     means:
       'The step names a feature that is not simulated, that Kafka performs automatically, or that has a different syntax.',
-    why: 'Share groups (KIP-932), the group protocol of KIP-848 and two-phase commit are not simulated. Heartbeats, compaction and elections happen automatically.',
+    why: 'Share groups (KIP-932) and two-phase commit are not simulated. Heartbeats, compaction and elections happen automatically.',
   },
   'comment-cuts-text': {
     means: 'In an unquoted string, a "#" after a space starts a YAML comment, even inside SQL quotes.',

@@ -68,7 +68,8 @@ export const settings: Readonly<Record<string, string>> = {
   'max.in.flight.requests.per.connection': 'How many requests the producer may send without waiting for their replies.',
   'batch.size': 'The size of a batch in bytes. Here it decides when records without a key switch partitions.',
   retries: 'How many times the client library may retry a failed send. Idempotence needs more than 0.',
-  'request.timeout.ms': 'How long the client waits for the reply to a send or a synchronous commit before it retries.',
+  'request.timeout.ms':
+    'How long the client waits for the reply to a send, a synchronous commit or a transaction call before it retries.',
   'default.api.timeout.ms': 'How long a synchronous commit waits and retries before it times out.',
   'delivery.timeout.ms': 'How long a send waits and retries before it times out.',
   'max.block.ms':

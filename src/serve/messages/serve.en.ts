@@ -73,8 +73,8 @@ export const serve = {
     `group ${group}: offset ${offset} of ${partitionName} is committed${byClient(client)}${previousOffset === null ? '' : `, back from ${previousOffset}`}`,
   groupDeleted: (group: string) => `group ${group} is deleted`,
   joins: (member: string, group: string) => `${member} joins group ${group}`,
-  rebalanced: (group: string, generation: number, assignments: string) =>
-    `group ${group} has rebalanced (generation ${generation}): ${assignments}`,
+  rebalanced: (group: string, generation: string, assignments: string) =>
+    `group ${group} has rebalanced (${generation}): ${assignments}`,
   assignment: (member: string, partitions: string) => `${member} has ${partitions || 'no partition'}`,
   unassignedPartitions: (partitions: string) => `${partitions} unassigned until the next rebalance`,
   compacted: (partitionName: string, counts: readonly (readonly [CompactionCause, number])[]) => {

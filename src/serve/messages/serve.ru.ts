@@ -60,8 +60,7 @@ export const serve = {
     `группа ${group}: ${client === null ? 'закоммичен' : `${client} закоммитил`} offset ${offset} в ${partitionName}${previousOffset === null ? '' : `, откат с ${previousOffset}`}`,
   groupDeleted: (group) => `группа ${group} удалена`,
   joins: (member, group) => `${member} вступает в группу ${group}`,
-  rebalanced: (group, generation, assignments) =>
-    `ребаланс группы ${group} завершён (generation ${generation}): ${assignments}`,
+  rebalanced: (group, generation, assignments) => `ребаланс группы ${group} завершён (${generation}): ${assignments}`,
   assignment: (member, partitions) => `у ${member} ${partitions || 'партиций нет'}`,
   unassignedPartitions: (partitions) => `${partitions} до следующего ребаланса никто не читает`,
   compacted: (partitionName, counts) => {

@@ -1,3 +1,4 @@
+import { formatGeneration } from '../../common/model/generation.ts';
 import type { PartitionRef, PhraseForm } from '../../common/model/place-text.ts';
 import type { BrokerEvent, CompactionCause, GroupView } from '../../servers/kafka/broker/broker-event.ts';
 import {
@@ -74,7 +75,7 @@ export function describeBrokerEvent(
     case 'member-removed': {
       const name = names.remove(event);
       const tone = event.cause === 'left' ? 'plain' : 'warning';
-      return lazyEntry('-', tone, () => facts.removed(name, nameText(event.group), event.cause));
+      return lazyEntry('-', tone, () => facts.removed(name, nameText(event.group), event.cause, event.groupType));
     }
     case 'transaction-began':
       return null;
@@ -145,7 +146,7 @@ function groupText(view: GroupView, revoked: Assignment, names: MemberNames, wor
       : name;
   });
   if (revoked.size > 0) assignmentTexts.push(words.unassignedPartitions(formatAssignment(revoked)));
-  return words.rebalanced(nameText(group), generation, assignmentTexts.join('; '));
+  return words.rebalanced(nameText(group), formatGeneration(generation, view.groupType), assignmentTexts.join('; '));
 }
 
 function formatAssignment(assignment: Assignment): string {

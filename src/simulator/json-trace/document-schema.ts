@@ -136,7 +136,7 @@ export const traceSchema = {
           ),
         ),
       },
-      { assignor: text },
+      { protocol: text, assignor: text },
     ),
     final: object(
       {

@@ -175,6 +175,8 @@ export interface EffectDocument {
 export interface MembershipDocument {
   readonly state: string;
   readonly generation: number;
+  /** `consumer` for the protocol of KIP-848, in which `generation` is the group epoch; absent for the classic one. */
+  readonly protocol?: string;
   /** The partition assignment strategy; absent for `range`. */
   readonly assignor?: string;
   readonly members: readonly {

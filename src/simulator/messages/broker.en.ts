@@ -7,15 +7,15 @@ import type { LogStartMoved } from '../trace/store-event.ts';
 export const brokerFacts = {
   groupRebalancing: (group: string, members: string) =>
     `group ${group} is rebalancing${members && ` (members: ${members})`}`,
-  groupStable: (group: string, generation: number, assignments: string) =>
-    `group ${group} is stable (generation ${generation}): ${assignments}`,
+  groupStable: (group: string, generation: string, assignments: string) =>
+    `group ${group} is stable (${generation}): ${assignments}`,
   groupEmpty: (group: string) => `group ${group} has no members`,
   groupDeleted: (group: string) => `the empty group ${group} is deleted`,
-  removed: (member: string, group: string, cause: MemberRemoved['why']) => {
+  removed: (member: string, group: string, cause: MemberRemoved['why'], protocol?: 'consumer') => {
     const reasons = {
-      left: 'its client sent LeaveGroup',
-      'session-timeout': 'no heartbeat within session.timeout.ms',
-      'rebalance-timeout': 'it did not rejoin in time',
+      left: protocol ? 'its client said that it leaves' : 'its client sent LeaveGroup',
+      'session-timeout': `no heartbeat within ${protocol ? 'group.consumer.' : ''}session.timeout.ms`,
+      'rebalance-timeout': protocol ? 'it did not give up a partition in time' : 'it did not rejoin in time',
       'sync-timeout': 'it did not fetch its assignment in time',
       fenced: 'another member took over its group.instance.id',
     };

@@ -2,15 +2,14 @@ import type * as en from './broker.en.ts';
 
 export const brokerFacts = {
   groupRebalancing: (group, members) => `в группе ${group} идёт ребаланс${members && ` (участники: ${members})`}`,
-  groupStable: (group, generation, assignments) =>
-    `группа ${group} стабильна (generation ${generation}): ${assignments}`,
+  groupStable: (group, generation, assignments) => `группа ${group} стабильна (${generation}): ${assignments}`,
   groupEmpty: (group) => `в группе ${group} нет участников`,
   groupDeleted: (group) => `пустая группа ${group} удалена`,
-  removed: (member, group, cause) => {
+  removed: (member, group, cause, protocol) => {
     const reasons = {
-      left: 'его клиент отправил LeaveGroup',
-      'session-timeout': 'нет heartbeat за session.timeout.ms',
-      'rebalance-timeout': 'он не успел войти в группу заново',
+      left: protocol ? 'его клиент сообщил, что выходит' : 'его клиент отправил LeaveGroup',
+      'session-timeout': `нет heartbeat за ${protocol ? 'group.consumer.' : ''}session.timeout.ms`,
+      'rebalance-timeout': protocol ? 'он не успел отдать партицию' : 'он не успел войти в группу заново',
       'sync-timeout': 'он не успел забрать свои партиции',
       fenced: 'его group.instance.id занял другой участник',
     };

@@ -93,8 +93,8 @@ export const kafka = {
   } satisfies Record<TransactionOperation, string>,
   nothingToSend: 'The transaction was empty: no request',
 
-  releasesPartitions: (process: string, partitions: string) =>
-    `${process} releases only ${partitions}, which a second rebalance reassigns`,
+  releasesPartitions: (process: string, partitions: string, needsRebalance: boolean) =>
+    `${process} releases only ${partitions}${needsRebalance ? ', which a second rebalance reassigns' : ''}`,
   unpaused: (process: string, topic: string) =>
     `the rebalance unpauses the partitions of topic ${topic} that it revokes from ${process}`,
   partitionsOf: (topic: string, partitions: readonly number[]) =>

@@ -83,8 +83,8 @@ export const kafka = {
   },
   nothingToSend: 'Транзакция пуста, запроса не было',
 
-  releasesPartitions: (process, partitions) =>
-    `${process} отдаёт только ${partitions}; нового владельца назначит второй ребаланс`,
+  releasesPartitions: (process, partitions, needsRebalance) =>
+    `${process} отдаёт только ${partitions}${needsRebalance ? '; нового владельца назначит второй ребаланс' : ''}`,
   unpaused: (process, topic) => `ребаланс снимает паузу с партиций топика ${topic}, которые забирает у ${process}`,
   partitionsOf: (topic, partitions) =>
     `${topic} (${partitions.length === 1 ? 'партиция' : 'партиции'} ${partitions.join(', ')})`,

@@ -47,8 +47,8 @@ export const moments = {
   },
   group: {
     rebalancing: (group: string) => `Group ${group} is rebalancing: its partitions will be reassigned`,
-    stable: (group: string, generation: number, assignments: string) =>
-      `Group ${group} rebalanced (generation ${generation}): ${assignments}`,
+    stable: (group: string, generation: string, assignments: string) =>
+      `Group ${group} rebalanced (${generation}): ${assignments}`,
     assignment: (member: string, partitions: readonly number[]) => {
       if (partitions.length === 0) return `${member} has no partition`;
       return `${member} has partition${partitions.length > 1 ? 's' : ''} ${partitions.join(', ')}`;

@@ -43,8 +43,7 @@ export const moments = {
   },
   group: {
     rebalancing: (group) => `В группе ${group} идёт ребаланс: партиции распределят заново`,
-    stable: (group, generation, assignments) =>
-      `Ребаланс группы ${group} завершён (generation ${generation}): ${assignments}`,
+    stable: (group, generation, assignments) => `Ребаланс группы ${group} завершён (${generation}): ${assignments}`,
     assignment: (member, partitions) => {
       if (partitions.length === 0) return `у ${member} партиций нет`;
       return `у ${member} ${partitions.length > 1 ? 'партиции' : 'партиция'} ${partitions.join(', ')}`;

@@ -3,7 +3,7 @@ import type { MistypedStep } from '../../common/model/not-a-step.ts';
 export function describeMistakenWord({ word, why, actor, right: correctForm }: MistypedStep): string {
   const messages = {
     'share-groups': `"${word}" belongs to share groups (KIP-932), which are not simulated; use a consumer group with fetch and commit-offset`,
-    'consumer-protocol': `"${word}" belongs to the consumer group protocol of KIP-848, which is not simulated; for incremental rebalances, set "partition.assignment.strategy: cooperative-sticky"`,
+    'consumer-protocol': `"${word}" happens automatically for a member with "group.protocol: consumer"; let time pass with "advance"`,
     'two-phase-commit': `"${word}" belongs to two-phase commit (KIP-939), which is not simulated; use commit-transaction or abort-transaction`,
     reassignment: `"${word}" is not simulated: the replicas of a partition stay on their brokers`,
     election: `"${word}" is not a step: a partition elects a leader when its leader stops; write "broker: {stop: 1}" for a topic with "replicas", and "broker: {fail-over: TOPIC}" for any other`,

@@ -3,7 +3,7 @@ import type { MistypedStep } from '../../common/model/not-a-step.ts';
 export function describeMistakenWord({ word, why, actor, right: correctForm }: MistypedStep): string {
   const messages = {
     'share-groups': `«${word}» относится к share groups (KIP-932), а они не симулируются; используйте consumer group с fetch и commit-offset`,
-    'consumer-protocol': `«${word}» относится к протоколу групп из KIP-848, а он не симулируется; для ребалансировки без остановки задайте "partition.assignment.strategy: cooperative-sticky"`,
+    'consumer-protocol': `«${word}» происходит автоматически у участника с "group.protocol: consumer"; дайте времени пройти шагом "advance"`,
     'two-phase-commit': `«${word}» относится к двухфазному коммиту (KIP-939), а он не симулируется; используйте commit-transaction или abort-transaction`,
     reassignment: `«${word}» не симулируется: реплики партиции всегда остаются на своих брокерах`,
     election: `«${word}» — не шаг: нового лидера выбирают, когда останавливается прежний; для топика с "replicas" напишите "broker: {stop: 1}", для остальных — "broker: {fail-over: ТОПИК}"`,

@@ -225,11 +225,12 @@ function finalDocument({ world, trace }: Run): FinalDocument {
       ]),
     ),
   ]);
-  const memberships = [...world.memberships].map(([name, { state, generation, assignor, members }]) => [
+  const memberships = [...world.memberships].map(([name, { protocol, state, generation, assignor, members }]) => [
     name,
     {
       state,
       generation,
+      ...(protocol && { protocol }),
       ...(assignor !== undefined && { assignor }),
       members: members.map(({ instanceId, ...member }) => member),
     },

@@ -88,7 +88,7 @@ export function formerPartitionsOf({ formerPartitions, formerByTopic }: GroupMem
 export interface GroupChanged {
   readonly kind: 'group-changed';
   readonly group: string;
-  /** Absent for the classic protocol. Otherwise `generation` is the group epoch, and members keep their `partitions` in a rebalance. */
+  /** Absent for the classic protocol. Otherwise `generation` is the group epoch. */
   readonly protocol?: 'consumer';
   /** Kafka's `ClassicGroupState` or `ConsumerGroupState`. */
   readonly state: string;
@@ -118,6 +118,7 @@ export interface MemberRemoved {
   readonly memberId: string;
   readonly process: string | null;
   readonly why: 'left' | 'session-timeout' | 'rebalance-timeout' | 'sync-timeout' | 'fenced';
+  readonly protocol?: 'consumer';
 }
 
 /** A consumer found that it is out of its group or must rejoin it, or left because it polled too late. */

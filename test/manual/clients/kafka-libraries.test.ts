@@ -40,6 +40,9 @@ function testLibrary(broker: Broker, subject: Subject): void {
     test('rebalances cooperatively', async () => rebalanceCooperatively(await open(), subject));
     test('reads compressed batches after compaction', async () => readCompacted(await open(), subject));
   }
+  if (subject.rejections['consumer-protocol'] && broker.kind === 'simulated')
+    test('members of the consumer group protocol share a topic, commit, are killed and resume', async () =>
+      shareAndResume(await open(), subject, false, 'consumer-protocol'));
   if (broker.kind === 'simulated')
     test('continues when leaders change', async () => surviveElections(await open(), subject));
   if (broker.kind === 'real') return;
@@ -47,7 +50,8 @@ function testLibrary(broker: Broker, subject: Subject): void {
   for (const feature of ['sasl', 'scram'] as const)
     test(`produces and consumes with ${feature}`, async () =>
       authenticate(await Stage.open(broker, '--tls'), subject, feature));
-  for (const feature of Object.keys(subject.rejections) as Refused[])
+  const isRefused = (feature: Refused) => feature === 'tls' || broker.kind === 'forwarded';
+  for (const feature of (Object.keys(subject.rejections) as Refused[]).filter(isRefused))
     test(`is refused ${feature}`, async () => beRefused(await open(), subject, feature));
 }
 

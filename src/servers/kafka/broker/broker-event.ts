@@ -157,7 +157,8 @@ type UntimedEvent =
   | { readonly kind: 'partitions-added'; readonly topic: string; readonly from: number; readonly to: number }
   | ({ readonly kind: 'group-changed' } & GroupView)
   | ({ readonly kind: 'member-joined'; readonly group: string } & MemberName)
-  | ({ readonly kind: 'member-removed'; readonly group: string; readonly cause: RemovalCause } & MemberName)
+  | ({ readonly kind: 'member-removed'; readonly group: string; readonly cause: RemovalCause } & MemberName &
+      Pick<GroupView, 'groupType'>)
   /**
    * Emitted for every accepted commit, even if the offset is unchanged. A transactional commit also has the
    * `TransactionName` fields.

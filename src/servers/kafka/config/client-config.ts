@@ -198,7 +198,7 @@ const producerTable = {
   'max.block.ms': {
     type: 'duration-ms',
     default: 60_000,
-    min: 1,
+    min: 0,
     max: maxInt32,
     needs: ['sends'],
     trigger: 'long-wait',

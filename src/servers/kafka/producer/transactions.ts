@@ -29,6 +29,8 @@ export interface TransactionRequest {
    * @throws KafkaRejection the broker's error, with the exception that the application gets.
    */
   send(now: Instant): void;
+  /** Delivers a delayed request that the client has since resent or given up. Nobody reads the reply. */
+  arriveLate(now: Instant): ErrorCode;
   /** Simulates a timeout: the application gets no reply, whether or not the request was sent. */
   timeOut(): void;
   /** Simulates an error reply from the broker, and returns the exception that the application gets. */
@@ -143,7 +145,15 @@ export class Transactions {
       const code = isQueueFlushed ? this.#sendRequest(call, isLocal, now) : 'REQUEST_TIMED_OUT';
       if (code) throw new KafkaRejection(code, `the broker answers ${code}`, refuse(code));
     };
-    return { isLocal, send, timeOut, refuse };
+    const stateWhenSent = this.#clientState;
+    const arriveLate = (now: Instant) => {
+      const currentState = this.#clientState;
+      this.#clientState = stateWhenSent;
+      const code = this.#sendRequest(call, isLocal, now);
+      this.#clientState = currentState;
+      return code;
+    };
+    return { isLocal, send, arriveLate, timeOut, refuse };
   }
 
   /** Closing a producer aborts its open transaction, and still sends any call that timed out (rule X9). */

@@ -1,7 +1,6 @@
-import { generateKeyPair, randomBytes } from 'node:crypto';
+import { randomBytes, sign } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { createSecureContext, TLSSocket, type TLSSocketOptions } from 'node:tls';
-import { promisify } from 'node:util';
 import forge from 'node-forge';
 
 export interface Certificates {
@@ -11,13 +10,17 @@ export interface Certificates {
   secure(tcp: Socket, options: TLSSocketOptions): TLSSocket;
 }
 
+/** Both are PEM. */
+interface KeyPair {
+  readonly publicKey: string;
+  readonly privateKey: string;
+}
+
 const day = 86_400_000;
 const subjectAltNameTypes = { dns: 2, ip: 7 };
 
 /** Creates an authority and the servers' certificate. The authority's key is then discarded, so it signs nothing else. */
-export async function createCertificates(): Promise<Certificates> {
-  const [caKeys, serverKeys] = await Promise.all([generateKeys(), generateKeys()]);
-  const caKey = forge.pki.privateKeyFromPem(caKeys.privateKey);
+export function createCertificates(caKeys: KeyPair, serverKeys: KeyPair): Certificates {
   // With a unique name, a client that trusts an earlier run reports an unknown authority, not a bad signature.
   const ca = draftCertificate(`inbox-sim test CA ${randomBytes(4).toString('hex')}`, caKeys.publicKey);
   ca.setIssuer(ca.subject.attributes);
@@ -27,7 +30,7 @@ export async function createCertificates(): Promise<Certificates> {
     { name: 'keyUsage', critical: true, keyCertSign: true },
     { name: 'subjectKeyIdentifier' },
   ]);
-  ca.sign(caKey, forge.md.sha256.create());
+  signCertificate(ca, caKeys.privateKey);
 
   const server = draftCertificate('localhost', serverKeys.publicKey);
   server.setIssuer(ca.subject.attributes);
@@ -43,7 +46,7 @@ export async function createCertificates(): Promise<Certificates> {
       ],
     },
   ]);
-  server.sign(caKey, forge.md.sha256.create());
+  signCertificate(server, caKeys.privateKey);
 
   const secureContext = createSecureContext({
     key: serverKeys.privateKey,
@@ -54,12 +57,17 @@ export async function createCertificates(): Promise<Certificates> {
   return { ca: toPem(ca), secure: (tcp, options) => new TLSSocket(tcp, { ...options, isServer: true, secureContext }) };
 }
 
-function generateKeys() {
-  return promisify(generateKeyPair)('rsa', {
-    modulusLength: 2048,
-    publicKeyEncoding: { type: 'spki', format: 'pem' },
-    privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
-  });
+/** node-forge's own RSA is many times slower than Node's. */
+function signCertificate(certificate: forge.pki.Certificate, privateKey: string): void {
+  const signer = {
+    sign: () =>
+      sign(
+        'sha256',
+        Buffer.from(forge.asn1.toDer(certificate.tbsCertificate).getBytes(), 'binary'),
+        privateKey,
+      ).toString('binary'),
+  };
+  certificate.sign(signer as unknown as forge.pki.rsa.PrivateKey, forge.md.sha256.create());
 }
 
 function draftCertificate(commonName: string, publicKey: string): forge.pki.Certificate {

@@ -68,8 +68,9 @@ export function receiveNothing(
   operation: PendingOperation,
   timing: ResultTiming,
   result: ServerResult | null,
+  isDisconnected = false,
 ): ClientResult {
-  const noReply = operation.call.client.noReply();
+  const noReply = operation.call.client.noReply(isDisconnected);
   recordOperation(operation, timing, 'no-reply', result, errorOf(noReply));
   return 'error' in noReply ? { kind: 'error', error: noReply.error } : { kind: 'value', value: noReply.value };
 }

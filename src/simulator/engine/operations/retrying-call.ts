@@ -32,7 +32,7 @@ export async function receiveOrRetry(
  */
 export function watchDelay(operation: PendingOperation, result: ServerResult): () => boolean {
   const { world, call } = operation;
-  if (!call.retryPolicy?.requestTimeout) return () => true;
+  if (!call.retryPolicy) return () => true;
   const retrying = new RetryingCall(operation, call.retryPolicy, result, true);
   world.waitingCalls.add(retrying);
   return () => {
@@ -131,7 +131,7 @@ class RetryingCall implements WaitingCall {
   }
 
   #startRequestTimer(): void {
-    this.#requestDeadline = this.operation.world.now() + (this.policy.requestTimeout ?? this.policy.callTimeout);
+    this.#requestDeadline = this.operation.world.now() + this.policy.requestTimeout;
   }
 
   async #timeOut(): Promise<boolean> {

@@ -75,7 +75,7 @@ export async function sendWithFault(
       if (retriesLosses(call) && !outlastsRetries(fault)) return retry(operation, result);
       traceWhenReleased(operation, 'no-reply', result);
       if (fault.connection !== 'kept' || result?.blocked) await call.loseConnection(fault.noticed);
-      return receiveNothing(operation, 'at-once', result);
+      return receiveNothing(operation, 'at-once', result, call.retryPolicy !== undefined && !outlastsRetries(fault));
     }
     case 'error':
       return receiveReply(operation, 'at-once', await call.refuse(fault.code));
@@ -176,7 +176,9 @@ function delayReply(operation: PendingOperation, arrival: Arrival, result: Serve
 /** The server still executes a request whose client has timed out, and has retried or given up. */
 async function deliverAbandonedRequest(operation: PendingOperation): Promise<void> {
   const { call } = operation;
-  if (!call.isServerDown()) recordOperation({ ...operation, attempt: 'lost' }, 'late', 'no-reply', await call.apply());
+  if (call.isServerDown()) return;
+  const result = await (call.applyAbandoned?.() ?? call.apply());
+  recordOperation({ ...operation, attempt: 'lost' }, 'late', 'no-reply', result);
 }
 
 /** Delivers a delayed request. By now the sender may be dead or frozen, and the server may be down. */

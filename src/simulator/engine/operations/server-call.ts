@@ -74,15 +74,16 @@ export interface ClientLibrary {
   sendsNothing?(hasFault: boolean): boolean;
   /** The error that the client library throws for a failure. */
   errorFor(failure: Failure): Error;
-  noReply(): NoReply;
+  /** `isDisconnected`: the connection was lost, and the client does not retry. */
+  noReply(isDisconnected?: boolean): NoReply;
 }
 
 /** How a simulated Kafka client handles a call that gets no reply. The times are in milliseconds. */
 export interface RetryPolicy {
   /** How often it sends the request again. Waiting for a broker that is down takes no retry. */
   readonly retries: number;
-  /** How long it waits for the reply to one attempt; null if it waits for a delayed message as long as that takes. */
-  readonly requestTimeout: number | null;
+  /** How long it waits for the reply to one attempt. */
+  readonly requestTimeout: number;
   /** When the whole call times out. */
   readonly callTimeout: number;
   /** Whether a retry after a lost reply does the work twice. Otherwise, a retry that succeeds leaves no trace. */
@@ -119,6 +120,8 @@ export interface ServerCall {
   isServerDown(): boolean;
   /** The server executes the request. */
   apply(): Promise<ServerResult>;
+  /** Replaces `apply` for a request whose client no longer waits for it, if `apply` would change the client's state. */
+  applyAbandoned?(): Promise<ServerResult>;
   /** The server replies with this error code instead of executing the request. */
   refuse(code: string): Promise<ServerResult>;
   /** The connection breaks during this request. The server notices at `noticed`, or else at once. */

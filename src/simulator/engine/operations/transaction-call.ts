@@ -1,11 +1,18 @@
 import { assertDefined } from '../../../common/base/assert.ts';
 import type { TransactionOperation } from '../../../common/model/names.ts';
+import { KafkaRejection } from '../../../servers/kafka/errors.ts';
 import type { TransactionCall as Call, TransactionRequest } from '../../../servers/kafka/producer/transactions.ts';
 import type { OperationResult } from '../../trace/event.ts';
 import type { ProducerSession } from '../clients/producer-session.ts';
 import { kafkaClient } from './client-library.ts';
-import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.ts';
-import { type ClientLibrary, type RetryPolicy, type ServerResult, successResult } from './server-call.ts';
+import { clientWithPrepare, injectedFailure, KafkaCall, toFailure } from './kafka-call.ts';
+import {
+  type ClientLibrary,
+  failureResult,
+  type RetryPolicy,
+  type ServerResult,
+  successResult,
+} from './server-call.ts';
 
 /** A transactional producer's blocking call to a coordinator. */
 export class TransactionCall extends KafkaCall {
@@ -39,7 +46,7 @@ export class TransactionCall extends KafkaCall {
   get retryPolicy(): RetryPolicy {
     return {
       retries: Number.POSITIVE_INFINITY,
-      requestTimeout: null,
+      requestTimeout: this.producer.client.config['request.timeout.ms'],
       callTimeout: this.producer.client.config['max.block.ms'],
       duplicates: false,
     };
@@ -48,6 +55,14 @@ export class TransactionCall extends KafkaCall {
   execute(): ServerResult {
     this.#preparedRequest().send(this.world.now());
     return successResult(this.#summary());
+  }
+
+  async applyAbandoned(): Promise<ServerResult> {
+    const code = this.#preparedRequest().arriveLate(this.world.now());
+    this.world.recordKafkaEvents();
+    return code
+      ? failureResult(toFailure(new KafkaRejection(code, `the broker answers ${code}`)))
+      : successResult(this.#summary());
   }
 
   /** A retriable error represents all retries within `max.block.ms`, although the clock does not advance. */

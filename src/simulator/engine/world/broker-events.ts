@@ -5,10 +5,23 @@ import { lastOffsetOf } from '../../../servers/kafka/protocol/record-batch.ts';
 import { toLogRecord } from '../../../servers/kafka/protocol/record-text.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { GroupMember } from '../../trace/group-event.ts';
+import { type GroupChanged, isRebalancing } from '../../trace/group-event.ts';
 import type { OffsetCommitted } from '../../trace/store-event.ts';
 import type { WorldState } from '../../trace/world-state.ts';
 import { ReplicaEvents } from './replica-events.ts';
 import { transactionChangedEvent, transactionOutcomes } from './transaction-events.ts';
+
+/** The consumer group protocol reports each step of a rebalance. The trace needs only its start, and changes of members. */
+function withoutRepeats(events: readonly TraceEvent[], { memberships }: WorldState): TraceEvent[] {
+  const latest = new Map<string, GroupChanged>();
+  const listIds = ({ members }: GroupChanged) => String(members.map(({ memberId }) => memberId));
+  return events.filter((event) => {
+    if (event.kind !== 'group-changed' || !event.protocol) return true;
+    const previous = latest.get(event.group) ?? memberships.get(event.group);
+    latest.set(event.group, event);
+    return !(previous && isRebalancing(previous) && isRebalancing(event) && listIds(previous) === listIds(event));
+  });
+}
 
 /** Takes the broker's new events and converts them to trace events. A client id is a participant's name. */
 export function takeBrokerEvents(broker: Broker, world: WorldState): TraceEvent[] {
@@ -23,7 +36,10 @@ export function takeBrokerEvents(broker: Broker, world: WorldState): TraceEvent[
   const views = outdatedGroups.size === 0 ? [] : broker.groups().filter(({ group }) => outdatedGroups.has(group));
   const replicas = new ReplicaEvents(broker, world);
   return [
-    ...events.flatMap((event) => [toTraceEvents(event, world), replicas.track(event)].flat()),
+    ...withoutRepeats(
+      events.flatMap((event) => [toTraceEvents(event, world), replicas.track(event)].flat()),
+      world,
+    ),
     ...replicas.remainingChanges(),
     ...views.map((view) => groupChangedEvent(view, world)),
   ];
@@ -112,8 +128,9 @@ function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | Trac
     case 'topic-deleted':
       return [];
     case 'member-removed': {
-      const { group, memberId, clientId, cause } = event;
-      return { kind: 'member-removed', group, memberId, process: processOf(clientId, world), why: cause };
+      const { group, memberId, clientId, cause, groupType } = event;
+      const protocol = groupType && { protocol: groupType };
+      return { kind: 'member-removed', group, memberId, process: processOf(clientId, world), why: cause, ...protocol };
     }
     case 'offset-committed':
       return offsetCommittedEvent(event, processOf(event.clientId, world));
@@ -139,8 +156,8 @@ function groupChangedEvent(view: GroupView, world: WorldState): TraceEvent {
     const partitions = partitionsOf(topic);
     const byTopic = info?.topics && Object.fromEntries(info.topics.map((name) => [name, partitionsOf(name)]));
     const member = { memberId, process: processOf(clientId, world), instanceId, partitions };
-    if (state === 'Stable' || groupType) return { ...member, ...(byTopic && { byTopic }) };
-    // During a classic rebalance a member owns nothing, and the trace shows what it had before.
+    if (state === 'Stable') return { ...member, ...(byTopic && { byTopic }) };
+    // During a rebalance the trace shows what a member had before. Only its client knows what it still reads.
     const formerAssignment = {
       ...(partitions.length > 0 && { formerPartitions: partitions }),
       ...(byTopic && { byTopic: {}, formerByTopic: byTopic }),

@@ -81,7 +81,7 @@ const momentBuilders: { readonly [Event in OtherEvent as Event['kind']]: MomentB
   'step-waited': stepWaitMoment,
   'member-removed': (event) =>
     backgroundMoment(event, brokerId, 'removed', (words) =>
-      words.removed(event.process ?? event.memberId, event.group, event.why),
+      words.removed(event.process ?? event.memberId, event.group, event.why, event.protocol),
     ),
   'membership-lost': (event) =>
     backgroundMoment(

@@ -1,5 +1,6 @@
 // Converts consumer group and read position events to moments.
 
+import { formatGeneration } from '../../../common/model/generation.ts';
 import { durationText } from '../../../common/text/duration.ts';
 import type { Wording } from '../../messages/wordings.ts';
 import { brokerId } from '../../picture/nodes.ts';
@@ -17,7 +18,8 @@ import type { LazyText, Moment, StepContext } from './moment.ts';
 import { partitionNote } from './places.ts';
 
 export function groupMoment(event: GroupChanged): Moment {
-  const { group, state, generation, members } = event;
+  const { group, state, members } = event;
+  const generation = formatGeneration(event.generation, event.protocol);
   const describeAssignments = (wording: Wording) =>
     members
       .map((member) => {
@@ -70,12 +72,16 @@ function formatTopicAssignments({ byTopic }: GroupMember, { kafka }: Wording): s
     .join(' + ');
 }
 
-export function assignmentMoment(event: AssignmentChanged, { events, scenario }: StepContext): Moment | null {
+export function assignmentMoment(event: AssignmentChanged, { events, scenario, world }: StepContext): Moment | null {
   const { process, topic, cause, removed, added = event.partitions } = event;
   const label = cause === 'discovered' ? 'add-partitions' : 'rebalance';
   if (cause === 'revoked' && removed)
     return backgroundMoment(event, brokerId, label, (_, { wording: { kafka } }) =>
-      kafka.releasesPartitions(process, kafka.partitionsOf(topic, removed)),
+      kafka.releasesPartitions(
+        process,
+        kafka.partitionsOf(topic, removed),
+        !world.memberships.get(event.group)?.protocol,
+      ),
     );
   // A group that reads several topics emits one assignment event per topic.
   const hasSeveralTopics = scenario.topics.length > 1;

@@ -46,7 +46,7 @@ export function backgroundText(event: TraceEvent, world: WorldState): string | n
     case 'code-failed':
       return `the code of ${event.actor} fails${event.missingName === null ? '' : `: :${event.missingName} has no value`}`;
     case 'group-changed':
-      return `group ${event.group}: ${event.state}, generation ${event.generation}, ${memberNames(event) || 'no members'}`;
+      return `group ${event.group}: ${event.state}, ${event.protocol ? 'epoch' : 'generation'} ${event.generation}, ${memberNames(event) || 'no members'}`;
     case 'member-removed':
       return `${event.process ?? event.memberId} is out of group ${event.group}: ${removals[event.why]}`;
     case 'membership-lost':

@@ -1,5 +1,3 @@
-const newProtocol = 'Simulated groups use the classic protocol.';
-
 /** The schedules, Admin calls and requests that demonstrate each Kafka rule, or the reason why there are none. */
 export const recordingsOf: Readonly<Record<string, readonly string[] | string>> = {
   '1.3': [
@@ -46,8 +44,26 @@ export const recordingsOf: Readonly<Record<string, readonly string[] | string>> 
   G5: ['poll-too-late', 'static-polls-too-late', 'batch-too-slow'],
   G6: ['members-share'],
   G7: ['static-members', 'static-fenced-commit', 'static-fenced-heartbeat', 'static-restart', 'static-gone'],
-  G8: newProtocol,
-  G9: newProtocol,
+  G8: [
+    'epoch-join',
+    'epoch-leave',
+    'epoch-crash',
+    'epoch-busy',
+    'epoch-late-poll',
+    'epoch-auto-commit',
+    'epoch-partitions-added',
+    'epoch-static-restart',
+    'epoch-static-crash',
+    'epoch-switch',
+    'requests/consumer-groups',
+  ],
+  G9: [
+    'epoch-zombie',
+    'epoch-foreign-commit',
+    'epoch-late-poll-alone',
+    'epoch-transaction-zombie',
+    'requests/consumer-groups',
+  ],
   G10: ['idle-member'],
   G11: ['blocked-partition'],
   G12: ['admin', 'requests/groups'],

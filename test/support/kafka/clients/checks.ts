@@ -1,6 +1,8 @@
 // Checks that every client library must pass. Each function is one test.
+
 import { createHash } from 'node:crypto';
 import { expect } from 'vitest';
+import type { Feature } from './client.ts';
 import { byPartition, type Client, commit, type Delivery, partitionOf, type Refused, record } from './client.ts';
 import type { Library } from './libraries.ts';
 import { pollOptions } from './running.ts';
@@ -33,11 +35,16 @@ async function expectCommitted(stage: Stage, offsets: readonly number[]): Promis
  * With `serve`, `second` is expired immediately. If `waitsForSession` is set, `first` is removed by its session
  * timeout.
  */
-export async function shareAndResume(stage: Stage, subject: Subject, waitsForSession: boolean): Promise<void> {
+export async function shareAndResume(
+  stage: Stage,
+  subject: Subject,
+  waitsForSession: boolean,
+  feature?: Feature,
+): Promise<void> {
   const { command, readsEmptyAsNull } = subject;
-  const first = stage.start(command, 'first');
-  const second = stage.start(command, 'second');
-  const third = stage.start(command, 'third');
+  const first = stage.start(command, 'first', feature);
+  const second = stage.start(command, 'second', feature);
+  const third = stage.start(command, 'third', feature);
   const toFirst = (await stage.produce(third, oddRecords)).map((sent) =>
     readsEmptyAsNull ? { ...sent, record: sent.record.replace('::', ':-:') } : sent,
   );
@@ -183,7 +190,7 @@ export async function authenticate(stage: Stage, { command }: Subject, feature: 
 
 const reasons: Record<Refused, RegExp> = {
   tls: /is rejected: it .*does not trust the .*certificate\. Give it the file/,
-  'consumer-protocol': /is rejected: it uses the new group protocol/,
+  'consumer-protocol': /is rejected: it uses the consumer group protocol .* with --kafka/,
 };
 
 export async function beRefused(stage: Stage, { command, rejections }: Subject, feature: Refused): Promise<void> {

@@ -9,7 +9,7 @@ export interface Library {
   /** This also happens with a real broker. */
   readonly readsEmptyAsNull?: true;
   /**
-   * What the program prints when `serve` rejects a feature: the library gives up (`failed`, `stopped`), keeps retrying
+   * What the program prints when `serve` rejects a feature, which for `consumer-protocol` takes `--kafka`: the library gives up (`failed`, `stopped`), keeps retrying
    * (`warning`), or continues without the feature (`record`). Features that the library lacks are omitted.
    */
   readonly rejections: { readonly [Name in Refused]?: RegExp };

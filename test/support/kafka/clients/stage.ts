@@ -28,6 +28,7 @@ export class Stage {
   readonly admin: Admin;
   readonly topic: string;
   readonly group: string;
+  #user: KafkaUser | undefined;
   readonly #ends = partitions.map(() => 0);
 
   private constructor(brokers: string, serve: Running | null, admin: Admin, topic: string, group: string) {
@@ -109,6 +110,15 @@ export class Stage {
   }
 
   async described(): Promise<Group> {
+    this.#user ??= new KafkaUser({ host: '127.0.0.1', port: Number(this.brokers.split(':')[1]) });
+    const [group] = (await this.#user.ask('ConsumerGroupDescribe', { groupIds: [this.group] })).groups;
+    if (group?.errorCode === 0) {
+      const entries = group.members.map(({ clientId, assignment }) => [
+        clientId,
+        assignment.topicPartitions.flatMap((topic) => topic.partitions).sort(),
+      ]);
+      return { state: group.groupState, members: Object.fromEntries(entries) };
+    }
     const { state, members } = (await this.admin.describeGroups([this.group])).groups[0]!;
     const assigned = (bytes: Buffer) =>
       (bytes.length > 0 && kafkajs.AssignerProtocol.MemberAssignment.decode(bytes)?.assignment[this.topic]) || [];

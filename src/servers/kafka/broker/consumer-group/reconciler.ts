@@ -48,7 +48,7 @@ export class Reconciler {
     if (group.members.size === 0) Object.assign(group, { assignmentEpoch: group.epoch, assignedAt: null });
     const subscribed = new Set(group.members.values().flatMap(({ topics }) => topics));
     group.partitionCounts = new Map([...group.partitionCounts].filter(([topic]) => subscribed.has(topic)));
-    this.emit({ kind: 'member-removed', cause, ...toMemberName(group, member) }, now);
+    this.emit({ kind: 'member-removed', cause, groupType: group.type, ...toMemberName(group, member) }, now);
     this.publish(group, now);
   }
 

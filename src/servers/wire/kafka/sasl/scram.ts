@@ -34,8 +34,9 @@ export function scram(
     const checkProof: Mechanism = (clientFinal) => {
       const [, withoutProof, finalNonce = '', proof] = clientFinalPattern.exec(clientFinal) ?? [];
       if (proof === undefined) return brokenExchange('the final SCRAM message is malformed');
-      // librdkafka before 2.6.1 repeats its own nonce at the start, and Kafka allows that.
-      if (!finalNonce.endsWith(nonce)) return brokenExchange('the final SCRAM message has another nonce');
+      if (finalNonce === clientNonce + nonce)
+        return brokenExchange('it repeats its SCRAM nonce, as librdkafka did before 2.6.1, and Kafka 4 rejects that');
+      if (finalNonce !== nonce) return brokenExchange('the final SCRAM message has another nonce');
       const saltedPassword = pbkdf2Sync(credentials.password, salt, iterations, keyBytes[hash], hash);
       const clientKey = sign(saltedPassword, 'Client Key');
       const authMessage = `${bareClientFirst},${serverFirst},${withoutProof}`;

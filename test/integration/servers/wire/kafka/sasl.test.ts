@@ -50,6 +50,7 @@ describe('SCRAM, on the example of RFC 7677,', () => {
     ],
     ['channel binding', [clientFirst.replace('n', 'p=tls-unique')], {}, brokenExchange],
     ['another nonce', [clientFirst, clientFinal.replace('k0', 'k1')], {}, brokenExchange],
+    ['a repeated nonce', [clientFirst, clientFinal.replace('r=', 'r=rOprNGfwEbeRWgbNEkqO')], {}, brokenExchange],
     ['no proof', [clientFirst, `c=biws,r=${nonce}`], {}, brokenExchange],
   ])('rejects %s', (_name, messages, credentials, rejection) => {
     expect(exchange(messages, credentials).at(-1)).toEqual(rejection);
