@@ -134,7 +134,7 @@ branches:
       offsets: { billing: { orders: { 1: 1 } } }
       violates: []
   new-protocol:
-    title: { en: The group switches to the protocol of KIP-848, ru: Группа переходит на протокол из KIP-848 }
+    title: { en: the new group protocol (KIP-848), ru: новый протокол групп (KIP-848) }
     steps:
       - billing-1: leave
       - billing-2: leave

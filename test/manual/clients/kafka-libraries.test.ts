@@ -1,4 +1,5 @@
 // Runs only through ../main.mjs, which builds the programs and starts the real Kafka.
+
 import { describe, test } from 'vitest';
 import {
   administer,
@@ -20,6 +21,7 @@ import {
   rebalanceCooperatively,
   surviveElections,
 } from '../../support/kafka/clients/transaction-checks.ts';
+import { serviceBugs, verifyWithBothProtocols } from '../../support/kafka/clients/verify-checks.ts';
 import { tools } from './kafka-tools.ts';
 
 const { brokers, commands } = JSON.parse(process.env.INBOX_SIM_CLIENTS!) as {
@@ -60,6 +62,12 @@ for (const broker of brokers) {
     if (tools[name]?.needsKafka3 && broker.kind !== 'simulated') continue;
     describe(`${name}, ${broker.kind}`, { timeout: 180_000 }, () => {
       const library = (libraries as Record<string, Library>)[name];
+      if (name === 'confluent-kafka' && broker.kind === 'simulated')
+        test.each(Object.keys(serviceBugs) as (keyof typeof serviceBugs)[])(
+          'verify gives a service with the bug "%s" the same verdict with both group protocols',
+          (bug) => verifyWithBothProtocols(command[0]!, bug),
+          600_000,
+        );
       if (library) testLibrary(broker, { ...library, command });
       else test(tools[name]!.does, async () => tools[name]!.check(await Stage.open(broker), command));
     });

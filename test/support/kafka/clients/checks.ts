@@ -51,6 +51,8 @@ export async function shareAndResume(
   await stage.join(first);
   await expectReceived(first, toFirst);
   await expectCommitted(stage, [2, 2, 2]);
+  // Some clients silently fall back to the classic protocol.
+  if (feature === 'consumer-protocol') await stage.serve!.line(/has rebalanced \(epoch /);
 
   await stage.join(second);
   const ofSecond = (await stage.shared(first, second)).second!;
