@@ -23,7 +23,7 @@ export function settingTerms(language: Language): Term[] {
       buildSettingTerms(name, setting, parents, language),
     ),
     ...Object.entries(settings.notSimulated).map(([name, reason]) =>
-      plainTerm('setting', name, [`${settings.component}: ${whyNotSimulated(name, null, reason, language)}`]),
+      plainTerm('setting', name, [`${settings.component}: ${whyNotSimulated(name, reason, language)}`]),
     ),
   ]);
 }
@@ -32,7 +32,7 @@ function buildSettingTerms(name: string, setting: Setting, parents: readonly str
   const wording = explainWordings[language];
   const text = wording.settings[name] ?? '';
   const keyPathsWithValue = (value: string) => parents.map((parent) => `${parent}: {${name}: ${value}}`);
-  const { values = [], notSimulated = {} } = setting.type === 'enum' ? setting : {};
+  const { values = [] } = setting.type === 'enum' ? setting : {};
   const defaultValue = setting.type === 'duration-ms' ? formatDuration(setting.default) : setting.default;
   const paragraphs = [
     text,
@@ -42,17 +42,9 @@ function buildSettingTerms(name: string, setting: Setting, parents: readonly str
   return [
     plainTerm('setting', name, paragraphs, keyPathsWithValue('...')),
     ...values.map((value) => plainTerm('value', value, [text], keyPathsWithValue(value))),
-    ...Object.entries(notSimulated).map(([value, reason]) =>
-      plainTerm('value', value, [whyNotSimulated(name, value, reason, language)]),
-    ),
   ];
 }
 
-function whyNotSimulated(
-  setting: string,
-  value: string | null,
-  reason: NotSimulatedReason,
-  language: Language,
-): string {
-  return `${diagnosticWordings[language].sentences['not-simulated']({ setting, value, reason })}.`;
+function whyNotSimulated(setting: string, reason: NotSimulatedReason, language: Language): string {
+  return `${diagnosticWordings[language].sentences['not-simulated']({ setting, reason })}.`;
 }

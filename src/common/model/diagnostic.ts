@@ -153,8 +153,6 @@ export interface ErrorArgs {
   readonly 'schema-file': { readonly file: string; readonly problem: FileProblem | LocalText };
   readonly 'not-simulated': {
     readonly setting: string;
-    /** The unsupported value; null if the whole setting is not simulated. */
-    readonly value: string | null;
     readonly reason: NotSimulatedReason;
   };
   readonly 'conflicting-settings': { readonly conflict: SettingConflict };

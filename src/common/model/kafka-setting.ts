@@ -1,4 +1,4 @@
-/** Why a Kafka setting, or one of its values, is not simulated. The messages are in `src/simulator/messages`. */
+/** Why a Kafka setting is not simulated. The messages are in `src/simulator/messages`. */
 export type NotSimulatedReason =
   | 'batch-of-one'
   | 'default-only'
@@ -50,6 +50,8 @@ export type SettingNeed =
   | 'real-node-ids'
   | 'some-group'
   | 'some-member'
+  | 'classic-protocol'
+  | 'consumer-protocol'
   | 'some-deleting-topic'
   | 'some-compacted-topic'
   | 'some-replicas'

@@ -117,8 +117,7 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C], has
   'several-statements': () => 'a step can have only one SQL statement; move this one to a separate step',
   'schema-file': ({ file, problem }) =>
     `cannot use ${file}: ${typeof problem === 'string' ? parts.fileProblem[problem] : problem.en}`,
-  'not-simulated': ({ setting, value, reason }) =>
-    `"${value === null ? setting : `${setting}: ${value}`}" is not simulated: ${parts.notSimulated[reason]}`,
+  'not-simulated': ({ setting, reason }) => `"${setting}" is not simulated: ${parts.notSimulated[reason]}`,
   'conflicting-settings': ({ conflict }) => parts.conflict[conflict],
   // This stored code is about conflicting program options.
   'knobs-conflict': ({ program, knob: option, other, why }) =>

@@ -133,8 +133,7 @@ export const ru = {
     'several-statements': () => 'в шаге может быть только один SQL-запрос; вынесите этот в отдельный шаг',
     'schema-file': ({ file, problem }) =>
       `файл ${file} использовать нельзя: ${typeof problem === 'string' ? parts.fileProblem[problem] : problem.ru}`,
-    'not-simulated': ({ setting, value, reason }) =>
-      `«${value === null ? setting : `${setting}: ${value}`}» не симулируется: ${parts.notSimulated[reason]}`,
+    'not-simulated': ({ setting, reason }) => `«${setting}» не симулируется: ${parts.notSimulated[reason]}`,
     'conflicting-settings': ({ conflict }) => parts.conflict[conflict],
     // This stored code is about conflicting program options.
     'knobs-conflict': ({ program, knob: option, other, why }) =>

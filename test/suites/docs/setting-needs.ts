@@ -22,6 +22,8 @@ export const needPhrases: Readonly<Record<SettingNeed, LocalText | null>> = {
   'real-node-ids': null,
   'some-group': null,
   'some-member': { en: 'a member of a group', ru: 'участника группы' },
+  'classic-protocol': { en: 'the classic group protocol', ru: 'классического протокола групп' },
+  'consumer-protocol': { en: '`group.protocol: consumer`', ru: '`group.protocol: consumer`' },
   'some-deleting-topic': null,
   'some-compacted-topic': null,
   'some-replicas': { en: 'a topic with `replicas`', ru: 'топика с `replicas`' },

@@ -119,7 +119,7 @@ const brokerTable = {
     default: 3_000,
     min: 0,
     max: maxInt32,
-    needs: ['some-member'],
+    needs: ['some-member', 'classic-protocol'],
     trigger: 'first-join',
   },
   'group.min.session.timeout.ms': {
@@ -127,14 +127,14 @@ const brokerTable = {
     default: 6_000,
     min: 1,
     max: maxInt32,
-    needs: ['some-member'],
+    needs: ['some-member', 'classic-protocol'],
   },
   'group.max.session.timeout.ms': {
     type: 'duration-ms',
     default: 1_800_000,
     min: 1,
     max: maxInt32,
-    needs: ['some-member'],
+    needs: ['some-member', 'classic-protocol'],
   },
   /** With `group.protocol: consumer`, the broker decides these instead of the client (rule G8). */
   'group.consumer.session.timeout.ms': {
@@ -142,7 +142,7 @@ const brokerTable = {
     default: 45_000,
     min: 1,
     max: maxInt32,
-    needs: ['some-member'],
+    needs: ['some-member', 'consumer-protocol'],
     trigger: 'silent-member',
   },
   'group.consumer.heartbeat.interval.ms': {
@@ -150,7 +150,7 @@ const brokerTable = {
     default: 5_000,
     min: 1,
     max: maxInt32,
-    needs: ['some-member'],
+    needs: ['some-member', 'consumer-protocol'],
     trigger: 'rebalance',
   },
   'group.consumer.assignment.interval.ms': {
@@ -158,7 +158,7 @@ const brokerTable = {
     default: 1_000,
     min: 0,
     max: maxInt32,
-    needs: ['some-member'],
+    needs: ['some-member', 'consumer-protocol'],
     trigger: 'rebalance',
   },
   /** How long unused committed offsets are kept (rule C14). */

@@ -81,7 +81,6 @@ const consumerTable = {
     type: 'enum',
     default: 'uniform',
     values: SERVER_ASSIGNORS,
-    needs: ['membership'],
     trigger: 'several-members',
   },
   'isolation.level': {

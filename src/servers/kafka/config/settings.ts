@@ -29,8 +29,6 @@ type SettingValues =
       readonly values: readonly string[];
       /** Whether the setting accepts a comma-separated list of values. */
       readonly isList?: true;
-      /** Values that are valid in Kafka but not simulated, each with the reason. */
-      readonly notSimulated?: Readonly<Record<string, NotSimulatedReason>>;
     }
   | { readonly type: 'text'; readonly default: string | null };
 
@@ -60,7 +58,7 @@ export type ResolvedConfig<T extends SettingTable> = { readonly [Name in keyof T
 /** The explicitly set values. The other settings take Kafka's defaults. */
 export type Overrides<T extends SettingTable> = Partial<ResolvedConfig<T>>;
 
-/** `not-simulated` means that the setting or its value is valid in Kafka but unsupported here. */
+/** `not-simulated` means that the setting is valid in Kafka but unsupported here. */
 export type SettingProblem =
   | { readonly kind: 'unknown-name' }
   | { readonly kind: 'not-simulated'; readonly setting: string; readonly reason: NotSimulatedReason }
@@ -72,10 +70,7 @@ export function validateSetting(settings: Settings, name: string, value: unknown
   if (reason !== undefined) return { kind: 'not-simulated', setting: name, reason };
   const setting = Object.hasOwn(settings.simulated, name) ? settings.simulated[name] : undefined;
   if (!setting) return { kind: 'unknown-name' };
-  if (isValidValue(setting, value)) return null;
-  const valueReason = setting.type === 'enum' ? setting.notSimulated?.[String(value)] : undefined;
-  if (valueReason !== undefined) return { kind: 'not-simulated', setting: `${name}: ${value}`, reason: valueReason };
-  return { kind: 'wrong-value', expected: setting };
+  return isValidValue(setting, value) ? null : { kind: 'wrong-value', expected: setting };
 }
 
 const listSeparator = / *, */;

@@ -75,15 +75,9 @@ export function linkConfig(
     const problem = reclassifyByPrefix(validateSetting(settings, name.value, parsed), name.value);
     if (!problem) values[name.value] = parsed;
     else if (problem.kind === 'unknown-name') reportUnknownSetting(name, settings, reader);
-    else if (problem.kind === 'not-simulated') {
-      const { reason } = problem;
-      const unsupportedPart = setting ? value : name;
-      reader.report('not-simulated', unsupportedPart.span, {
-        setting: name.value,
-        value: setting ? value.value : null,
-        reason,
-      });
-    } else reportInvalidValue(value, problem.expected, reader);
+    else if (problem.kind === 'not-simulated')
+      reader.report('not-simulated', name.span, { setting: name.value, reason: problem.reason });
+    else reportInvalidValue(value, problem.expected, reader);
   }
   const [first] = entries ?? [];
   const areAllValid = Object.keys(values).length === entries?.length;

@@ -151,8 +151,21 @@ export const settingNeeds: Readonly<Record<SettingNeed, Need>> = {
       en: 'no consumer is a member of its group; give one "subscribe: true"',
       ru: 'ни один консьюмер не входит в группу; добавьте консьюмеру "subscribe: true"',
     },
-    isMet: ({ setup }) =>
-      [...setup.processes, ...setup.actors].some((participant) => isGroupMember(setup, participant)),
+    isMet: ({ setup }) => listMembers(setup).length > 0,
+  },
+  'classic-protocol': {
+    text: {
+      en: 'it applies to the classic group protocol, and every member has "group.protocol: consumer"',
+      ru: 'настройка относится к классическому протоколу групп, а у всех участников задано "group.protocol: consumer"',
+    },
+    isMet: ({ setup }) => listMembers(setup).some((member) => !usesConsumerProtocol(member)),
+  },
+  'consumer-protocol': {
+    text: {
+      en: 'it needs a member with "group.protocol: consumer"',
+      ru: 'нужен участник с "group.protocol: consumer"',
+    },
+    isMet: ({ setup }) => listMembers(setup).some(usesConsumerProtocol),
   },
   'some-deleting-topic': {
     text: {
@@ -177,6 +190,14 @@ export const settingNeeds: Readonly<Record<SettingNeed, Need>> = {
 
 function isMember({ participant, setup }: SettingPlace): boolean {
   return participant !== undefined && isGroupMember(setup, participant);
+}
+
+function listMembers(setup: Scenario): (ProcessSpec | ActorSpec)[] {
+  return [...setup.processes, ...setup.actors].filter((participant) => isGroupMember(setup, participant));
+}
+
+function usesConsumerProtocol({ consumer }: ProcessSpec | ActorSpec): boolean {
+  return consumer?.config['group.protocol'] === 'consumer';
 }
 
 function deletesSegments({ config }: Pick<TopicSpec, 'config'>): boolean {

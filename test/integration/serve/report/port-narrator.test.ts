@@ -194,7 +194,10 @@ const everyEvent: readonly PortEvent[] = [
   refused({ reason: 'sasl-exchange', detail: 'the first SCRAM message is malformed' }),
   refused({ reason: 'unsupported-api', api: 'CreateAcls' }),
   refused({ reason: 'not-kafka' }, null),
-  ...(['other-settings', 'consumer-protocol', 'share-groups'] as const).map((reason) => refused({ reason })),
+  ...(['other-settings', 'consumer-protocol', 'streams-protocol', 'share-groups'] as const).map((reason) =>
+    refused({ reason }),
+  ),
+  refused({ reason: 'mixed-protocols', group: 'billing', protocol: 'classic' }),
   refused({ reason: 'unsupported-request', api: 'DescribeAcls', version: 3 }),
   refused({ reason: 'broken-request', detail: 'the message ends too early' }),
   refused({ reason: 'broken-batch', detail: 'the CRC of a batch is wrong' }),

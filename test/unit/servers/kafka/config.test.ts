@@ -48,6 +48,9 @@ test("the defaults are Kafka's", () => {
     'default.replication.factor': 1,
     'node.id': 1,
     'log.retention.ms': 604_800_000,
+    'group.consumer.session.timeout.ms': 45_000,
+    'group.consumer.heartbeat.interval.ms': 5_000,
+    'group.consumer.assignment.interval.ms': 1_000,
     'group.initial.rebalance.delay.ms': 3000,
     'group.min.session.timeout.ms': 6000,
     'group.max.session.timeout.ms': 1_800_000,
@@ -73,6 +76,7 @@ test("the defaults are Kafka's", () => {
     'metadata.max.age.ms': 300_000,
     'partition.assignment.strategy': 'range,cooperative-sticky',
     'group.protocol': 'classic',
+    'group.remote.assignor': 'uniform',
     'isolation.level': 'read_uncommitted',
     'request.timeout.ms': 30_000,
     'default.api.timeout.ms': 60_000,
@@ -105,7 +109,7 @@ describe('a setting', () => {
     [topicSettings, 'retention.ms', 1.5, 'wrong-value'],
     [topicSettings, 'constructor', 1, 'unknown-name'],
     [consumerSettings, 'isolation.level', 'committed', 'wrong-value'],
-    [consumerSettings, 'group.protocol', 'consumer', 'not-simulated'],
+    [consumerSettings, 'group.protocol', 'streams', 'wrong-value'],
     [consumerSettings, 'partition.assignment.strategy', 'cooperative-sticky, range', undefined],
     [consumerSettings, 'partition.assignment.strategy', 'range,', 'wrong-value'],
     [consumerSettings, 'enable.auto.commit', 'false', 'wrong-value'],
@@ -118,10 +122,10 @@ describe('a setting', () => {
   });
 
   test('that is not simulated is named with the reason', () => {
-    expect(validateSetting(consumerSettings, 'group.protocol', 'consumer')).toEqual({
+    expect(validateSetting(consumerSettings, 'fetch.min.bytes', 1)).toEqual({
       kind: 'not-simulated',
-      setting: 'group.protocol: consumer',
-      reason: 'classic-protocol',
+      setting: 'fetch.min.bytes',
+      reason: 'fetching',
     });
   });
 });

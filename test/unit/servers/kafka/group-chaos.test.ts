@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { ConsumerOverrides } from '../../../../src/servers/kafka/config/client-config.ts';
 import { Consumer } from '../../../../src/servers/kafka/consumer/consumer.ts';
 import { KafkaRejection } from '../../../../src/servers/kafka/errors.ts';
 import { decodeAssignment } from '../../../../src/servers/kafka/protocol/consumer-protocol.ts';
@@ -17,7 +18,7 @@ function generator(seed: number): (below: number) => number {
 }
 
 /** Lets members join, poll, freeze, crash and close at random. Returns the problems found. */
-function chaos(seed: number, strategy: string): string[] {
+function chaos(seed: number, settings: ConsumerOverrides): string[] {
   const pick = generator(seed);
   const lab = groupLab(4, 5, { 'group.initial.rebalance.delay.ms': pick(2) * 3000 });
   const living: Consumer[] = [];
@@ -37,7 +38,7 @@ function chaos(seed: number, strategy: string): string[] {
           topics: [topic],
           partitions: null,
           reset: 'earliest',
-          config: { ...config, 'partition.assignment.strategy': strategy },
+          config: { ...config, ...settings },
         });
         next.start(now);
         living.push(next);
@@ -55,10 +56,11 @@ function chaos(seed: number, strategy: string): string[] {
       if (!(error instanceof KafkaRejection)) throw error;
     }
     const view = lab.broker.groups().find(({ group }) => group === 'history');
-    if (view?.state !== 'Stable') continue;
+    if (!view || (view.state !== 'Stable' && !view.groupType)) continue;
     const owned = view.members.flatMap(({ assignment }) => decodeAssignment(assignment).get(topic) ?? []).sort();
     // Between its two rebalances a cooperative group leaves the partitions that move without an owner.
-    const expected = strategy === 'cooperative-sticky' ? [...new Set(owned)].join() : '0,1,2,3';
+    const mayLackOwners = view.state !== 'Stable' || settings['partition.assignment.strategy'] === 'cooperative-sticky';
+    const expected = mayLackOwners ? [...new Set(owned)].join() : '0,1,2,3';
     if (owned.join() !== expected) problems.push(`seed ${seed} step ${step}: ${JSON.stringify(view)}`);
   }
   // Dynamic members that keep polling share all partitions in the end. Static ones may fence each other for ever.
@@ -81,11 +83,17 @@ function chaos(seed: number, strategy: string): string[] {
   return rest === 'Empty' ? problems : [...problems, `seed ${seed} ends in ${rest}`];
 }
 
-describe.each(['range', 'roundrobin', 'sticky', 'cooperative-sticky'])(
-  'under random member actions, a %s group assigns each partition once, and becomes Empty without members',
-  (strategy) => {
+const classic = ['range', 'roundrobin', 'sticky', 'cooperative-sticky'];
+
+describe.each<ConsumerOverrides>([
+  ...classic.map((strategy) => ({ 'partition.assignment.strategy': strategy })),
+  { 'group.protocol': 'consumer' },
+  { 'group.protocol': 'consumer', 'group.remote.assignor': 'range' },
+])(
+  'under random member actions, a group with %j assigns each partition once, and becomes Empty without members',
+  (settings) => {
     const seeds = Array.from({ length: 75 }, (_, seed) => seed);
-    const findProblems = (chosen: number[]) => chosen.flatMap((seed) => chaos(seed, strategy));
+    const findProblems = (chosen: number[]) => chosen.flatMap((seed) => chaos(seed, settings));
     test('with the first seeds', () => expect(findProblems(seeds.slice(0, 8))).toEqual([]));
     test('with more seeds', { tags: 'slow' }, () => expect(findProblems(seeds.slice(8))).toEqual([]));
   },

@@ -33,13 +33,6 @@ test.each<Row>([
     'нет настройки «retention.sm»; возможно, имелось в виду retention.ms?',
   ],
   [
-    '',
-    'group.protocol: consumer',
-    'not-simulated at consumer',
-    '"group.protocol: consumer" is not simulated: groups use the classic protocol, not KIP-848',
-    '«group.protocol: consumer» не симулируется: группы здесь работают по классическому протоколу, не по KIP-848',
-  ],
-  [
     'retention.ms: soon',
     '',
     'wrong-value at soon',

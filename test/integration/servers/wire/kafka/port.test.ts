@@ -113,8 +113,7 @@ describe('the server rejects', () => {
   });
 
   test.each([
-    ['StreamsGroupHeartbeat', {}, 'consumer-protocol', 'UNSUPPORTED_VERSION'],
-    ['ConsumerGroupHeartbeat', {}, 'consumer-protocol', 'UNSUPPORTED_VERSION'],
+    ['StreamsGroupHeartbeat', {}, 'streams-protocol', 'UNSUPPORTED_VERSION'],
     ['ShareGroupHeartbeat', {}, 'share-groups', 'UNSUPPORTED_VERSION'],
   ] as const)('%s with an error that clients do not retry', async (api, body, reason, error) => {
     const { client, events, received } = await scriptedPort();

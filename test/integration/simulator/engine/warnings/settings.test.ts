@@ -62,11 +62,13 @@ const tombstone = 'publisher: { produce: { topic: t, key: k, value: null } }';
 const otherKey = 'publisher: { produce: { topic: t, key: other, value: x } }';
 const future = 'publisher: { produce: { topic: t, value: x, timestamp: "2026-10-03T09:30:00Z" } }';
 const formed = 'join; advance: 3s';
+const consumerProtocol = 'group.protocol: consumer';
 const member = (steps: string, rest = {}): Story => ({
   isMember: true,
   steps: `${publish}; ${formed}; ${steps}`,
   ...rest,
 });
+const withEpochs = (steps: string, rest = {}): Story => member(steps, { consumer: consumerProtocol, ...rest });
 const compacted = (steps = ''): Story => ({
   topic: 'cleanup.policy: compact, segment.ms: 1m',
   steps: `${publish}; ${publish}; advance: 2m; ${publish}; advance: 1m${steps}`,
@@ -100,8 +102,11 @@ const rows: Record<Owner, Record<string, Row>> = {
       value: 'roundrobin',
       changes: { isMember: true, layout: 'partitions: 4', steps: 'join; advance: 6s' },
     },
-    // It has one value.
-    'group.protocol': { value: 'classic' },
+    'group.protocol': { value: 'consumer', changes: member('read') },
+    'group.remote.assignor': {
+      value: 'range',
+      changes: withEpochs('D: join; advance: 20s', { layout: 'partitions: 4' }),
+    },
     'isolation.level': {
       value: 'read_committed',
       changes: { steps: 'X: init-transactions; X: begin-transaction; X: { produce: { topic: t } }; read' },
@@ -189,10 +194,23 @@ const rows: Record<Owner, Record<string, Row>> = {
     'num.partitions': { value: 3 },
     'default.replication.factor': { value: 3 },
     'node.id': { value: 0 },
-    'group.initial.rebalance.delay.ms': { value: 0, changes: member('read') },
+    'group.initial.rebalance.delay.ms': { value: 0, changes: member('read'), lacks: withEpochs('read') },
     // They decide whether a scenario is valid.
     'group.min.session.timeout.ms': { value: '1s' },
     'group.max.session.timeout.ms': { value: '1h' },
+    'group.consumer.session.timeout.ms': {
+      value: '10s',
+      changes: withEpochs('crash: C; advance: 20s'),
+      lacks: member('read'),
+    },
+    'group.consumer.heartbeat.interval.ms': {
+      value: '20s',
+      changes: withEpochs('D: join; advance: 15s', { layout: twoPartitions }),
+    },
+    'group.consumer.assignment.interval.ms': {
+      value: '15s',
+      changes: withEpochs('D: join; advance: 10s', { layout: twoPartitions }),
+    },
     'offsets.retention.minutes': {
       value: 1,
       onlyFor: 'actor',
@@ -250,8 +268,9 @@ function toYaml(story: Story, kind: Kind, owner: Owner, setting: string): string
   }[kind];
   const hasGroup = story.isMember || mentions('C');
   const own = [hasGroup && `C: ${participants.C}`, (owner === 'producer' || mentions('P')) && `P: ${participants.P}`];
+  const protocol = story.consumer === consumerProtocol ? consumerProtocol : '';
   const others = [
-    mentions('D') && 'D: { group: g, subscribe: true }',
+    mentions('D') && `D: { group: g, subscribe: true, consumer: { ${protocol} } }`,
     mentions('X') && 'X: { producer: { transactional.id: x } }',
   ];
   const list = (entries: (string | false | undefined)[]) => `{ ${entries.filter(Boolean).join(', ')} }`;
