@@ -47,7 +47,14 @@ actors:
     listing: |
       INSERT INTO charges VALUES (:event_id, 'billing-2')
       commit offset
-  billing-3: { group: billing, subscribe: true, database: billing, consumer: { group.protocol: consumer } }
+  billing-3:
+    database: billing
+    group: billing
+    subscribe: true
+    consumer: { group.protocol: consumer }
+    listing: |
+      INSERT INTO charges VALUES (:event_id, 'billing-3')
+      commit offset
   billing-4: { group: billing, subscribe: true, consumer: { group.protocol: consumer } }
 invariants:
   - one-row-per-event

@@ -145,7 +145,7 @@ write('bodies.ts', `export interface Requests ${bodies('request')}\n\nexport int
 });
 write(
   'tables.ts',
-  `import type { ApiTable, Field } from '../table.js';\nimport type { Requests } from './bodies.js';\n
+  `import type { ApiTable, Field } from '../table.ts';\nimport type { Requests } from './bodies.ts';\n
 // biome-ignore format: one field a line
 export const tables: Readonly<Record<keyof Requests, ApiTable>> = ${tables};`,
   { isLong: true },

@@ -2,7 +2,7 @@
 
 import { quoteBlank } from '../../common/text/visible.ts';
 import { explainRedelivery, isSameRecord } from './duplicate-cause.ts';
-import { type ExecutedLine, type Iteration } from './iterations.ts';
+import type { ExecutedLine, Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { findStaleRead } from './related-writes.ts';
 import { describeStaleRead } from './row-cause.ts';

@@ -4,7 +4,7 @@ import { invariantTraits } from '../../simulator/invariants/registry.ts';
 import { explainRepeatedCall } from './call-cause.ts';
 import { explainOutdatedCopy } from './copy-cause.ts';
 import { explainDuplicate, explainRedelivery } from './duplicate-cause.ts';
-import { type Iteration } from './iterations.ts';
+import type { Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { describeSend, explainMissing, explainPending } from './missing-cause.ts';
 import { explainOtherHarm } from './other-cause.ts';

@@ -1,6 +1,6 @@
 // Explains why a copy does not match the event with the highest version.
 
-import { type Iteration } from './iterations.ts';
+import type { Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { explainMissing } from './missing-cause.ts';
 import { findStaleRead } from './related-writes.ts';

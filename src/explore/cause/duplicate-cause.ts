@@ -2,7 +2,7 @@
 
 import { recordName } from '../../common/model/record.ts';
 import { findErrorSection } from '../../simulator/programs/inline/execution.ts';
-import { type ExecutedLine, type Iteration } from './iterations.ts';
+import type { ExecutedLine, Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { findStaleRead, listRelatedWrites } from './related-writes.ts';
 import { describeResult, describeWrite, explainEmptyLock, explainStaleWrite } from './row-cause.ts';

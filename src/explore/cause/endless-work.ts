@@ -4,7 +4,7 @@ import { quoteBlank } from '../../common/text/visible.ts';
 import type { Run } from '../../simulator/engine/run.ts';
 import { hasTrait, type Instruction } from '../../simulator/programs/inline/code.ts';
 import type { FeedbackWording } from '../messages/cause.en.ts';
-import { type CodeProcess, type ExecutedLine, type Iteration } from './iterations.ts';
+import type { CodeProcess, ExecutedLine, Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { isApplied } from './units.ts';
 import { findFailure, flatten, isQuery, sqlWords } from './writes.ts';

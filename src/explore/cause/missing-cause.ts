@@ -6,7 +6,7 @@ import { hasTrait, type Instruction } from '../../simulator/programs/inline/code
 import { receivedResponse } from '../../simulator/trace/step-facts.ts';
 import { explainIgnoredCall } from './call-cause.ts';
 import { findPassedCursor } from './cursor.ts';
-import { type ExecutedLine, type Iteration } from './iterations.ts';
+import type { ExecutedLine, Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { explainUnselectedRow } from './outbox.ts';
 import { findStaleRead } from './related-writes.ts';

@@ -1,7 +1,7 @@
 // Explains a violation that does not say what went wrong with which event.
 
 import { explainDuplicate, explainRace, explainRedelivery } from './duplicate-cause.ts';
-import { type ExecutedLine, type Iteration } from './iterations.ts';
+import type { ExecutedLine, Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { explainMissing, findDecisiveLine } from './missing-cause.ts';
 import { listRelatedWrites } from './related-writes.ts';

@@ -4,7 +4,7 @@ import type { Row } from '../../common/model/sql.ts';
 import { selectsOnConflict } from '../../servers/postgres/sql/statement.ts';
 import { findLockingClause } from '../../servers/postgres/sql/summary.ts';
 import { isSameRow } from '../../simulator/picture/scene.ts';
-import { type ExecutedLine, type Iteration } from './iterations.ts';
+import type { ExecutedLine, Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { findStaleRead, listRelatedWrites, type StaleRead } from './related-writes.ts';
 import { rowCount } from './units.ts';

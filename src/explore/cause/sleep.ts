@@ -4,7 +4,7 @@ import { declaredName } from '../../common/model/instance-name.ts';
 import type { FixChallenge } from '../../simulator/scenario/challenge.ts';
 import type { EndlessWork } from './endless-work.ts';
 import { isAffectedRow } from './harm.ts';
-import { type ExecutedLine, type Iteration } from './iterations.ts';
+import type { ExecutedLine, Iteration } from './iterations.ts';
 import type { LossExplainer } from './loss-explainer.ts';
 import { isApplied, rowCount } from './units.ts';
 import { findFailure, flatten, isQuery, listWrites, sqlWords } from './writes.ts';

@@ -4,7 +4,7 @@ import type { RowChange } from '../../common/model/sql.ts';
 import { hasPhrase } from '../../servers/postgres/sql/phrases.ts';
 import { writesTable } from '../../servers/postgres/sql/writes.ts';
 import type { Instruction } from '../../simulator/programs/inline/code.ts';
-import { type ExecutedLine, type Iteration } from './iterations.ts';
+import type { ExecutedLine, Iteration } from './iterations.ts';
 import { isApplied, rowCount } from './units.ts';
 
 /** A committed row change. In autocommit mode, `line` and `commit` are the same. */

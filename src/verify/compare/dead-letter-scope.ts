@@ -131,7 +131,7 @@ function isDoneWithout(
 ): boolean {
   const missingWork = expectedWork.filter(({ entry, isMissing }) => isMissing && idsIn(entry).includes(id));
   const sinks = new Map(missingWork.map(({ entry: { sink } }) => [sinkKey(sink), sink]));
-  return sinks.values().some((sink) => {
+  return [...sinks.values()].some((sink) => {
     const doneIds = new Set(listEntries(after, sink).flatMap(idsIn));
     const isDeadSink = expectedWork.some(
       ({ entry }) => sinkKey(entry.sink) === sinkKey(sink) && idsIn(entry).some((other) => deadIds.includes(other)),

@@ -299,6 +299,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   'node-forge': ['servers/wire'],
   hysnappy: ['servers/wire'],
   lz4js: ['servers/wire'],
+  re2js: ['servers/wire'],
   yaml: ['common/yaml', 'simulator/scenario', 'verify/service-file'],
   'fastest-levenshtein': ['common/yaml', 'cli', 'terminal', '*/commands'],
   commander: ['cli', 'terminal', '*/commands'],

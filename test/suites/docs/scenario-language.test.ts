@@ -87,7 +87,7 @@ test.each(challengeFragments)('the first example challenge accepts %j', (fragmen
 });
 
 test('the reference has examples', () => {
-  expect(examples).toHaveLength(44);
+  expect(examples).toHaveLength(45);
 });
 
 test.each(examplesIn('docs/guide/03-scenarios.md').map((example, at) => [at + 1, example] as const))(

@@ -36,11 +36,13 @@ function listEvents({ trace }: Run, { events, evidence }: Harm): readonly string
 
 function listFittingCauses(history: EventHistory): NamedCause[] {
   const results = new Map<FactName, { sentences: LocalText[] } | null>();
-  const check = (fact: FactName) =>
-    results.getOrInsertComputed(fact, () => {
+  const check = (fact: FactName) => {
+    if (!results.has(fact)) {
       const result = facts[fact](history);
-      return result ? { sentences: result === true ? [] : [result] } : null;
-    });
+      results.set(fact, result ? { sentences: result === true ? [] : [result] } : null);
+    }
+    return results.get(fact) ?? null;
+  };
   return (Object.keys(rules) as (keyof typeof rules)[]).flatMap((name) => {
     const shown = matchRule<FactName, { sentences: LocalText[] }>(rules[name], check);
     if (!shown) return [];

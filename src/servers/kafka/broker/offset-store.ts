@@ -58,7 +58,7 @@ function keyOf(topic: string, partition: number): string {
  */
 export function unusedSince(group: AnyGroup, { topic, committedAt }: CommittedOffset): Instant | null {
   if (group.type === 'consumer')
-    return group.members.values().some(({ topics }) => topics.includes(topic)) ? null : committedAt;
+    return [...group.members.values()].some(({ topics }) => topics.includes(topic)) ? null : committedAt;
   if (group.protocolType === null) return committedAt;
   if (group.state === 'Empty') return group.stateSince;
   const isKnownToBeUnsubscribed = group.state === 'Stable' && group.subscribedTopics?.has(topic) === false;

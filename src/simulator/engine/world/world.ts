@@ -193,9 +193,8 @@ export class World extends Servers {
     for (;;) {
       const due = this.network.nextInstant(limit);
       // With the consumer group protocol, a member with some partitions may be waiting for more.
-      const isReconciling = this.recorder.monitor.world.memberships
-        .values()
-        .some((group) => group.protocol && isRebalancing(group));
+      const groups = [...this.recorder.monitor.world.memberships.values()];
+      const isReconciling = groups.some((group) => group.protocol && isRebalancing(group));
       const isSettled = !isReconciling && memberStates().every((state) => state === 'stable');
       if (isSettled || due === null || this.broker.outages.isDown) return;
       await this.advance(Math.max(0, due - this.now()));

@@ -52,12 +52,12 @@ export class ConsumerGroup extends BaseGroup<ConsumerMember> {
   computeState(): GroupState {
     if (this.members.size === 0) return 'Empty';
     if (this.epoch > this.assignmentEpoch) return 'Assigning';
-    return this.members.values().every((member) => this.isReconciled(member)) ? 'Stable' : 'Reconciling';
+    return [...this.members.values()].every((member) => this.isReconciled(member)) ? 'Stable' : 'Reconciling';
   }
 
   /** The names of the partitions that some member has, or has yet to give up. */
   listHeld(): Set<string> {
-    const members = this.members.values();
+    const members = [...this.members.values()];
     return new Set(members.flatMap(({ assigned, revoking }) => [...assigned, ...revoking].map(partitionName)));
   }
 

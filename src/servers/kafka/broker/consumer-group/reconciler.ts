@@ -46,7 +46,7 @@ export class Reconciler {
     group.remove(member.memberId);
     group.epoch++;
     if (group.members.size === 0) Object.assign(group, { assignmentEpoch: group.epoch, assignedAt: null });
-    const subscribed = new Set(group.members.values().flatMap(({ topics }) => topics));
+    const subscribed = new Set([...group.members.values()].flatMap(({ topics }) => topics));
     group.partitionCounts = new Map([...group.partitionCounts].filter(([topic]) => subscribed.has(topic)));
     this.emit({ kind: 'member-removed', cause, groupType: group.type, ...toMemberName(group, member) }, now);
     this.publish(group, now);
@@ -117,7 +117,7 @@ export function hasNewPartitions(group: ConsumerGroup, topics: Topics): boolean 
 }
 
 function countPartitions({ members }: ConsumerGroup, topics: Topics): Map<string, number> {
-  const names = new Set(members.values().flatMap((member) => member.topics));
+  const names = new Set([...members.values()].flatMap((member) => member.topics));
   const counts = [...names].map((name) => [name, topics.partitions(name).length] as const);
   return new Map(counts.filter(([, count]) => count > 0));
 }

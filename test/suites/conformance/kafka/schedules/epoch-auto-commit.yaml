@@ -8,7 +8,12 @@ events:
   e2: { topic: t, partition: 1, value: { event_id: e2 } }
 groups: { g: { topic: t, reset: earliest } }
 actors:
-  C1: { group: g, subscribe: true, consumer: { group.protocol: consumer, enable.auto.commit: true, auto.commit.interval.ms: 5m } }
+  C1:
+    {
+      group: g,
+      subscribe: true,
+      consumer: { group.protocol: consumer, enable.auto.commit: true, auto.commit.interval.ms: 5m },
+    }
   C2: { group: g, subscribe: true, consumer: { group.protocol: consumer } }
 steps:
   - publisher: { produce: e1 }

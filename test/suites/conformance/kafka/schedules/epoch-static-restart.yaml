@@ -5,8 +5,18 @@ broker: { group.consumer.heartbeat.interval.ms: 1s, group.consumer.session.timeo
 topics: { t: { partitions: 3 } }
 groups: { g: { topic: t, reset: earliest } }
 actors:
-  C1: { group: g, subscribe: true, consumer: { group.protocol: consumer, group.remote.assignor: range, group.instance.id: one } }
-  C2: { group: g, subscribe: true, consumer: { group.protocol: consumer, group.remote.assignor: range, group.instance.id: two } }
+  C1:
+    {
+      group: g,
+      subscribe: true,
+      consumer: { group.protocol: consumer, group.remote.assignor: range, group.instance.id: one },
+    }
+  C2:
+    {
+      group: g,
+      subscribe: true,
+      consumer: { group.protocol: consumer, group.remote.assignor: range, group.instance.id: two },
+    }
 steps:
   - C1: join
   - advance: 2s

@@ -7,7 +7,13 @@ events:
   e1: { topic: t, partition: 0, value: { event_id: e1 } }
 groups: { g: { topic: t, reset: earliest } }
 actors:
-  C1: { group: g, subscribe: true, consumer: { group.protocol: consumer, max.poll.interval.ms: 6s }, producer: { transactional.id: a } }
+  C1:
+    {
+      group: g,
+      subscribe: true,
+      consumer: { group.protocol: consumer, max.poll.interval.ms: 6s },
+      producer: { transactional.id: a },
+    }
   C2: { group: g, subscribe: true, consumer: { group.protocol: consumer } }
 steps:
   - publisher: { produce: e1 }

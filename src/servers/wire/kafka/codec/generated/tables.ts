@@ -1,8 +1,8 @@
 // Written by `npm run generate:kafka-codec` from Apache Kafka 4.4.0 (Apache-2.0, see NOTICE). Do not edit.
 // biome-ignore-all lint/style/noExcessiveLinesPerFile: as long as the protocol
 
-import type { ApiTable, Field } from '../table.js';
-import type { Requests } from './bodies.js';
+import type { ApiTable, Field } from '../table.ts';
+import type { Requests } from './bodies.ts';
 
 // biome-ignore format: one field a line
 export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
