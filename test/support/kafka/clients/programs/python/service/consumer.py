@@ -3,6 +3,8 @@
 import json
 import os
 import signal
+import sys
+import traceback
 
 import psycopg
 from confluent_kafka import Consumer
@@ -16,6 +18,12 @@ def stop(*_):
     is_stopping = True
 
 
+def exit_at_once(*error):
+    """With the consumer group protocol, librdkafka can hang while Python destroys a consumer that was not closed."""
+    traceback.print_exception(*error)
+    os._exit(1)
+
+
 def charge(connection, order):
     with connection.transaction():
         marked = connection.execute("INSERT INTO inbox VALUES (%s) ON CONFLICT DO NOTHING", [order["event_id"]])
@@ -24,6 +32,7 @@ def charge(connection, order):
 
 
 signal.signal(signal.SIGTERM, stop)
+sys.excepthook = exit_at_once
 consumer = Consumer(
     {
         "bootstrap.servers": os.environ["KAFKA_BROKERS"],
