@@ -30,11 +30,7 @@ export const replicationDriver: ClientLibrary = {
 
 export const kafkaClient: ClientLibrary = {
   errorFor: ({ code, exception, message }) => new KafkaError(code, message, exception),
-  noReply: (isDisconnected) => ({
-    error: isDisconnected
-      ? new KafkaError('NETWORK_EXCEPTION', 'the connection was lost before the answer came', 'NetworkException')
-      : new KafkaError('REQUEST_TIMED_OUT', 'no answer came in time', 'TimeoutException'),
-  }),
+  noReply: () => ({ error: new KafkaError('REQUEST_TIMED_OUT', 'no answer came in time', 'TimeoutException') }),
 };
 
 /**

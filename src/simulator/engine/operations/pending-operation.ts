@@ -68,9 +68,8 @@ export function receiveNothing(
   operation: PendingOperation,
   timing: ResultTiming,
   result: ServerResult | null,
-  isDisconnected = false,
 ): ClientResult {
-  const noReply = operation.call.client.noReply(isDisconnected);
+  const noReply = operation.call.client.noReply();
   recordOperation(operation, timing, 'no-reply', result, errorOf(noReply));
   return 'error' in noReply ? { kind: 'error', error: noReply.error } : { kind: 'value', value: noReply.value };
 }

@@ -75,7 +75,7 @@ export async function sendWithFault(
       if (retriesLosses(call) && !outlastsRetries(fault)) return retry(operation, result);
       traceWhenReleased(operation, 'no-reply', result);
       if (fault.connection !== 'kept' || result?.blocked) await call.loseConnection(fault.noticed);
-      return receiveNothing(operation, 'at-once', result, call.retryPolicy !== undefined && !outlastsRetries(fault));
+      return receiveNothing(operation, 'at-once', result);
     }
     case 'error':
       return receiveReply(operation, 'at-once', await call.refuse(fault.code));

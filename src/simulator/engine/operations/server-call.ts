@@ -74,8 +74,7 @@ export interface ClientLibrary {
   sendsNothing?(hasFault: boolean): boolean;
   /** The error that the client library throws for a failure. */
   errorFor(failure: Failure): Error;
-  /** `isDisconnected`: the connection was lost, and the client does not retry. */
-  noReply(isDisconnected?: boolean): NoReply;
+  noReply(): NoReply;
 }
 
 /** How a simulated Kafka client handles a call that gets no reply. The times are in milliseconds. */

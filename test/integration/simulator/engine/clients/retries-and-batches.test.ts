@@ -22,7 +22,7 @@ test.each([
   ['retries: 1', 'lost-reply', 1, 'produce waiting/done', 'produce ok/done late'],
   ['retries: 1, enable.idempotence: false', 'lost-reply', 2, 'produce waiting/done', 'produce ok/done late'],
   ['retries: 1', '{ kind: lost-reply, retries: fail }', 1, 'produce no-reply/done REQUEST_TIMED_OUT'],
-  ['retries: 0', 'lost-request', 0, 'produce no-reply/nothing NETWORK_EXCEPTION'],
+  ['retries: 0', 'lost-request', 0, 'produce no-reply/nothing REQUEST_TIMED_OUT'],
   ['', 'lost-request', 1, 'produce waiting/nothing', 'produce ok/done late'],
   ['acks: 0', 'lost-request', 0, 'produce ok/nothing'],
   ['acks: 0', 'lost-reply', 1, 'produce ok/done'],
