@@ -158,6 +158,18 @@ branches:
       - billing-3: INSERT INTO charges VALUES (${next.event}, 'billing-3')
       - billing-3: { commit-offset: { partition: 0, offset: 1 } }
         expect: { client: ok }
+        ask:
+          question:
+            en: billing-4 has joined, and the rebalance has not ended. billing-3 commits its offset in partition 0. What happens?
+            ru: billing-4 вошёл в группу, ребаланс ещё не закончился. billing-3 коммитит offset в партиции 0. Что произойдёт?
+          answers:
+            - { en: The commit succeeds, ru: Коммит пройдёт }
+            - { en: "It fails: the group is rebalancing", ru: "Коммит упадёт: идёт ребаланс" }
+            - { en: It waits until the rebalance ends, ru: Коммит дождётся конца ребаланса }
+          right: 1
+          because:
+            en: The broker checks the epoch of this member, not the state of the whole group.
+            ru: Брокер проверяет epoch этого участника, а не состояние всей группы.
         say:
           en: >-
             The group is rebalancing, but billing-3 reads partition 0 and commits without interruption. With the classic protocol,
